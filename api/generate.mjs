@@ -1,23 +1,24 @@
-// Writes the description of the API: openapi.yaml (3.1), openapi-3.0.json, openapi.json (3.0 with open enums, as served) and problems/*.md.
+// Writes the description of the API: openapi.yaml (3.1), openapi-3.0.json, openapi.json (3.0 with open enums, as served),
+// openapi-core.json (its small subset) and problems/*.md.
 //
 //   generate.mjs TABLES OUT TEXT...   TABLES: what tools/describe prints; OUT: the directory to write to
 //
-// Facts come from TABLES, descriptions from prose.yaml and the features' TEXT files. A missing or unused one is an error.
+// Facts come from TABLES, descriptions from the TEXT files: prose.yaml and those of the features. A missing or unused one is an error.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
 import yaml from 'yaml';
 import { openResponses } from './open-responses.mjs';
+import { withStandIns } from './stand-ins.ts';
+import { subset } from './subset.ts';
 
-const here = dirname(fileURLToPath(import.meta.url));
 const tables = JSON.parse(readFileSync(process.argv[2], 'utf8'));
 const out = process.argv[3];
 
 const faults = [];
 const used = new Set();
 
-const prose = yaml.parse(readFileSync(join(here, 'prose.yaml'), 'utf8'));
-for (const file of process.argv.slice(4))
+const prose = yaml.parse(readFileSync(process.argv[4], 'utf8'));
+for (const file of process.argv.slice(5))
   for (const [section, entries] of Object.entries(yaml.parse(readFileSync(file, 'utf8'))))
     for (const [key, entry] of Object.entries(entries)) {
       if ((prose[section] ??= {})[key] !== undefined) faults.push(`${file} repeats ${section}.${key}`);
@@ -253,16 +254,27 @@ function sharedResponse(name, names) {
   return ref('responses', name);
 }
 
+const conflictNames = new Map();
+
+function conflictResponse(command, names) {
+  const response = core.includes(command.name) ? explainedResponse(names) : problemResponse(names);
+  const key = JSON.stringify(response);
+  if (!conflictNames.has(key)) conflictNames.set(key, `${command.name}Conflict`);
+  components.responses[conflictNames.get(key)] = response;
+  return ref('responses', conflictNames.get(key));
+}
+
 function refusals(command) {
   const names = tables.outcomes.map(outcome => outcome.name).filter(
     name => (command.outcomes.includes(name) || tables.edge.includes(name)) && !edgeOnly.includes(name));
   const responses = {};
   for (const status of [...new Set(names.map(name => outcomeOf[name].status))].sort()) {
     const here = names.filter(name => outcomeOf[name].status === status);
-    if (status === 409 && core.includes(command.name)) responses[status] = explainedResponse(here);
+    const unavailable = `UnavailableTo${command.writes ? 'Write' : 'Read'}${here.includes('LockUnavailable') ? 'WithLocks' : ''}`;
+    if (status === 409) responses[status] = conflictResponse(command, here);
     else if (here.length === 1) responses[status] = sharedResponse(here[0], here);
-    else if (status === 503 && !here.includes('LockUnavailable')) responses[status] = sharedResponse(command.writes ? 'UnavailableToWrite' : 'UnavailableToRead', here);
-    else responses[status] = problemResponse(here);
+    else if (status === 503) responses[status] = sharedResponse(unavailable, here);
+    else faults.push(`the ${status} response of ${command.name} has no name`);
   }
   responses.default = sharedResponse('Transport', edgeOnly);
   return responses;
@@ -502,7 +514,7 @@ function commonComponents() {
   schemas.AnswerValue = answerValue();
   schemas.ErrorCode = errorCodes();
   schemas.RefusalReason = { type: 'string', description: 'The rule that refused the request.', enum: tables.reasons };
-  headers.RequestId = { description: "The request's id, for the operator's log.", schema: { type: 'string' } };
+  headers.RequestId = { description: "The request's id in the operator's log: the trace id of a valid `traceparent`, otherwise a random one.", schema: { type: 'string' } };
   headers.ETag = { description: 'For `If-None-Match` and, where supported, `If-Match`.', schema: { type: 'string' } };
   headers.ETagOfOnePiece = { description: 'For `If-None-Match`. Present only if the response is not streamed.', schema: { type: 'string' } };
   headers.ReadConsistency = { description: 'How fresh the response is: `authoritative`, `projection`, `hint`, `cut` or `unsealed-cut`. See `docs/api/as-of.md`.', schema: { type: 'string' } };
@@ -644,7 +656,18 @@ function checkWords() {
   for (const name of Object.keys(prose.outcomes)) if (outcomeOf[name] === undefined) faults.push(`there is no outcome ${name}`);
 }
 
+function coreDocument(whole) {
+  const { description, also } = words('coreDescription');
+  for (const name of also) if (!tables.commands.some(command => command.name === name)) faults.push(`there is no command ${name}`);
+  const made = subset(whole, [...core, ...also]);
+  made.info.description = `${description}\n${made.info.description}`;
+  return made;
+}
+
+const served = exact => `${JSON.stringify(withStandIns(olderDocument(prune(openResponses(exact)))), null, 1)}\n`;
+
 const described = document();
+const coreDescribed = coreDocument(described);
 const pages = tables.outcomes.map(outcome => [outcome.kebab, page(outcome)]);
 checkWords();
 if (faults.length > 0) {
@@ -656,5 +679,6 @@ const banner = '# Made by api/generate.mjs from the tables of the service and ap
 mkdirSync(join(out, 'problems'), { recursive: true });
 writeFileSync(join(out, 'openapi.yaml'), banner + yaml.stringify(described, { lineWidth: 120, blockQuote: 'literal', aliasDuplicateObjects: false }));
 writeFileSync(join(out, 'openapi-3.0.json'), `${JSON.stringify(olderDocument(described), null, 2)}\n`);
-writeFileSync(join(out, 'openapi.json'), `${JSON.stringify(olderDocument(prune(openResponses(described))), null, 1)}\n`);
+writeFileSync(join(out, 'openapi.json'), served(described));
+writeFileSync(join(out, 'openapi-core.json'), served(coreDescribed));
 for (const [kebab, body] of pages) writeFileSync(join(out, 'problems', `${kebab}.md`), body);

@@ -680,45 +680,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
-            - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
-            - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
-            - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
-            - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-              examples:
-                RetryableConflict:
-                  $ref: "#/components/examples/RetryableConflict"
-                OutcomeUnknown:
-                  $ref: "#/components/examples/OutcomeUnknown"
-                Refused:
-                  $ref: "#/components/examples/Refused"
-                SizeLimitExceeded:
-                  $ref: "#/components/examples/SizeLimitExceeded"
-                CommandDigestMismatch:
-                  $ref: "#/components/examples/CommandDigestMismatch"
+          $ref: "#/components/responses/NextStudyConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -803,80 +765,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
-            - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
-            - `Fenced`: The form or stage is being changed. Wait `Retry-After` seconds and send the same request with the same key.
-            - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
-            - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
-            - `PublicationInProgress`: A new version of this form is being published. Wait `Retry-After` seconds and send the same request with the same key.
-            - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
-            - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
-            - `AtCapacity`: All reviewer slots on this study are taken. One may become free. Keep the draft, offer another study. The same request may succeed once somebody withdraws.
-            - `EnoughReviewers`: This study has all the reviewers it needs. Keep the draft, offer another study.
-            - `StepLocked`: The study has not reached this step. Offer another study.
-            - `StageCompleted`: This stage is closed. What was typed is kept. Show `detail`. The change needs a change request.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/AtCapacity"
-                  - $ref: "#/components/schemas/EnoughReviewers"
-                  - $ref: "#/components/schemas/StepLocked"
-                  - $ref: "#/components/schemas/StageCompleted"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    AtCapacity: "#/components/schemas/AtCapacity"
-                    EnoughReviewers: "#/components/schemas/EnoughReviewers"
-                    StepLocked: "#/components/schemas/StepLocked"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-              examples:
-                RetryableConflict:
-                  $ref: "#/components/examples/RetryableConflict"
-                Locked:
-                  $ref: "#/components/examples/Locked"
-                Fenced:
-                  $ref: "#/components/examples/Fenced"
-                OutcomeUnknown:
-                  $ref: "#/components/examples/OutcomeUnknown"
-                Refused:
-                  $ref: "#/components/examples/Refused"
-                PublicationInProgress:
-                  $ref: "#/components/examples/PublicationInProgress"
-                SizeLimitExceeded:
-                  $ref: "#/components/examples/SizeLimitExceeded"
-                CommandDigestMismatch:
-                  $ref: "#/components/examples/CommandDigestMismatch"
-                AtCapacity:
-                  $ref: "#/components/examples/AtCapacity"
-                EnoughReviewers:
-                  $ref: "#/components/examples/EnoughReviewers"
-                StepLocked:
-                  $ref: "#/components/examples/StepLocked"
-                StageCompleted:
-                  $ref: "#/components/examples/StageCompleted"
+          $ref: "#/components/responses/ClaimStudyConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -965,45 +854,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
-            - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
-            - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
-            - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
-            - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-              examples:
-                RetryableConflict:
-                  $ref: "#/components/examples/RetryableConflict"
-                Locked:
-                  $ref: "#/components/examples/Locked"
-                OutcomeUnknown:
-                  $ref: "#/components/examples/OutcomeUnknown"
-                Refused:
-                  $ref: "#/components/examples/Refused"
-                SizeLimitExceeded:
-                  $ref: "#/components/examples/SizeLimitExceeded"
+          $ref: "#/components/responses/RenewClaimConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -1080,50 +931,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
-            - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
-            - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
-            - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
-            - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
-            - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-              examples:
-                RetryableConflict:
-                  $ref: "#/components/examples/RetryableConflict"
-                Locked:
-                  $ref: "#/components/examples/Locked"
-                OutcomeUnknown:
-                  $ref: "#/components/examples/OutcomeUnknown"
-                Refused:
-                  $ref: "#/components/examples/Refused"
-                SizeLimitExceeded:
-                  $ref: "#/components/examples/SizeLimitExceeded"
-                CommandDigestMismatch:
-                  $ref: "#/components/examples/CommandDigestMismatch"
+          $ref: "#/components/responses/LeaveClaimConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -1233,107 +1041,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: Another user or tab changed the data that this request was based on. The change was not applied. Keep the user's input. Load the current state, show both and let the user choose. Then send the new base with a new
-              `Idempotency-Key`. Never substitute the base automatically: that overwrites unseen work.
-            - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
-            - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
-            - `Fenced`: The form or stage is being changed. Wait `Retry-After` seconds and send the same request with the same key.
-            - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
-            - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
-            - `PublicationInProgress`: A new version of this form is being published. Wait `Retry-After` seconds and send the same request with the same key.
-            - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
-            - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
-            - `FormVersionNotRenderable`: The form version has questions that this service does not support. Show `detail`; load the form again after the service was updated.
-            - `DraftLeaseHeld`: The user has this draft open in another tab. The changes are stored as a conflict copy. Make the editor read-only and offer to take over, using `leaseGeneration`.
-            - `AtCapacity`: All reviewer slots on this study are taken. One may become free. Keep the draft, offer another study. The same request may succeed once somebody withdraws.
-            - `EnoughReviewers`: This study has all the reviewers it needs. Keep the draft, offer another study.
-            - `StepLocked`: The study has not reached this step. Offer another study.
-            - `StageCompleted`: This stage is closed. What was typed is kept. Show `detail`. The change needs a change request.
-            - `ValidationFailed`: Some values are invalid; nothing was saved. Mark each invalid field. `question` and `path` locate it in the form. `pointer` locates it in the request body, and is
-              empty for a missing or previously saved answer. Branch on `code` and show `message`.
-            - `LockNotHeld`: The token does not hold the study's lock. The request had no effect on the study. Stop the work that relied on the lock. Acquire it again and read the study again before you continue.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/FormVersionNotRenderable"
-                  - $ref: "#/components/schemas/DraftLeaseHeld"
-                  - $ref: "#/components/schemas/AtCapacity"
-                  - $ref: "#/components/schemas/EnoughReviewers"
-                  - $ref: "#/components/schemas/StepLocked"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
-                    DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
-                    AtCapacity: "#/components/schemas/AtCapacity"
-                    EnoughReviewers: "#/components/schemas/EnoughReviewers"
-                    StepLocked: "#/components/schemas/StepLocked"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
-              examples:
-                StaleBase:
-                  $ref: "#/components/examples/StaleBase"
-                RetryableConflict:
-                  $ref: "#/components/examples/RetryableConflict"
-                Locked:
-                  $ref: "#/components/examples/Locked"
-                Fenced:
-                  $ref: "#/components/examples/Fenced"
-                OutcomeUnknown:
-                  $ref: "#/components/examples/OutcomeUnknown"
-                Refused:
-                  $ref: "#/components/examples/Refused"
-                PublicationInProgress:
-                  $ref: "#/components/examples/PublicationInProgress"
-                SizeLimitExceeded:
-                  $ref: "#/components/examples/SizeLimitExceeded"
-                CommandDigestMismatch:
-                  $ref: "#/components/examples/CommandDigestMismatch"
-                FormVersionNotRenderable:
-                  $ref: "#/components/examples/FormVersionNotRenderable"
-                DraftLeaseHeld:
-                  $ref: "#/components/examples/DraftLeaseHeld"
-                AtCapacity:
-                  $ref: "#/components/examples/AtCapacity"
-                EnoughReviewers:
-                  $ref: "#/components/examples/EnoughReviewers"
-                StepLocked:
-                  $ref: "#/components/examples/StepLocked"
-                StageCompleted:
-                  $ref: "#/components/examples/StageCompleted"
-                ValidationFailed:
-                  $ref: "#/components/examples/ValidationFailed"
-                LockNotHeld:
-                  $ref: "#/components/examples/LockNotHeld"
+          $ref: "#/components/responses/SaveConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -1341,40 +1049,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: Save
@@ -1466,30 +1141,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
-            - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-              examples:
-                RetryableConflict:
-                  $ref: "#/components/examples/RetryableConflict"
-                Refused:
-                  $ref: "#/components/examples/Refused"
+          $ref: "#/components/responses/GetSessionConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -1580,112 +1232,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: Another user or tab changed the data that this request was based on. The change was not applied. Keep the user's input. Load the current state, show both and let the user choose. Then send the new base with a new
-              `Idempotency-Key`. Never substitute the base automatically: that overwrites unseen work.
-            - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
-            - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
-            - `Fenced`: The form or stage is being changed. Wait `Retry-After` seconds and send the same request with the same key.
-            - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
-            - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
-            - `PublicationInProgress`: A new version of this form is being published. Wait `Retry-After` seconds and send the same request with the same key.
-            - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
-            - `ConflictedLegacyAnswer`: An answer migrated from an older system has two values. Show the session's `conflictingAnswers`, and send the one that the person chooses, or withdraw the answer.
-            - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
-            - `FormVersionNotRenderable`: The form version has questions that this service does not support. Show `detail`; load the form again after the service was updated.
-            - `DraftLeaseHeld`: The user has this draft open in another tab. The changes are stored as a conflict copy. Make the editor read-only and offer to take over, using `leaseGeneration`.
-            - `AtCapacity`: All reviewer slots on this study are taken. One may become free. Keep the draft, offer another study. The same request may succeed once somebody withdraws.
-            - `EnoughReviewers`: This study has all the reviewers it needs. Keep the draft, offer another study.
-            - `StepLocked`: The study has not reached this step. Offer another study.
-            - `StageCompleted`: This stage is closed. What was typed is kept. Show `detail`. The change needs a change request.
-            - `ValidationFailed`: Some values are invalid; nothing was saved. Mark each invalid field. `question` and `path` locate it in the form. `pointer` locates it in the request body, and is
-              empty for a missing or previously saved answer. Branch on `code` and show `message`.
-            - `LockNotHeld`: The token does not hold the study's lock. The request had no effect on the study. Stop the work that relied on the lock. Acquire it again and read the study again before you continue.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/ConflictedLegacyAnswer"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/FormVersionNotRenderable"
-                  - $ref: "#/components/schemas/DraftLeaseHeld"
-                  - $ref: "#/components/schemas/AtCapacity"
-                  - $ref: "#/components/schemas/EnoughReviewers"
-                  - $ref: "#/components/schemas/StepLocked"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    ConflictedLegacyAnswer: "#/components/schemas/ConflictedLegacyAnswer"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
-                    DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
-                    AtCapacity: "#/components/schemas/AtCapacity"
-                    EnoughReviewers: "#/components/schemas/EnoughReviewers"
-                    StepLocked: "#/components/schemas/StepLocked"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
-              examples:
-                StaleBase:
-                  $ref: "#/components/examples/StaleBase"
-                RetryableConflict:
-                  $ref: "#/components/examples/RetryableConflict"
-                Locked:
-                  $ref: "#/components/examples/Locked"
-                Fenced:
-                  $ref: "#/components/examples/Fenced"
-                OutcomeUnknown:
-                  $ref: "#/components/examples/OutcomeUnknown"
-                Refused:
-                  $ref: "#/components/examples/Refused"
-                PublicationInProgress:
-                  $ref: "#/components/examples/PublicationInProgress"
-                SizeLimitExceeded:
-                  $ref: "#/components/examples/SizeLimitExceeded"
-                ConflictedLegacyAnswer:
-                  $ref: "#/components/examples/ConflictedLegacyAnswer"
-                CommandDigestMismatch:
-                  $ref: "#/components/examples/CommandDigestMismatch"
-                FormVersionNotRenderable:
-                  $ref: "#/components/examples/FormVersionNotRenderable"
-                DraftLeaseHeld:
-                  $ref: "#/components/examples/DraftLeaseHeld"
-                AtCapacity:
-                  $ref: "#/components/examples/AtCapacity"
-                EnoughReviewers:
-                  $ref: "#/components/examples/EnoughReviewers"
-                StepLocked:
-                  $ref: "#/components/examples/StepLocked"
-                StageCompleted:
-                  $ref: "#/components/examples/StageCompleted"
-                ValidationFailed:
-                  $ref: "#/components/examples/ValidationFailed"
-                LockNotHeld:
-                  $ref: "#/components/examples/LockNotHeld"
+          $ref: "#/components/responses/CompleteConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -1693,40 +1240,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: Complete
@@ -1815,82 +1329,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: Another user or tab changed the data that this request was based on. The change was not applied. Keep the user's input. Load the current state, show both and let the user choose. Then send the new base with a new
-              `Idempotency-Key`. Never substitute the base automatically: that overwrites unseen work.
-            - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
-            - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
-            - `Fenced`: The form or stage is being changed. Wait `Retry-After` seconds and send the same request with the same key.
-            - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
-            - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
-            - `PublicationInProgress`: A new version of this form is being published. Wait `Retry-After` seconds and send the same request with the same key.
-            - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
-            - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
-            - `StageCompleted`: This stage is closed. What was typed is kept. Show `detail`. The change needs a change request.
-            - `PreviewDigestChanged`: Nothing was published. Preview again and confirm the new impact, or publish without a preview.
-            - `ValidationFailed`: Some values are invalid; nothing was saved. Mark each invalid field. `question` and `path` locate it in the form. `pointer` locates it in the request body, and is
-              empty for a missing or previously saved answer. Branch on `code` and show `message`.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/PreviewDigestChanged"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    PreviewDigestChanged: "#/components/schemas/PreviewDigestChanged"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-              examples:
-                StaleBase:
-                  $ref: "#/components/examples/StaleBase"
-                RetryableConflict:
-                  $ref: "#/components/examples/RetryableConflict"
-                Locked:
-                  $ref: "#/components/examples/Locked"
-                Fenced:
-                  $ref: "#/components/examples/Fenced"
-                OutcomeUnknown:
-                  $ref: "#/components/examples/OutcomeUnknown"
-                Refused:
-                  $ref: "#/components/examples/Refused"
-                PublicationInProgress:
-                  $ref: "#/components/examples/PublicationInProgress"
-                SizeLimitExceeded:
-                  $ref: "#/components/examples/SizeLimitExceeded"
-                CommandDigestMismatch:
-                  $ref: "#/components/examples/CommandDigestMismatch"
-                StageCompleted:
-                  $ref: "#/components/examples/StageCompleted"
-                PreviewDigestChanged:
-                  $ref: "#/components/examples/PreviewDigestChanged"
-                ValidationFailed:
-                  $ref: "#/components/examples/ValidationFailed"
+          $ref: "#/components/responses/PublishFormConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -2042,60 +1481,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
-            - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
-            - `Fenced`: The form or stage is being changed. Wait `Retry-After` seconds and send the same request with the same key.
-            - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
-            - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
-            - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
-            - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
-            - `StageCompleted`: This stage is closed. What was typed is kept. Show `detail`. The change needs a change request.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-              examples:
-                RetryableConflict:
-                  $ref: "#/components/examples/RetryableConflict"
-                Locked:
-                  $ref: "#/components/examples/Locked"
-                Fenced:
-                  $ref: "#/components/examples/Fenced"
-                OutcomeUnknown:
-                  $ref: "#/components/examples/OutcomeUnknown"
-                Refused:
-                  $ref: "#/components/examples/Refused"
-                SizeLimitExceeded:
-                  $ref: "#/components/examples/SizeLimitExceeded"
-                CommandDigestMismatch:
-                  $ref: "#/components/examples/CommandDigestMismatch"
-                StageCompleted:
-                  $ref: "#/components/examples/StageCompleted"
+          $ref: "#/components/responses/CompleteStageConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -2173,37 +1559,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/CreateProjectConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -2276,25 +1632,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -2361,25 +1699,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -2439,40 +1759,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `InUse`: In use.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/InUse"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    InUse: "#/components/schemas/InUse"
+          $ref: "#/components/responses/DeleteProjectConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -2550,43 +1837,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/SetMemberConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -2664,25 +1915,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -2751,37 +1984,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/SetEnrolmentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -2857,37 +2060,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/SetEnrolmentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -2965,40 +2138,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/RequestDisclosureConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -3073,25 +2213,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -3163,40 +2285,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/RequestDisclosureConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -3275,37 +2364,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/SetEnrolmentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -3373,37 +2432,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/SetEnrolmentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -3487,25 +2516,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -3626,25 +2637,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -3772,34 +2765,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/ImportProjectConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -3944,43 +2910,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/SetMemberConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -4049,25 +2979,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -4130,37 +3042,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/SetNameConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -4220,34 +3102,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ErasePersonConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -4325,40 +3180,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/RequestDisclosureConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -4429,25 +3251,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -4511,40 +3315,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `AlreadyDecided`: Already decided.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/AlreadyDecided"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    AlreadyDecided: "#/components/schemas/AlreadyDecided"
+          $ref: "#/components/responses/RevokeInvitationConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -4620,40 +3391,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/RequestDisclosureConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -4727,34 +3465,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ErasePersonConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -4820,25 +3531,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -4898,25 +3591,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -4976,40 +3651,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `AlreadyDecided`: Already decided.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/AlreadyDecided"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    AlreadyDecided: "#/components/schemas/AlreadyDecided"
+          $ref: "#/components/responses/RevokeInvitationConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -5074,40 +3716,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `AlreadyDecided`: Already decided.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/AlreadyDecided"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    AlreadyDecided: "#/components/schemas/AlreadyDecided"
+          $ref: "#/components/responses/RevokeInvitationConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -5181,34 +3790,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ErasePersonConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -5278,37 +3860,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/SetNameConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -5379,34 +3931,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ErasePersonConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -5475,34 +4000,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ErasePersonConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -5573,34 +4071,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ErasePersonConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -5674,37 +4145,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/SetNameConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -5766,34 +4207,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ErasePersonConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -5861,34 +4275,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ErasePersonConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -5958,34 +4345,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ErasePersonConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -6056,25 +4416,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -6127,34 +4469,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ErasePersonConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -6216,34 +4531,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ErasePersonConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -6307,34 +4595,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ErasePersonConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -6408,34 +4669,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ErasePersonConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -6498,34 +4732,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ErasePersonConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -6599,34 +4806,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ErasePersonConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -6705,25 +4885,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -6783,25 +4945,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -6867,25 +5011,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -6940,34 +5066,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ErasePersonConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -7028,34 +5127,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ErasePersonConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -7127,34 +5199,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ErasePersonConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -7227,34 +5272,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ErasePersonConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -7326,25 +5344,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -7413,34 +5413,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ErasePersonConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -7504,25 +5477,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -7588,37 +5543,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/SetNameConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -7677,34 +5602,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ErasePersonConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -7768,25 +5666,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -7871,37 +5751,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/SetNameConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -7995,40 +5845,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/RequestDisclosureConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -8108,25 +5925,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -8201,25 +6000,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -8346,43 +6127,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `InUse`: In use.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/InUse"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    InUse: "#/components/schemas/InUse"
+          $ref: "#/components/responses/DeleteStageConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -8464,43 +6209,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/SetMemberConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -8594,25 +6303,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -8684,25 +6375,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -8831,46 +6504,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `PublicationInProgress`: A publication is running.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
+          $ref: "#/components/responses/PreviewFormConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -9007,46 +6641,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `PublicationInProgress`: A publication is running.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
+          $ref: "#/components/responses/PreviewFormConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -9195,49 +6790,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/ReviseFormPolicyConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -9387,49 +6940,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/ReviseFormPolicyConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -9508,43 +7019,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/SetMemberConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -9622,43 +7097,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/SetMemberConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -9736,43 +7175,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/SetMemberConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -9846,25 +7249,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -9934,40 +7319,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/RequestDisclosureConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -10044,25 +7396,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -10133,25 +7467,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -10221,43 +7537,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/CreateStageConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -10337,25 +7617,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -10424,25 +7686,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -10571,43 +7815,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `InUse`: In use.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/InUse"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    InUse: "#/components/schemas/InUse"
+          $ref: "#/components/responses/DeleteStageConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -10755,52 +7963,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-            - `InUse`: In use.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/InUse"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    InUse: "#/components/schemas/InUse"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/PublishStageSettingsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -10881,40 +8044,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/RequestDisclosureConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -10990,25 +8120,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -11091,40 +8203,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/AddStudiesConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -11291,25 +8370,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -11442,28 +8503,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ExportStudyListCsvConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -11592,28 +8632,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ExportStudyListCsvConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -11752,28 +8771,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ExportStudyListCsvConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -11865,25 +8863,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -11962,46 +8942,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/CorrectStudyConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -12009,40 +8950,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: CorrectStudy
@@ -12185,49 +9093,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-            - `StudyBusy`: Somebody is working on the study.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/StudyBusy"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    StudyBusy: "#/components/schemas/StudyBusy"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/MergeStudyConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -12375,49 +9241,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-            - `StudyBusy`: Somebody is working on the study.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/StudyBusy"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    StudyBusy: "#/components/schemas/StudyBusy"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/MergeStudyConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -12499,52 +9323,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-            - `StudyBusy`: Somebody is working on the study.
-            - `ValidationFailed`: The content is not valid.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/StudyBusy"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    StudyBusy: "#/components/schemas/StudyBusy"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/RemoveStudyConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -12552,40 +9331,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: RemoveStudy
@@ -12661,52 +9407,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-            - `StudyBusy`: Somebody is working on the study.
-            - `ValidationFailed`: The content is not valid.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/StudyBusy"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    StudyBusy: "#/components/schemas/StudyBusy"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/RemoveStudyConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -12714,40 +9415,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: RestoreStudy
@@ -12824,25 +9492,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -12914,25 +9564,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -13068,37 +9700,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/SetEnrolmentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -13188,25 +9790,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -13342,49 +9926,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-            - `StudyBusy`: Somebody is working on the study.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/StudyBusy"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    StudyBusy: "#/components/schemas/StudyBusy"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/MergeStudyConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -13464,37 +10006,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/SetEnrolmentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -13565,25 +10077,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -13652,37 +10146,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/SetEnrolmentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -13750,25 +10214,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -13839,25 +10285,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -13925,37 +10353,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/SetEnrolmentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -14033,40 +10431,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/SplitCitationConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -14144,34 +10509,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/AcquireLockConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -14181,40 +10519,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: AcquireLock
@@ -14279,25 +10584,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -14305,34 +10592,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToReadWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: GetLock
@@ -14393,34 +10653,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/AcquireLockConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -14428,40 +10661,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: RenewLock
@@ -14525,34 +10725,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/AcquireLockConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -14560,40 +10733,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: ReleaseLock
@@ -14659,25 +10799,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -14748,31 +10870,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/StageLockHomesConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -14847,31 +10945,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/StageLockHomesConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -14946,31 +11020,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/StageLockHomesConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -14978,40 +11028,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: ActivateLockHomes
@@ -15084,25 +11101,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -15195,46 +11194,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/UploadFileConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -15242,40 +11202,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: UploadFile
@@ -15353,25 +11280,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -15493,25 +11402,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -15574,40 +11465,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/DeleteFileConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -15615,40 +11473,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: DeleteFile
@@ -15711,25 +11536,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -15812,25 +11619,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -15909,25 +11698,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -16005,25 +11776,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -16092,37 +11845,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/CreateProjectConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -16193,25 +11916,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -16278,34 +11983,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/ImportProjectConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -16380,37 +12058,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/CreateProjectConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -16480,25 +12128,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -16703,40 +12333,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/RequestDisclosureConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -16878,43 +12475,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/CreateStageConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -17005,25 +12566,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -17097,25 +12640,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -17276,40 +12801,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/RequestDisclosureConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -17401,25 +12893,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -17549,40 +13023,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/RequestDisclosureConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -17658,40 +13099,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/RequestDisclosureConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -17770,25 +13178,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -18051,49 +13441,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `FormVersionNotRenderable`: This form version cannot be shown.
-            - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/FormVersionNotRenderable"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/LoadExternalDataConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -18240,43 +13588,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
+          $ref: "#/components/responses/AdoptStageConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -18352,25 +13664,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -18441,25 +13735,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -18531,25 +13807,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -18636,25 +13894,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -18740,25 +13980,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -18820,40 +14042,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `AlreadyDecided`: Already decided.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/AlreadyDecided"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    AlreadyDecided: "#/components/schemas/AlreadyDecided"
+          $ref: "#/components/responses/RevokeInvitationConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -18959,70 +14148,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `PublicationInProgress`: A publication is running.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `FormVersionNotRenderable`: This form version cannot be shown.
-            - `DraftLeaseHeld`: Being edited in another tab.
-            - `AtCapacity`: No reviewer slot is free.
-            - `EnoughReviewers`: Enough reviewers.
-            - `StepLocked`: Not open yet.
-            - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: The content is not valid.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/FormVersionNotRenderable"
-                  - $ref: "#/components/schemas/DraftLeaseHeld"
-                  - $ref: "#/components/schemas/AtCapacity"
-                  - $ref: "#/components/schemas/EnoughReviewers"
-                  - $ref: "#/components/schemas/StepLocked"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
-                    DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
-                    AtCapacity: "#/components/schemas/AtCapacity"
-                    EnoughReviewers: "#/components/schemas/EnoughReviewers"
-                    StepLocked: "#/components/schemas/StepLocked"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/FixConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -19030,40 +14156,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: Fix
@@ -19169,70 +14262,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `PublicationInProgress`: A publication is running.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `FormVersionNotRenderable`: This form version cannot be shown.
-            - `DraftLeaseHeld`: Being edited in another tab.
-            - `AtCapacity`: No reviewer slot is free.
-            - `EnoughReviewers`: Enough reviewers.
-            - `StepLocked`: Not open yet.
-            - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: The content is not valid.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/FormVersionNotRenderable"
-                  - $ref: "#/components/schemas/DraftLeaseHeld"
-                  - $ref: "#/components/schemas/AtCapacity"
-                  - $ref: "#/components/schemas/EnoughReviewers"
-                  - $ref: "#/components/schemas/StepLocked"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
-                    DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
-                    AtCapacity: "#/components/schemas/AtCapacity"
-                    EnoughReviewers: "#/components/schemas/EnoughReviewers"
-                    StepLocked: "#/components/schemas/StepLocked"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/FixConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -19240,40 +14270,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: DuplicateUnit
@@ -19369,70 +14366,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `PublicationInProgress`: A publication is running.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `FormVersionNotRenderable`: This form version cannot be shown.
-            - `DraftLeaseHeld`: Being edited in another tab.
-            - `AtCapacity`: No reviewer slot is free.
-            - `EnoughReviewers`: Enough reviewers.
-            - `StepLocked`: Not open yet.
-            - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: The content is not valid.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/FormVersionNotRenderable"
-                  - $ref: "#/components/schemas/DraftLeaseHeld"
-                  - $ref: "#/components/schemas/AtCapacity"
-                  - $ref: "#/components/schemas/EnoughReviewers"
-                  - $ref: "#/components/schemas/StepLocked"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
-                    DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
-                    AtCapacity: "#/components/schemas/AtCapacity"
-                    EnoughReviewers: "#/components/schemas/EnoughReviewers"
-                    StepLocked: "#/components/schemas/StepLocked"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/FixConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -19440,40 +14374,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: Upgrade
@@ -19566,55 +14467,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `DraftLeaseHeld`: Being edited in another tab.
-            - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: The content is not valid.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/DraftLeaseHeld"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/WithdrawConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -19622,40 +14475,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: Withdraw
@@ -19743,55 +14563,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `DraftLeaseHeld`: Being edited in another tab.
-            - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: The content is not valid.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/DraftLeaseHeld"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/WithdrawConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -19799,40 +14571,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: ReleasePlace
@@ -19913,37 +14652,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/CreateProjectConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -20027,25 +14736,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -20120,25 +14811,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -20213,25 +14886,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -20307,25 +14962,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -20401,25 +15038,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -20493,25 +15112,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -20584,25 +15185,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -20682,25 +15265,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -20779,25 +15344,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -20890,43 +15437,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `DraftLeaseHeld`: Being edited in another tab.
-            - `StaleAutosave`: The session has a newer version.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/DraftLeaseHeld"
-                  - $ref: "#/components/schemas/StaleAutosave"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
-                    StaleAutosave: "#/components/schemas/StaleAutosave"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/PutDraftConflict"
         "412":
           $ref: "#/components/responses/PreconditionFailed"
         "413":
@@ -21028,43 +15539,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `DraftLeaseHeld`: Being edited in another tab.
-            - `StaleAutosave`: The session has a newer version.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/DraftLeaseHeld"
-                  - $ref: "#/components/schemas/StaleAutosave"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
-                    StaleAutosave: "#/components/schemas/StaleAutosave"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/PutDraftConflict"
         "412":
           $ref: "#/components/responses/PreconditionFailed"
         "413":
@@ -21154,40 +15629,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `DraftLeaseHeld`: Being edited in another tab.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/DraftLeaseHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
+          $ref: "#/components/responses/DiscardDraftConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -21268,37 +15710,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `DraftLeaseHeld`: Being edited in another tab.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/DraftLeaseHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
+          $ref: "#/components/responses/RenewDraftLeaseConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -21383,37 +15795,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/TakeOverDraftConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -21495,25 +15877,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -21590,25 +15954,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -21686,40 +16032,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `DraftLeaseHeld`: Being edited in another tab.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/DraftLeaseHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
+          $ref: "#/components/responses/DiscardDraftConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -21795,34 +16108,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/ImportProjectConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -21897,25 +16183,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -21982,34 +16250,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/ImportProjectConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -22083,34 +16324,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/ImportProjectConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -22184,37 +16398,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/SetEnrolmentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -22291,37 +16475,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/SetEnrolmentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -22406,25 +16560,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -22498,25 +16634,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -22589,49 +16707,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/ReviseFormPolicyConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -22713,25 +16789,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -22797,28 +16855,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ExportStudyListCsvConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -22894,40 +16931,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/RequestDisclosureConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -23009,25 +17013,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -23099,25 +17085,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -23244,43 +17212,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `InUse`: In use.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/InUse"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    InUse: "#/components/schemas/InUse"
+          $ref: "#/components/responses/DeleteStageConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -23364,46 +17296,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/EditProfileConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -23484,55 +17377,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `PublicationInProgress`: A publication is running.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-            - `PreviewDigestChanged`: The impact has changed.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/PreviewDigestChanged"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    PreviewDigestChanged: "#/components/schemas/PreviewDigestChanged"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/PublishProfileConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -23617,25 +17462,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -23708,64 +17535,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `PublicationInProgress`: A publication is running.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `AtCapacity`: No reviewer slot is free.
-            - `EnoughReviewers`: Enough reviewers.
-            - `StepLocked`: Not open yet.
-            - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: The content is not valid.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/AtCapacity"
-                  - $ref: "#/components/schemas/EnoughReviewers"
-                  - $ref: "#/components/schemas/StepLocked"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    AtCapacity: "#/components/schemas/AtCapacity"
-                    EnoughReviewers: "#/components/schemas/EnoughReviewers"
-                    StepLocked: "#/components/schemas/StepLocked"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/DecideConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -23773,40 +17543,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: Decide
@@ -23897,73 +17634,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `PublicationInProgress`: A publication is running.
-            - `SizeLimitExceeded`: Too large.
-            - `ConflictedLegacyAnswer`: A migrated answer has two values.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `FormVersionNotRenderable`: This form version cannot be shown.
-            - `DraftLeaseHeld`: Being edited in another tab.
-            - `AtCapacity`: No reviewer slot is free.
-            - `EnoughReviewers`: Enough reviewers.
-            - `StepLocked`: Not open yet.
-            - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: The content is not valid.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/ConflictedLegacyAnswer"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/FormVersionNotRenderable"
-                  - $ref: "#/components/schemas/DraftLeaseHeld"
-                  - $ref: "#/components/schemas/AtCapacity"
-                  - $ref: "#/components/schemas/EnoughReviewers"
-                  - $ref: "#/components/schemas/StepLocked"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    ConflictedLegacyAnswer: "#/components/schemas/ConflictedLegacyAnswer"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
-                    DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
-                    AtCapacity: "#/components/schemas/AtCapacity"
-                    EnoughReviewers: "#/components/schemas/EnoughReviewers"
-                    StepLocked: "#/components/schemas/StepLocked"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/CompleteAndDecideConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -23971,40 +17642,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: CompleteAndDecide
@@ -24093,52 +17731,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: The content is not valid.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/AdjudicateConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -24146,40 +17739,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: Adjudicate
@@ -24256,49 +17816,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/WithdrawVoteConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -24306,40 +17824,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: WithdrawVote
@@ -24416,49 +17901,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/WithdrawVoteConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -24466,40 +17909,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: WithdrawAdjudication
@@ -24578,25 +17988,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -24680,25 +18072,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -24778,25 +18152,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -24880,25 +18236,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -24964,25 +18302,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -25054,43 +18374,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/SetMemberConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -25192,28 +18476,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/GetRankingConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -25356,49 +18619,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/ReviseFormPolicyConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -25545,46 +18766,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
+          $ref: "#/components/responses/ReopenScreeningConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -25670,25 +18852,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -25763,25 +18927,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -25857,40 +19003,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `PublicationInProgress`: A publication is running.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/NextTaskConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -25977,55 +19090,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `PublicationInProgress`: A publication is running.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `TaskHeld`: Held by somebody else.
-            - `StepLocked`: Not open yet.
-            - `StageCompleted`: The stage is completed.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/TaskHeld"
-                  - $ref: "#/components/schemas/StepLocked"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    TaskHeld: "#/components/schemas/TaskHeld"
-                    StepLocked: "#/components/schemas/StepLocked"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/StartTaskConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -26033,40 +19098,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: StartTask
@@ -26151,43 +19183,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/ReleaseTaskConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -26195,40 +19191,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: ReleaseTask
@@ -26314,58 +19277,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `PublicationInProgress`: A publication is running.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `TaskHeld`: Held by somebody else.
-            - `StepLocked`: Not open yet.
-            - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: The content is not valid.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/TaskHeld"
-                  - $ref: "#/components/schemas/StepLocked"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    TaskHeld: "#/components/schemas/TaskHeld"
-                    StepLocked: "#/components/schemas/StepLocked"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/AssignTaskConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -26373,40 +19285,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: AssignTask
@@ -26504,31 +19383,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `FormVersionNotRenderable`: This form version cannot be shown.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/FormVersionNotRenderable"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
+          $ref: "#/components/responses/GetComparisonConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -26603,34 +19458,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/PutReconciliationDraftConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -26725,64 +19553,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `PublicationInProgress`: A publication is running.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `FormVersionNotRenderable`: This form version cannot be shown.
-            - `TaskHeld`: Held by somebody else.
-            - `StepLocked`: Not open yet.
-            - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: The content is not valid.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/FormVersionNotRenderable"
-                  - $ref: "#/components/schemas/TaskHeld"
-                  - $ref: "#/components/schemas/StepLocked"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
-                    TaskHeld: "#/components/schemas/TaskHeld"
-                    StepLocked: "#/components/schemas/StepLocked"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/SaveReconciliationConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -26790,40 +19561,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: SaveReconciliation
@@ -26922,64 +19660,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `PublicationInProgress`: A publication is running.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `FormVersionNotRenderable`: This form version cannot be shown.
-            - `TaskHeld`: Held by somebody else.
-            - `StepLocked`: Not open yet.
-            - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: The content is not valid.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/FormVersionNotRenderable"
-                  - $ref: "#/components/schemas/TaskHeld"
-                  - $ref: "#/components/schemas/StepLocked"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
-                    TaskHeld: "#/components/schemas/TaskHeld"
-                    StepLocked: "#/components/schemas/StepLocked"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/SaveReconciliationConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -26987,40 +19668,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: CompleteReconciliation
@@ -27166,37 +19814,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/SetEnrolmentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -27290,25 +19908,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -27389,55 +19989,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `PublicationInProgress`: A publication is running.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: The content is not valid.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/RetractGoldConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -27445,40 +19997,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: RetractGold
@@ -27554,37 +20073,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/SetEnrolmentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -27674,58 +20163,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `PublicationInProgress`: A publication is running.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `TaskHeld`: Held by somebody else.
-            - `StepLocked`: Not open yet.
-            - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: The content is not valid.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/TaskHeld"
-                  - $ref: "#/components/schemas/StepLocked"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    TaskHeld: "#/components/schemas/TaskHeld"
-                    StepLocked: "#/components/schemas/StepLocked"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/AssignTaskConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -27733,40 +20171,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: RequestReview
@@ -27841,25 +20246,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -27940,58 +20327,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `PublicationInProgress`: A publication is running.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StepLocked`: Not open yet.
-            - `StageCompleted`: The stage is completed.
-            - `ValidationFailed`: The content is not valid.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StepLocked"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StepLocked: "#/components/schemas/StepLocked"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/RaiseQueryConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -27999,40 +20335,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: RaiseQuery
@@ -28125,25 +20428,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -28223,58 +20508,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `PublicationInProgress`: A publication is running.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `TaskHeld`: Held by somebody else.
-            - `StepLocked`: Not open yet.
-            - `StageCompleted`: The stage is completed.
-            - `AlreadyDecided`: Already decided.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/TaskHeld"
-                  - $ref: "#/components/schemas/StepLocked"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/AlreadyDecided"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    TaskHeld: "#/components/schemas/TaskHeld"
-                    StepLocked: "#/components/schemas/StepLocked"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    AlreadyDecided: "#/components/schemas/AlreadyDecided"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/ClaimQueryConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -28282,40 +20516,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: ClaimQuery
@@ -28406,61 +20607,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `PublicationInProgress`: A publication is running.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `TaskHeld`: Held by somebody else.
-            - `StepLocked`: Not open yet.
-            - `StageCompleted`: The stage is completed.
-            - `AlreadyDecided`: Already decided.
-            - `ValidationFailed`: The content is not valid.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/TaskHeld"
-                  - $ref: "#/components/schemas/StepLocked"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/AlreadyDecided"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    TaskHeld: "#/components/schemas/TaskHeld"
-                    StepLocked: "#/components/schemas/StepLocked"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    AlreadyDecided: "#/components/schemas/AlreadyDecided"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/ResolveQueryConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -28468,40 +20615,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: ResolveQuery
@@ -28581,46 +20695,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/LinkReportConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -28628,40 +20703,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: LinkReport
@@ -28735,43 +20777,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/UnlinkReportConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -28779,40 +20785,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: UnlinkReport
@@ -28881,25 +20854,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -28961,25 +20916,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -29048,37 +20985,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/SetEnrolmentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -29199,25 +21106,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -29325,25 +21214,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -29441,25 +21312,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -29609,25 +21462,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -29721,40 +21556,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/RequestDisclosureConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -29825,25 +21627,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -29917,40 +21701,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/RecordExternalStepConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -30021,25 +21772,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -30103,25 +21836,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -30191,40 +21906,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/RecordExternalStepConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -30303,49 +21985,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `StageCompleted`: The stage is completed.
-            - `LockNotHeld`: The lock is not held.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/StageCompleted"
-                  - $ref: "#/components/schemas/LockNotHeld"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    StageCompleted: "#/components/schemas/StageCompleted"
-                    LockNotHeld: "#/components/schemas/LockNotHeld"
+          $ref: "#/components/responses/WithdrawVoteConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -30353,40 +21993,7 @@ paths:
         "429":
           $ref: "#/components/responses/Busy"
         "503":
-          description: |-
-            - `StoreUnavailable`: The store is unavailable.
-            - `StoreFull`: The store is full.
-            - `StoreCorrupt`: A stored record cannot be read.
-            - `ClockDrift`: The clock is wrong.
-            - `LockUnavailable`: Locking is unavailable.
-            - `Draining`: Shutting down.
-            - `OutOfMemory`: Out of memory.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StoreUnavailable"
-                  - $ref: "#/components/schemas/StoreFull"
-                  - $ref: "#/components/schemas/StoreCorrupt"
-                  - $ref: "#/components/schemas/ClockDrift"
-                  - $ref: "#/components/schemas/LockUnavailable"
-                  - $ref: "#/components/schemas/Draining"
-                  - $ref: "#/components/schemas/OutOfMemory"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StoreUnavailable: "#/components/schemas/StoreUnavailable"
-                    StoreFull: "#/components/schemas/StoreFull"
-                    StoreCorrupt: "#/components/schemas/StoreCorrupt"
-                    ClockDrift: "#/components/schemas/ClockDrift"
-                    LockUnavailable: "#/components/schemas/LockUnavailable"
-                    Draining: "#/components/schemas/Draining"
-                    OutOfMemory: "#/components/schemas/OutOfMemory"
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
         default:
           $ref: "#/components/responses/Transport"
       x-command: SetRetrieval
@@ -30457,25 +22064,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -30544,31 +22133,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `FormVersionNotRenderable`: This form version cannot be shown.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/FormVersionNotRenderable"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
+          $ref: "#/components/responses/GetComparisonConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -30660,40 +22225,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/RequestDisclosureConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -30776,25 +22308,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -30867,25 +22381,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -30960,25 +22456,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -31046,40 +22524,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/SplitCitationConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -31147,40 +22592,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/RequestDisclosureConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -31253,25 +22665,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -31353,31 +22747,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -31443,31 +22813,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -31580,31 +22926,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -31702,31 +23024,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -31828,31 +23126,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -31954,31 +23228,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -32081,25 +23331,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -32173,43 +23405,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/SetMemberConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -32294,43 +23490,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/SetMemberConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -32409,40 +23569,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/RecordExternalStepConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -32520,43 +23647,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `AlreadyDecided`: Already decided.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/AlreadyDecided"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    AlreadyDecided: "#/components/schemas/AlreadyDecided"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/AcceptFindingConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -32633,37 +23724,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/SetEnrolmentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -32769,25 +23830,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -32878,43 +23921,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/SetMemberConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -33004,43 +24011,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/SetMemberConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -33118,40 +24089,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/RecordExternalStepConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -33239,43 +24177,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/SetMemberConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -33360,43 +24262,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/SetMemberConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -33479,25 +24345,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -33571,40 +24419,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/RequestDisclosureConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -33689,43 +24504,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/SetMemberConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -33803,40 +24582,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/RecordExternalStepConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -33929,43 +24675,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/SetMemberConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -34045,43 +24755,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `AlreadyDecided`: Already decided.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/AlreadyDecided"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    AlreadyDecided: "#/components/schemas/AlreadyDecided"
+          $ref: "#/components/responses/ConfirmRatingConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -34160,40 +24834,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/RecordExternalStepConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -34277,70 +24918,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `PublicationInProgress`: A publication is running.
-            - `SizeLimitExceeded`: Too large.
-            - `ConflictedLegacyAnswer`: A migrated answer has two values.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `FormVersionNotRenderable`: This form version cannot be shown.
-            - `DraftLeaseHeld`: Being edited in another tab.
-            - `AtCapacity`: No reviewer slot is free.
-            - `EnoughReviewers`: Enough reviewers.
-            - `StepLocked`: Not open yet.
-            - `InUse`: In use.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/ConflictedLegacyAnswer"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/FormVersionNotRenderable"
-                  - $ref: "#/components/schemas/DraftLeaseHeld"
-                  - $ref: "#/components/schemas/AtCapacity"
-                  - $ref: "#/components/schemas/EnoughReviewers"
-                  - $ref: "#/components/schemas/StepLocked"
-                  - $ref: "#/components/schemas/InUse"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    ConflictedLegacyAnswer: "#/components/schemas/ConflictedLegacyAnswer"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
-                    DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
-                    AtCapacity: "#/components/schemas/AtCapacity"
-                    EnoughReviewers: "#/components/schemas/EnoughReviewers"
-                    StepLocked: "#/components/schemas/StepLocked"
-                    InUse: "#/components/schemas/InUse"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/RequestChangeConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -34430,25 +25008,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -34524,25 +25084,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -34611,73 +25153,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `StaleBase`: The base version has changed.
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `PublicationInProgress`: A publication is running.
-            - `SizeLimitExceeded`: Too large.
-            - `ConflictedLegacyAnswer`: A migrated answer has two values.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `FormVersionNotRenderable`: This form version cannot be shown.
-            - `DraftLeaseHeld`: Being edited in another tab.
-            - `AtCapacity`: No reviewer slot is free.
-            - `EnoughReviewers`: Enough reviewers.
-            - `StepLocked`: Not open yet.
-            - `InUse`: In use.
-            - `AlreadyDecided`: Already decided.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/StaleBase"
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/PublicationInProgress"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/ConflictedLegacyAnswer"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/FormVersionNotRenderable"
-                  - $ref: "#/components/schemas/DraftLeaseHeld"
-                  - $ref: "#/components/schemas/AtCapacity"
-                  - $ref: "#/components/schemas/EnoughReviewers"
-                  - $ref: "#/components/schemas/StepLocked"
-                  - $ref: "#/components/schemas/InUse"
-                  - $ref: "#/components/schemas/AlreadyDecided"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    StaleBase: "#/components/schemas/StaleBase"
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    PublicationInProgress: "#/components/schemas/PublicationInProgress"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    ConflictedLegacyAnswer: "#/components/schemas/ConflictedLegacyAnswer"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
-                    DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
-                    AtCapacity: "#/components/schemas/AtCapacity"
-                    EnoughReviewers: "#/components/schemas/EnoughReviewers"
-                    StepLocked: "#/components/schemas/StepLocked"
-                    InUse: "#/components/schemas/InUse"
-                    AlreadyDecided: "#/components/schemas/AlreadyDecided"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/ApproveChangeConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -34767,40 +25243,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `AlreadyDecided`: Already decided.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/AlreadyDecided"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    AlreadyDecided: "#/components/schemas/AlreadyDecided"
+          $ref: "#/components/responses/RevokeInvitationConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -34874,25 +25317,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -34947,25 +25372,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -35022,25 +25429,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -35101,37 +25490,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/SetEnrolmentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -35208,25 +25567,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -35310,40 +25651,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `InUse`: In use.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/InUse"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    InUse: "#/components/schemas/InUse"
+          $ref: "#/components/responses/DeleteProjectConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -35433,28 +25741,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ExportStudyListCsvConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -35525,40 +25812,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/RequestDisclosureConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -35635,40 +25889,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/RequestDisclosureConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -35746,25 +25967,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -35825,37 +26028,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/SetEnrolmentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -35940,25 +26113,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -36021,34 +26176,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ErasePersonConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -36113,25 +26241,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -36193,34 +26303,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ErasePersonConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -36297,25 +26380,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -36371,34 +26436,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/ErasePersonConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -36539,40 +26577,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `Fenced`: A definition is changing.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/Fenced"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    Fenced: "#/components/schemas/Fenced"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          $ref: "#/components/responses/SplitCitationConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -36705,31 +26710,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -36858,31 +26839,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -37004,31 +26961,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -37169,31 +27102,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -37313,31 +27222,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -37457,31 +27342,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -37572,31 +27433,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -37686,31 +27523,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -37803,31 +27616,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -37941,31 +27730,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -38056,31 +27821,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -38196,31 +27937,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -38321,31 +28038,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -38454,31 +28147,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -38590,31 +28259,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -38728,31 +28373,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -38849,31 +28470,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -38964,31 +28561,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -39073,31 +28646,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -39183,31 +28732,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -39294,31 +28819,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -39404,31 +28905,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -39515,31 +28992,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -39629,31 +29082,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -39743,31 +29172,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -39854,31 +29259,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -39956,31 +29337,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -40079,31 +29436,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -40198,31 +29531,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -40325,31 +29634,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -40454,31 +29739,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -40580,31 +29841,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -40708,31 +29945,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -40816,31 +30029,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -40924,31 +30113,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -41032,31 +30197,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -41140,31 +30281,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -41264,31 +30381,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -41358,31 +30451,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -41480,31 +30549,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -41598,31 +30643,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -41725,31 +30746,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -41836,31 +30833,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -41983,31 +30956,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -42106,31 +31055,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -42238,31 +31163,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -42338,31 +31239,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -42480,31 +31357,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -42611,31 +31464,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -42725,31 +31554,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -42839,31 +31644,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -42953,31 +31734,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -43060,31 +31817,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -43167,31 +31900,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -43268,31 +31977,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `AsOfTooRecent`: That time is too recent.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/AsOfTooRecent"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+          $ref: "#/components/responses/GetVersionContentConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -43376,25 +32061,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -43465,25 +32132,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -43548,25 +32197,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Refused`: Not allowed.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Refused"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Refused: "#/components/schemas/Refused"
+          $ref: "#/components/responses/ListProjectsConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -43634,40 +32265,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `Locked`: The study is being updated in bulk.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-            - `CommandDigestMismatch`: The Idempotency-Key was used before.
-            - `ValidationFailed`: The content is not valid.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/Locked"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                  - $ref: "#/components/schemas/CommandDigestMismatch"
-                  - $ref: "#/components/schemas/ValidationFailed"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    Locked: "#/components/schemas/Locked"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                    CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                    ValidationFailed: "#/components/schemas/ValidationFailed"
+          $ref: "#/components/responses/RequestDisclosureConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -43727,31 +32325,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: |-
-            - `RetryableConflict`: Busy.
-            - `OutcomeUnknown`: The result is not known yet.
-            - `Refused`: Not allowed.
-            - `SizeLimitExceeded`: Too large.
-          headers:
-            X-Request-Id:
-              $ref: "#/components/headers/RequestId"
-            Retry-After:
-              $ref: "#/components/headers/RetryAfter"
-          content:
-            application/problem+json:
-              schema:
-                oneOf:
-                  - $ref: "#/components/schemas/RetryableConflict"
-                  - $ref: "#/components/schemas/OutcomeUnknown"
-                  - $ref: "#/components/schemas/Refused"
-                  - $ref: "#/components/schemas/SizeLimitExceeded"
-                discriminator:
-                  propertyName: outcome
-                  mapping:
-                    RetryableConflict: "#/components/schemas/RetryableConflict"
-                    OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                    Refused: "#/components/schemas/Refused"
-                    SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          $ref: "#/components/responses/StageLockHomesConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -67737,6 +56311,314 @@ components:
         type: string
         format: uuid
   responses:
+    AcceptFindingConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `AlreadyDecided`: Already decided.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/AlreadyDecided"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                AlreadyDecided: "#/components/schemas/AlreadyDecided"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+    AcquireLockConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `LockNotHeld`: The lock is not held.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/LockNotHeld"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                LockNotHeld: "#/components/schemas/LockNotHeld"
+    AddStudiesConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+    AdjudicateConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `StageCompleted`: The stage is completed.
+        - `ValidationFailed`: The content is not valid.
+        - `LockNotHeld`: The lock is not held.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/ValidationFailed"
+              - $ref: "#/components/schemas/LockNotHeld"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+                LockNotHeld: "#/components/schemas/LockNotHeld"
+    AdoptStageConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `StageCompleted`: The stage is completed.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/StageCompleted"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                StageCompleted: "#/components/schemas/StageCompleted"
+    ApproveChangeConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `PublicationInProgress`: A publication is running.
+        - `SizeLimitExceeded`: Too large.
+        - `ConflictedLegacyAnswer`: A migrated answer has two values.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `FormVersionNotRenderable`: This form version cannot be shown.
+        - `DraftLeaseHeld`: Being edited in another tab.
+        - `AtCapacity`: No reviewer slot is free.
+        - `EnoughReviewers`: Enough reviewers.
+        - `StepLocked`: Not open yet.
+        - `InUse`: In use.
+        - `AlreadyDecided`: Already decided.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/PublicationInProgress"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/ConflictedLegacyAnswer"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/FormVersionNotRenderable"
+              - $ref: "#/components/schemas/DraftLeaseHeld"
+              - $ref: "#/components/schemas/AtCapacity"
+              - $ref: "#/components/schemas/EnoughReviewers"
+              - $ref: "#/components/schemas/StepLocked"
+              - $ref: "#/components/schemas/InUse"
+              - $ref: "#/components/schemas/AlreadyDecided"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                ConflictedLegacyAnswer: "#/components/schemas/ConflictedLegacyAnswer"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
+                DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
+                AtCapacity: "#/components/schemas/AtCapacity"
+                EnoughReviewers: "#/components/schemas/EnoughReviewers"
+                StepLocked: "#/components/schemas/StepLocked"
+                InUse: "#/components/schemas/InUse"
+                AlreadyDecided: "#/components/schemas/AlreadyDecided"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+    AssignTaskConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `PublicationInProgress`: A publication is running.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `TaskHeld`: Held by somebody else.
+        - `StepLocked`: Not open yet.
+        - `StageCompleted`: The stage is completed.
+        - `ValidationFailed`: The content is not valid.
+        - `LockNotHeld`: The lock is not held.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/PublicationInProgress"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/TaskHeld"
+              - $ref: "#/components/schemas/StepLocked"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/ValidationFailed"
+              - $ref: "#/components/schemas/LockNotHeld"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                TaskHeld: "#/components/schemas/TaskHeld"
+                StepLocked: "#/components/schemas/StepLocked"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+                LockNotHeld: "#/components/schemas/LockNotHeld"
     BodyTooLarge:
       description: The body is too large.
       headers:
@@ -67757,6 +56639,1152 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Busy"
+    ClaimQueryConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `PublicationInProgress`: A publication is running.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `TaskHeld`: Held by somebody else.
+        - `StepLocked`: Not open yet.
+        - `StageCompleted`: The stage is completed.
+        - `AlreadyDecided`: Already decided.
+        - `LockNotHeld`: The lock is not held.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/PublicationInProgress"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/TaskHeld"
+              - $ref: "#/components/schemas/StepLocked"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/AlreadyDecided"
+              - $ref: "#/components/schemas/LockNotHeld"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                TaskHeld: "#/components/schemas/TaskHeld"
+                StepLocked: "#/components/schemas/StepLocked"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                AlreadyDecided: "#/components/schemas/AlreadyDecided"
+                LockNotHeld: "#/components/schemas/LockNotHeld"
+    ClaimStudyConflict:
+      description: |-
+        - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
+        - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
+        - `Fenced`: The form or stage is being changed. Wait `Retry-After` seconds and send the same request with the same key.
+        - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
+        - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+        - `PublicationInProgress`: A new version of this form is being published. Wait `Retry-After` seconds and send the same request with the same key.
+        - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
+        - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
+        - `AtCapacity`: All reviewer slots on this study are taken. One may become free. Keep the draft, offer another study. The same request may succeed once somebody withdraws.
+        - `EnoughReviewers`: This study has all the reviewers it needs. Keep the draft, offer another study.
+        - `StepLocked`: The study has not reached this step. Offer another study.
+        - `StageCompleted`: This stage is closed. What was typed is kept. Show `detail`. The change needs a change request.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/PublicationInProgress"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/AtCapacity"
+              - $ref: "#/components/schemas/EnoughReviewers"
+              - $ref: "#/components/schemas/StepLocked"
+              - $ref: "#/components/schemas/StageCompleted"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                AtCapacity: "#/components/schemas/AtCapacity"
+                EnoughReviewers: "#/components/schemas/EnoughReviewers"
+                StepLocked: "#/components/schemas/StepLocked"
+                StageCompleted: "#/components/schemas/StageCompleted"
+          examples:
+            RetryableConflict:
+              $ref: "#/components/examples/RetryableConflict"
+            Locked:
+              $ref: "#/components/examples/Locked"
+            Fenced:
+              $ref: "#/components/examples/Fenced"
+            OutcomeUnknown:
+              $ref: "#/components/examples/OutcomeUnknown"
+            Refused:
+              $ref: "#/components/examples/Refused"
+            PublicationInProgress:
+              $ref: "#/components/examples/PublicationInProgress"
+            SizeLimitExceeded:
+              $ref: "#/components/examples/SizeLimitExceeded"
+            CommandDigestMismatch:
+              $ref: "#/components/examples/CommandDigestMismatch"
+            AtCapacity:
+              $ref: "#/components/examples/AtCapacity"
+            EnoughReviewers:
+              $ref: "#/components/examples/EnoughReviewers"
+            StepLocked:
+              $ref: "#/components/examples/StepLocked"
+            StageCompleted:
+              $ref: "#/components/examples/StageCompleted"
+    CompleteAndDecideConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `PublicationInProgress`: A publication is running.
+        - `SizeLimitExceeded`: Too large.
+        - `ConflictedLegacyAnswer`: A migrated answer has two values.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `FormVersionNotRenderable`: This form version cannot be shown.
+        - `DraftLeaseHeld`: Being edited in another tab.
+        - `AtCapacity`: No reviewer slot is free.
+        - `EnoughReviewers`: Enough reviewers.
+        - `StepLocked`: Not open yet.
+        - `StageCompleted`: The stage is completed.
+        - `ValidationFailed`: The content is not valid.
+        - `LockNotHeld`: The lock is not held.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/PublicationInProgress"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/ConflictedLegacyAnswer"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/FormVersionNotRenderable"
+              - $ref: "#/components/schemas/DraftLeaseHeld"
+              - $ref: "#/components/schemas/AtCapacity"
+              - $ref: "#/components/schemas/EnoughReviewers"
+              - $ref: "#/components/schemas/StepLocked"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/ValidationFailed"
+              - $ref: "#/components/schemas/LockNotHeld"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                ConflictedLegacyAnswer: "#/components/schemas/ConflictedLegacyAnswer"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
+                DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
+                AtCapacity: "#/components/schemas/AtCapacity"
+                EnoughReviewers: "#/components/schemas/EnoughReviewers"
+                StepLocked: "#/components/schemas/StepLocked"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+                LockNotHeld: "#/components/schemas/LockNotHeld"
+    CompleteConflict:
+      description: |-
+        - `StaleBase`: Another user or tab changed the data that this request was based on. The change was not applied. Keep the user's input. Load the current state, show both and let the user choose. Then send the new base with a new
+          `Idempotency-Key`. Never substitute the base automatically: that overwrites unseen work.
+        - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
+        - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
+        - `Fenced`: The form or stage is being changed. Wait `Retry-After` seconds and send the same request with the same key.
+        - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
+        - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+        - `PublicationInProgress`: A new version of this form is being published. Wait `Retry-After` seconds and send the same request with the same key.
+        - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
+        - `ConflictedLegacyAnswer`: An answer migrated from an older system has two values. Show the session's `conflictingAnswers`, and send the one that the person chooses, or withdraw the answer.
+        - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
+        - `FormVersionNotRenderable`: The form version has questions that this service does not support. Show `detail`; load the form again after the service was updated.
+        - `DraftLeaseHeld`: The user has this draft open in another tab. The changes are stored as a conflict copy. Make the editor read-only and offer to take over, using `leaseGeneration`.
+        - `AtCapacity`: All reviewer slots on this study are taken. One may become free. Keep the draft, offer another study. The same request may succeed once somebody withdraws.
+        - `EnoughReviewers`: This study has all the reviewers it needs. Keep the draft, offer another study.
+        - `StepLocked`: The study has not reached this step. Offer another study.
+        - `StageCompleted`: This stage is closed. What was typed is kept. Show `detail`. The change needs a change request.
+        - `ValidationFailed`: Some values are invalid; nothing was saved. Mark each invalid field. `question` and `path` locate it in the form. `pointer` locates it in the request body, and is
+          empty for a missing or previously saved answer. Branch on `code` and show `message`.
+        - `LockNotHeld`: The token does not hold the study's lock. The request had no effect on the study. Stop the work that relied on the lock. Acquire it again and read the study again before you continue.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/PublicationInProgress"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/ConflictedLegacyAnswer"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/FormVersionNotRenderable"
+              - $ref: "#/components/schemas/DraftLeaseHeld"
+              - $ref: "#/components/schemas/AtCapacity"
+              - $ref: "#/components/schemas/EnoughReviewers"
+              - $ref: "#/components/schemas/StepLocked"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/ValidationFailed"
+              - $ref: "#/components/schemas/LockNotHeld"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                ConflictedLegacyAnswer: "#/components/schemas/ConflictedLegacyAnswer"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
+                DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
+                AtCapacity: "#/components/schemas/AtCapacity"
+                EnoughReviewers: "#/components/schemas/EnoughReviewers"
+                StepLocked: "#/components/schemas/StepLocked"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+                LockNotHeld: "#/components/schemas/LockNotHeld"
+          examples:
+            StaleBase:
+              $ref: "#/components/examples/StaleBase"
+            RetryableConflict:
+              $ref: "#/components/examples/RetryableConflict"
+            Locked:
+              $ref: "#/components/examples/Locked"
+            Fenced:
+              $ref: "#/components/examples/Fenced"
+            OutcomeUnknown:
+              $ref: "#/components/examples/OutcomeUnknown"
+            Refused:
+              $ref: "#/components/examples/Refused"
+            PublicationInProgress:
+              $ref: "#/components/examples/PublicationInProgress"
+            SizeLimitExceeded:
+              $ref: "#/components/examples/SizeLimitExceeded"
+            ConflictedLegacyAnswer:
+              $ref: "#/components/examples/ConflictedLegacyAnswer"
+            CommandDigestMismatch:
+              $ref: "#/components/examples/CommandDigestMismatch"
+            FormVersionNotRenderable:
+              $ref: "#/components/examples/FormVersionNotRenderable"
+            DraftLeaseHeld:
+              $ref: "#/components/examples/DraftLeaseHeld"
+            AtCapacity:
+              $ref: "#/components/examples/AtCapacity"
+            EnoughReviewers:
+              $ref: "#/components/examples/EnoughReviewers"
+            StepLocked:
+              $ref: "#/components/examples/StepLocked"
+            StageCompleted:
+              $ref: "#/components/examples/StageCompleted"
+            ValidationFailed:
+              $ref: "#/components/examples/ValidationFailed"
+            LockNotHeld:
+              $ref: "#/components/examples/LockNotHeld"
+    CompleteStageConflict:
+      description: |-
+        - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
+        - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
+        - `Fenced`: The form or stage is being changed. Wait `Retry-After` seconds and send the same request with the same key.
+        - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
+        - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+        - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
+        - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
+        - `StageCompleted`: This stage is closed. What was typed is kept. Show `detail`. The change needs a change request.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/StageCompleted"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                StageCompleted: "#/components/schemas/StageCompleted"
+          examples:
+            RetryableConflict:
+              $ref: "#/components/examples/RetryableConflict"
+            Locked:
+              $ref: "#/components/examples/Locked"
+            Fenced:
+              $ref: "#/components/examples/Fenced"
+            OutcomeUnknown:
+              $ref: "#/components/examples/OutcomeUnknown"
+            Refused:
+              $ref: "#/components/examples/Refused"
+            SizeLimitExceeded:
+              $ref: "#/components/examples/SizeLimitExceeded"
+            CommandDigestMismatch:
+              $ref: "#/components/examples/CommandDigestMismatch"
+            StageCompleted:
+              $ref: "#/components/examples/StageCompleted"
+    ConfirmRatingConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `AlreadyDecided`: Already decided.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/AlreadyDecided"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                AlreadyDecided: "#/components/schemas/AlreadyDecided"
+    CorrectStudyConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `ValidationFailed`: The content is not valid.
+        - `LockNotHeld`: The lock is not held.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/ValidationFailed"
+              - $ref: "#/components/schemas/LockNotHeld"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+                LockNotHeld: "#/components/schemas/LockNotHeld"
+    CreateProjectConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+    CreateStageConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+    DecideConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `PublicationInProgress`: A publication is running.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `AtCapacity`: No reviewer slot is free.
+        - `EnoughReviewers`: Enough reviewers.
+        - `StepLocked`: Not open yet.
+        - `StageCompleted`: The stage is completed.
+        - `ValidationFailed`: The content is not valid.
+        - `LockNotHeld`: The lock is not held.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/PublicationInProgress"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/AtCapacity"
+              - $ref: "#/components/schemas/EnoughReviewers"
+              - $ref: "#/components/schemas/StepLocked"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/ValidationFailed"
+              - $ref: "#/components/schemas/LockNotHeld"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                AtCapacity: "#/components/schemas/AtCapacity"
+                EnoughReviewers: "#/components/schemas/EnoughReviewers"
+                StepLocked: "#/components/schemas/StepLocked"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+                LockNotHeld: "#/components/schemas/LockNotHeld"
+    DeleteFileConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `LockNotHeld`: The lock is not held.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/LockNotHeld"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                LockNotHeld: "#/components/schemas/LockNotHeld"
+    DeleteProjectConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `InUse`: In use.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/InUse"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                InUse: "#/components/schemas/InUse"
+    DeleteStageConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `InUse`: In use.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/InUse"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                InUse: "#/components/schemas/InUse"
+    DiscardDraftConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `DraftLeaseHeld`: Being edited in another tab.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/DraftLeaseHeld"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
+    EditProfileConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+    ErasePersonConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+    ExportStudyListCsvConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+    FixConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `PublicationInProgress`: A publication is running.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `FormVersionNotRenderable`: This form version cannot be shown.
+        - `DraftLeaseHeld`: Being edited in another tab.
+        - `AtCapacity`: No reviewer slot is free.
+        - `EnoughReviewers`: Enough reviewers.
+        - `StepLocked`: Not open yet.
+        - `StageCompleted`: The stage is completed.
+        - `ValidationFailed`: The content is not valid.
+        - `LockNotHeld`: The lock is not held.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/PublicationInProgress"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/FormVersionNotRenderable"
+              - $ref: "#/components/schemas/DraftLeaseHeld"
+              - $ref: "#/components/schemas/AtCapacity"
+              - $ref: "#/components/schemas/EnoughReviewers"
+              - $ref: "#/components/schemas/StepLocked"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/ValidationFailed"
+              - $ref: "#/components/schemas/LockNotHeld"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
+                DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
+                AtCapacity: "#/components/schemas/AtCapacity"
+                EnoughReviewers: "#/components/schemas/EnoughReviewers"
+                StepLocked: "#/components/schemas/StepLocked"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+                LockNotHeld: "#/components/schemas/LockNotHeld"
+    GetComparisonConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `FormVersionNotRenderable`: This form version cannot be shown.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/FormVersionNotRenderable"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
+    GetRankingConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Refused`: Not allowed.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Refused: "#/components/schemas/Refused"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+    GetSessionConflict:
+      description: |-
+        - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
+        - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Refused"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Refused: "#/components/schemas/Refused"
+          examples:
+            RetryableConflict:
+              $ref: "#/components/examples/RetryableConflict"
+            Refused:
+              $ref: "#/components/examples/Refused"
+    GetVersionContentConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `AsOfTooRecent`: That time is too recent.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/AsOfTooRecent"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+    ImportProjectConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+    LeaveClaimConflict:
+      description: |-
+        - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
+        - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
+        - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
+        - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+        - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
+        - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          examples:
+            RetryableConflict:
+              $ref: "#/components/examples/RetryableConflict"
+            Locked:
+              $ref: "#/components/examples/Locked"
+            OutcomeUnknown:
+              $ref: "#/components/examples/OutcomeUnknown"
+            Refused:
+              $ref: "#/components/examples/Refused"
+            SizeLimitExceeded:
+              $ref: "#/components/examples/SizeLimitExceeded"
+            CommandDigestMismatch:
+              $ref: "#/components/examples/CommandDigestMismatch"
+    LinkReportConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `StageCompleted`: The stage is completed.
+        - `LockNotHeld`: The lock is not held.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/LockNotHeld"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                LockNotHeld: "#/components/schemas/LockNotHeld"
+    ListProjectsConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Refused`: Not allowed.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Refused"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Refused: "#/components/schemas/Refused"
+    LoadExternalDataConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `FormVersionNotRenderable`: This form version cannot be shown.
+        - `StageCompleted`: The stage is completed.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/FormVersionNotRenderable"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
     LockHeld:
       description: The study is locked.
       headers:
@@ -67777,6 +57805,125 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Malformed"
+    MergeStudyConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `StageCompleted`: The stage is completed.
+        - `StudyBusy`: Somebody is working on the study.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/StudyBusy"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                StudyBusy: "#/components/schemas/StudyBusy"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+    NextStudyConflict:
+      description: |-
+        - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
+        - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
+        - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+        - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
+        - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+          examples:
+            RetryableConflict:
+              $ref: "#/components/examples/RetryableConflict"
+            OutcomeUnknown:
+              $ref: "#/components/examples/OutcomeUnknown"
+            Refused:
+              $ref: "#/components/examples/Refused"
+            SizeLimitExceeded:
+              $ref: "#/components/examples/SizeLimitExceeded"
+            CommandDigestMismatch:
+              $ref: "#/components/examples/CommandDigestMismatch"
+    NextTaskConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `PublicationInProgress`: A publication is running.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/PublicationInProgress"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
     NotFound:
       description: Not found.
       headers:
@@ -67811,6 +57958,341 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/PreconditionRequired"
+    PreviewFormConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `PublicationInProgress`: A publication is running.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `StageCompleted`: The stage is completed.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/PublicationInProgress"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/StageCompleted"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                StageCompleted: "#/components/schemas/StageCompleted"
+    PublishFormConflict:
+      description: |-
+        - `StaleBase`: Another user or tab changed the data that this request was based on. The change was not applied. Keep the user's input. Load the current state, show both and let the user choose. Then send the new base with a new
+          `Idempotency-Key`. Never substitute the base automatically: that overwrites unseen work.
+        - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
+        - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
+        - `Fenced`: The form or stage is being changed. Wait `Retry-After` seconds and send the same request with the same key.
+        - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
+        - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+        - `PublicationInProgress`: A new version of this form is being published. Wait `Retry-After` seconds and send the same request with the same key.
+        - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
+        - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
+        - `StageCompleted`: This stage is closed. What was typed is kept. Show `detail`. The change needs a change request.
+        - `PreviewDigestChanged`: Nothing was published. Preview again and confirm the new impact, or publish without a preview.
+        - `ValidationFailed`: Some values are invalid; nothing was saved. Mark each invalid field. `question` and `path` locate it in the form. `pointer` locates it in the request body, and is
+          empty for a missing or previously saved answer. Branch on `code` and show `message`.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/PublicationInProgress"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/PreviewDigestChanged"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                PreviewDigestChanged: "#/components/schemas/PreviewDigestChanged"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+          examples:
+            StaleBase:
+              $ref: "#/components/examples/StaleBase"
+            RetryableConflict:
+              $ref: "#/components/examples/RetryableConflict"
+            Locked:
+              $ref: "#/components/examples/Locked"
+            Fenced:
+              $ref: "#/components/examples/Fenced"
+            OutcomeUnknown:
+              $ref: "#/components/examples/OutcomeUnknown"
+            Refused:
+              $ref: "#/components/examples/Refused"
+            PublicationInProgress:
+              $ref: "#/components/examples/PublicationInProgress"
+            SizeLimitExceeded:
+              $ref: "#/components/examples/SizeLimitExceeded"
+            CommandDigestMismatch:
+              $ref: "#/components/examples/CommandDigestMismatch"
+            StageCompleted:
+              $ref: "#/components/examples/StageCompleted"
+            PreviewDigestChanged:
+              $ref: "#/components/examples/PreviewDigestChanged"
+            ValidationFailed:
+              $ref: "#/components/examples/ValidationFailed"
+    PublishProfileConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `PublicationInProgress`: A publication is running.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `StageCompleted`: The stage is completed.
+        - `PreviewDigestChanged`: The impact has changed.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/PublicationInProgress"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/PreviewDigestChanged"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                PreviewDigestChanged: "#/components/schemas/PreviewDigestChanged"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+    PublishStageSettingsConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `StageCompleted`: The stage is completed.
+        - `InUse`: In use.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/InUse"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                InUse: "#/components/schemas/InUse"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+    PutDraftConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `DraftLeaseHeld`: Being edited in another tab.
+        - `StaleAutosave`: The session has a newer version.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/DraftLeaseHeld"
+              - $ref: "#/components/schemas/StaleAutosave"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
+                StaleAutosave: "#/components/schemas/StaleAutosave"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+    PutReconciliationDraftConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+    RaiseQueryConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `PublicationInProgress`: A publication is running.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `StepLocked`: Not open yet.
+        - `StageCompleted`: The stage is completed.
+        - `ValidationFailed`: The content is not valid.
+        - `LockNotHeld`: The lock is not held.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/PublicationInProgress"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/StepLocked"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/ValidationFailed"
+              - $ref: "#/components/schemas/LockNotHeld"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                StepLocked: "#/components/schemas/StepLocked"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+                LockNotHeld: "#/components/schemas/LockNotHeld"
     RangeNotSatisfiable:
       description: The range is outside the file.
       headers:
@@ -67820,6 +58302,930 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/RangeNotSatisfiable"
+    RecordExternalStepConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+    ReleaseTaskConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `LockNotHeld`: The lock is not held.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/LockNotHeld"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                LockNotHeld: "#/components/schemas/LockNotHeld"
+    RemoveStudyConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `StageCompleted`: The stage is completed.
+        - `StudyBusy`: Somebody is working on the study.
+        - `ValidationFailed`: The content is not valid.
+        - `LockNotHeld`: The lock is not held.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/StudyBusy"
+              - $ref: "#/components/schemas/ValidationFailed"
+              - $ref: "#/components/schemas/LockNotHeld"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                StudyBusy: "#/components/schemas/StudyBusy"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+                LockNotHeld: "#/components/schemas/LockNotHeld"
+    RenewClaimConflict:
+      description: |-
+        - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
+        - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
+        - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
+        - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+        - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+          examples:
+            RetryableConflict:
+              $ref: "#/components/examples/RetryableConflict"
+            Locked:
+              $ref: "#/components/examples/Locked"
+            OutcomeUnknown:
+              $ref: "#/components/examples/OutcomeUnknown"
+            Refused:
+              $ref: "#/components/examples/Refused"
+            SizeLimitExceeded:
+              $ref: "#/components/examples/SizeLimitExceeded"
+    RenewDraftLeaseConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `DraftLeaseHeld`: Being edited in another tab.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/DraftLeaseHeld"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
+    ReopenScreeningConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `StageCompleted`: The stage is completed.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/StageCompleted"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                StageCompleted: "#/components/schemas/StageCompleted"
+    RequestChangeConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `PublicationInProgress`: A publication is running.
+        - `SizeLimitExceeded`: Too large.
+        - `ConflictedLegacyAnswer`: A migrated answer has two values.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `FormVersionNotRenderable`: This form version cannot be shown.
+        - `DraftLeaseHeld`: Being edited in another tab.
+        - `AtCapacity`: No reviewer slot is free.
+        - `EnoughReviewers`: Enough reviewers.
+        - `StepLocked`: Not open yet.
+        - `InUse`: In use.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/PublicationInProgress"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/ConflictedLegacyAnswer"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/FormVersionNotRenderable"
+              - $ref: "#/components/schemas/DraftLeaseHeld"
+              - $ref: "#/components/schemas/AtCapacity"
+              - $ref: "#/components/schemas/EnoughReviewers"
+              - $ref: "#/components/schemas/StepLocked"
+              - $ref: "#/components/schemas/InUse"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                ConflictedLegacyAnswer: "#/components/schemas/ConflictedLegacyAnswer"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
+                DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
+                AtCapacity: "#/components/schemas/AtCapacity"
+                EnoughReviewers: "#/components/schemas/EnoughReviewers"
+                StepLocked: "#/components/schemas/StepLocked"
+                InUse: "#/components/schemas/InUse"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+    RequestDisclosureConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+    ResolveQueryConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `PublicationInProgress`: A publication is running.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `TaskHeld`: Held by somebody else.
+        - `StepLocked`: Not open yet.
+        - `StageCompleted`: The stage is completed.
+        - `AlreadyDecided`: Already decided.
+        - `ValidationFailed`: The content is not valid.
+        - `LockNotHeld`: The lock is not held.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/PublicationInProgress"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/TaskHeld"
+              - $ref: "#/components/schemas/StepLocked"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/AlreadyDecided"
+              - $ref: "#/components/schemas/ValidationFailed"
+              - $ref: "#/components/schemas/LockNotHeld"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                TaskHeld: "#/components/schemas/TaskHeld"
+                StepLocked: "#/components/schemas/StepLocked"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                AlreadyDecided: "#/components/schemas/AlreadyDecided"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+                LockNotHeld: "#/components/schemas/LockNotHeld"
+    RetractGoldConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `PublicationInProgress`: A publication is running.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `StageCompleted`: The stage is completed.
+        - `ValidationFailed`: The content is not valid.
+        - `LockNotHeld`: The lock is not held.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/PublicationInProgress"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/ValidationFailed"
+              - $ref: "#/components/schemas/LockNotHeld"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+                LockNotHeld: "#/components/schemas/LockNotHeld"
+    ReviseFormPolicyConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `StageCompleted`: The stage is completed.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+    RevokeInvitationConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `AlreadyDecided`: Already decided.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/AlreadyDecided"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                AlreadyDecided: "#/components/schemas/AlreadyDecided"
+    SaveConflict:
+      description: |-
+        - `StaleBase`: Another user or tab changed the data that this request was based on. The change was not applied. Keep the user's input. Load the current state, show both and let the user choose. Then send the new base with a new
+          `Idempotency-Key`. Never substitute the base automatically: that overwrites unseen work.
+        - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
+        - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
+        - `Fenced`: The form or stage is being changed. Wait `Retry-After` seconds and send the same request with the same key.
+        - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
+        - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+        - `PublicationInProgress`: A new version of this form is being published. Wait `Retry-After` seconds and send the same request with the same key.
+        - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
+        - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
+        - `FormVersionNotRenderable`: The form version has questions that this service does not support. Show `detail`; load the form again after the service was updated.
+        - `DraftLeaseHeld`: The user has this draft open in another tab. The changes are stored as a conflict copy. Make the editor read-only and offer to take over, using `leaseGeneration`.
+        - `AtCapacity`: All reviewer slots on this study are taken. One may become free. Keep the draft, offer another study. The same request may succeed once somebody withdraws.
+        - `EnoughReviewers`: This study has all the reviewers it needs. Keep the draft, offer another study.
+        - `StepLocked`: The study has not reached this step. Offer another study.
+        - `StageCompleted`: This stage is closed. What was typed is kept. Show `detail`. The change needs a change request.
+        - `ValidationFailed`: Some values are invalid; nothing was saved. Mark each invalid field. `question` and `path` locate it in the form. `pointer` locates it in the request body, and is
+          empty for a missing or previously saved answer. Branch on `code` and show `message`.
+        - `LockNotHeld`: The token does not hold the study's lock. The request had no effect on the study. Stop the work that relied on the lock. Acquire it again and read the study again before you continue.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/PublicationInProgress"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/FormVersionNotRenderable"
+              - $ref: "#/components/schemas/DraftLeaseHeld"
+              - $ref: "#/components/schemas/AtCapacity"
+              - $ref: "#/components/schemas/EnoughReviewers"
+              - $ref: "#/components/schemas/StepLocked"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/ValidationFailed"
+              - $ref: "#/components/schemas/LockNotHeld"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
+                DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
+                AtCapacity: "#/components/schemas/AtCapacity"
+                EnoughReviewers: "#/components/schemas/EnoughReviewers"
+                StepLocked: "#/components/schemas/StepLocked"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+                LockNotHeld: "#/components/schemas/LockNotHeld"
+          examples:
+            StaleBase:
+              $ref: "#/components/examples/StaleBase"
+            RetryableConflict:
+              $ref: "#/components/examples/RetryableConflict"
+            Locked:
+              $ref: "#/components/examples/Locked"
+            Fenced:
+              $ref: "#/components/examples/Fenced"
+            OutcomeUnknown:
+              $ref: "#/components/examples/OutcomeUnknown"
+            Refused:
+              $ref: "#/components/examples/Refused"
+            PublicationInProgress:
+              $ref: "#/components/examples/PublicationInProgress"
+            SizeLimitExceeded:
+              $ref: "#/components/examples/SizeLimitExceeded"
+            CommandDigestMismatch:
+              $ref: "#/components/examples/CommandDigestMismatch"
+            FormVersionNotRenderable:
+              $ref: "#/components/examples/FormVersionNotRenderable"
+            DraftLeaseHeld:
+              $ref: "#/components/examples/DraftLeaseHeld"
+            AtCapacity:
+              $ref: "#/components/examples/AtCapacity"
+            EnoughReviewers:
+              $ref: "#/components/examples/EnoughReviewers"
+            StepLocked:
+              $ref: "#/components/examples/StepLocked"
+            StageCompleted:
+              $ref: "#/components/examples/StageCompleted"
+            ValidationFailed:
+              $ref: "#/components/examples/ValidationFailed"
+            LockNotHeld:
+              $ref: "#/components/examples/LockNotHeld"
+    SaveReconciliationConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `PublicationInProgress`: A publication is running.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `FormVersionNotRenderable`: This form version cannot be shown.
+        - `TaskHeld`: Held by somebody else.
+        - `StepLocked`: Not open yet.
+        - `StageCompleted`: The stage is completed.
+        - `ValidationFailed`: The content is not valid.
+        - `LockNotHeld`: The lock is not held.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/PublicationInProgress"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/FormVersionNotRenderable"
+              - $ref: "#/components/schemas/TaskHeld"
+              - $ref: "#/components/schemas/StepLocked"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/ValidationFailed"
+              - $ref: "#/components/schemas/LockNotHeld"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
+                TaskHeld: "#/components/schemas/TaskHeld"
+                StepLocked: "#/components/schemas/StepLocked"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+                LockNotHeld: "#/components/schemas/LockNotHeld"
+    SetEnrolmentConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+    SetMemberConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+    SetNameConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+    SplitCitationConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+    StageLockHomesConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+    StartTaskConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `PublicationInProgress`: A publication is running.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `TaskHeld`: Held by somebody else.
+        - `StepLocked`: Not open yet.
+        - `StageCompleted`: The stage is completed.
+        - `LockNotHeld`: The lock is not held.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/PublicationInProgress"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/TaskHeld"
+              - $ref: "#/components/schemas/StepLocked"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/LockNotHeld"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                PublicationInProgress: "#/components/schemas/PublicationInProgress"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                TaskHeld: "#/components/schemas/TaskHeld"
+                StepLocked: "#/components/schemas/StepLocked"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                LockNotHeld: "#/components/schemas/LockNotHeld"
+    TakeOverDraftConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
     Transport:
       description: |-
         - `MethodNotAllowed`: Method not allowed.
@@ -67886,6 +59292,35 @@ components:
                 StoreCorrupt: "#/components/schemas/StoreCorrupt"
                 Draining: "#/components/schemas/Draining"
                 OutOfMemory: "#/components/schemas/OutOfMemory"
+    UnavailableToReadWithLocks:
+      description: |-
+        - `StoreUnavailable`: The store is unavailable.
+        - `StoreCorrupt`: A stored record cannot be read.
+        - `LockUnavailable`: Locking is unavailable.
+        - `Draining`: Shutting down.
+        - `OutOfMemory`: Out of memory.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StoreUnavailable"
+              - $ref: "#/components/schemas/StoreCorrupt"
+              - $ref: "#/components/schemas/LockUnavailable"
+              - $ref: "#/components/schemas/Draining"
+              - $ref: "#/components/schemas/OutOfMemory"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                LockUnavailable: "#/components/schemas/LockUnavailable"
+                Draining: "#/components/schemas/Draining"
+                OutOfMemory: "#/components/schemas/OutOfMemory"
     UnavailableToWrite:
       description: |-
         - `StoreUnavailable`: The store is unavailable.
@@ -67918,6 +59353,79 @@ components:
                 ClockDrift: "#/components/schemas/ClockDrift"
                 Draining: "#/components/schemas/Draining"
                 OutOfMemory: "#/components/schemas/OutOfMemory"
+    UnavailableToWriteWithLocks:
+      description: |-
+        - `StoreUnavailable`: The store is unavailable.
+        - `StoreFull`: The store is full.
+        - `StoreCorrupt`: A stored record cannot be read.
+        - `ClockDrift`: The clock is wrong.
+        - `LockUnavailable`: Locking is unavailable.
+        - `Draining`: Shutting down.
+        - `OutOfMemory`: Out of memory.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StoreUnavailable"
+              - $ref: "#/components/schemas/StoreFull"
+              - $ref: "#/components/schemas/StoreCorrupt"
+              - $ref: "#/components/schemas/ClockDrift"
+              - $ref: "#/components/schemas/LockUnavailable"
+              - $ref: "#/components/schemas/Draining"
+              - $ref: "#/components/schemas/OutOfMemory"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StoreUnavailable: "#/components/schemas/StoreUnavailable"
+                StoreFull: "#/components/schemas/StoreFull"
+                StoreCorrupt: "#/components/schemas/StoreCorrupt"
+                ClockDrift: "#/components/schemas/ClockDrift"
+                LockUnavailable: "#/components/schemas/LockUnavailable"
+                Draining: "#/components/schemas/Draining"
+                OutOfMemory: "#/components/schemas/OutOfMemory"
+    UnlinkReportConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `LockNotHeld`: The lock is not held.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/LockNotHeld"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                LockNotHeld: "#/components/schemas/LockNotHeld"
     Unready:
       description: |-
         - `StoreUnavailable`: The store is unavailable.
@@ -67950,6 +59458,141 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/UnsupportedMediaType"
+    UploadFileConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `ValidationFailed`: The content is not valid.
+        - `LockNotHeld`: The lock is not held.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/ValidationFailed"
+              - $ref: "#/components/schemas/LockNotHeld"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+                LockNotHeld: "#/components/schemas/LockNotHeld"
+    WithdrawConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `DraftLeaseHeld`: Being edited in another tab.
+        - `StageCompleted`: The stage is completed.
+        - `ValidationFailed`: The content is not valid.
+        - `LockNotHeld`: The lock is not held.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/DraftLeaseHeld"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/ValidationFailed"
+              - $ref: "#/components/schemas/LockNotHeld"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+                LockNotHeld: "#/components/schemas/LockNotHeld"
+    WithdrawVoteConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `StageCompleted`: The stage is completed.
+        - `LockNotHeld`: The lock is not held.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/LockNotHeld"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                LockNotHeld: "#/components/schemas/LockNotHeld"
   headers:
     Allow:
       description: The methods the path takes.
@@ -67996,7 +59639,7 @@ components:
       schema:
         type: string
     RequestId:
-      description: The request's id, for the operator's log.
+      description: "The request's id in the operator's log: the trace id of a valid `traceparent`, otherwise a random one."
       schema:
         type: string
     RetryAfter:

@@ -106,6 +106,15 @@ description: |
 # Listed first. tests/http/description.test.ts checks their examples against the daemon.
 core: [NextStudy, ClaimStudy, RenewClaim, LeaveClaim, Save, GetSession, Complete, PublishForm, CompleteStage]
 
+# /v1/openapi-core.json has the core and these. tests/http/core_description.test.ts goes through a review with them alone.
+coreDescription:
+  description: |
+    **This is the core of the API:** publication, claims, drafts, Save, Complete, stage completion and the reads that they need.
+    `/v1/openapi.json` also has the operations that set up projects, members, forms, stages and studies, and all others.
+  also: [PreviewForm, GetForm, GetFormVersion, ListStages, GetStage, GetReadiness, GetOperation, GetStudy, ListWork, SkipStudy,
+         GetDraft, PutDraft, PatchDraft, DiscardDraft, RenewDraftLease, TakeOverDraft,
+         ListDraftCopies, GetDraftCopy, AdoptDraftCopy, DiscardDraftCopy]
+
 tags:
   Projects: Projects, members and roles.
   Forms: Questions and published form versions.

@@ -17,8 +17,11 @@ $(NPM_PACKAGES): package.json package-lock.json
 
 DESCRIBE     := $(O)/tools/describe
 API_MADE      = $(BUILD)/api
-API_FILES     = openapi.yaml openapi-3.0.json openapi.json problems
+API_FILES     = openapi.yaml openapi-3.0.json openapi.json openapi-core.json problems
 REDOCLY       = REDOCLY_TELEMETRY=off REDOCLY_SUPPRESS_UPDATE_NOTICE=true node_modules/.bin/redocly
+
+# Below node_modules, where it finds its packages wherever BUILD is.
+API_GENERATOR = node_modules/.cache/evidenced/generate.mjs
 
 .PHONY: api lint-api
 
@@ -29,7 +32,7 @@ $(DESCRIBE): $(O)/tools/describe.o $(LIB)
 -include $(DESCRIBE).d
 
 # ccache does not see the included file, nor link-time optimisation the symbols that are defined in assembly.
-$(O)/src/api/description.o: api/openapi.json
+$(O)/src/api/description.o: api/openapi.json api/openapi-core.json
 $(O)/src/api/description.o: private ALL_CFLAGS += -fno-lto
 $(O)/src/api/description.o: private CCACHE = env CCACHE_DISABLE=1
 
@@ -37,12 +40,15 @@ $(O)/src/api/description.o: private CCACHE = env CCACHE_DISABLE=1
 api: $(DESCRIBE) $(NPM_PACKAGES)
 	@rm -rf $(API_MADE) && mkdir -p $(API_MADE)
 	@$(DESCRIBE) >$(API_MADE)/tables.json
-	@$(NODE) api/generate.mjs $(API_MADE)/tables.json $(API_MADE) $(sort $(wildcard src/*/api.yaml src/*/*/api.yaml))
+	@node_modules/.bin/esbuild --bundle --platform=node --format=esm --log-level=warning api/generate.mjs \
+	    --packages=external --outfile=$(API_GENERATOR)
+	@$(NODE) $(API_GENERATOR) $(API_MADE)/tables.json $(API_MADE) api/prose.yaml $(sort $(wildcard src/*/api.yaml src/*/*/api.yaml))
 	@api/update $(API_MADE) $(API_FILES)
 
-# lint-api: check the description with redocly
+# lint-api: check the descriptions with redocly, and the types of their generator
 lint-api: $(NPM_PACKAGES)
-	@$(REDOCLY) lint --config api/redocly.yaml api/openapi.yaml api/openapi-3.0.json api/openapi.json
+	@$(REDOCLY) lint --config api/redocly.yaml api/openapi.yaml $(wildcard api/openapi*.json)
+	@node_modules/.bin/tsc -p api
 
 # The front end's client: api/client made a package, and its tests: by itself, against the real daemon, and in a browser.
 # Types come from api/openapi.yaml.

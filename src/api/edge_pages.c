@@ -61,6 +61,11 @@ static struct evd_edge_reply *description_page(struct evd_edge_request *request)
     return text_page(request, "application/json", (struct evd_text){evd_description_bytes, evd_description_size_bytes});
 }
 
+static struct evd_edge_reply *core_description_page(struct evd_edge_request *request) {
+    return text_page(request, "application/json",
+                     (struct evd_text){evd_core_description_bytes, evd_core_description_size_bytes});
+}
+
 static struct evd_edge_reply *problem_page(struct evd_edge_request *request, enum evd_outcome_code code) {
     struct evd_buffer body;
     evd_buffer_init(&body, &request->exchange->arena, PAGE_BYTES);
@@ -82,6 +87,7 @@ static const struct {
     {EVD_TEXT_INIT("/readyz"), "/readyz", ready_page, false},
     {EVD_TEXT_INIT("/startupz"), "/startupz", startup_page, false},
     {EVD_TEXT_INIT("/v1/openapi.json"), "/v1/openapi.json", description_page, false},
+    {EVD_TEXT_INIT("/v1/openapi-core.json"), "/v1/openapi-core.json", core_description_page, false},
     {EVD_TEXT_INIT("/metrics"), "/metrics", metrics_page, true},
     {EVD_TEXT_INIT("/version"), "/version", version_page, true},
 };

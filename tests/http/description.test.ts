@@ -53,7 +53,7 @@ class Examples {
     assert.deepEqual(
       json,
       this.#expected(
-        resolve(named(id).responses[409].content['application/problem+json'].examples[outcome]).value,
+        resolve(resolve(named(id).responses[409]).content['application/problem+json'].examples[outcome]).value,
         json,
       ),
     );
@@ -168,7 +168,7 @@ test('a validating client accepts a later state and outcome, and sends only know
     ajv.validate({ ...schema, components: description.components }, { ...example, ...changes });
   const { responses } = named('save'),
     receipt = responses[200].content['application/json'],
-    problem = responses[409].content['application/problem+json'];
+    problem = resolve(responses[409]).content['application/problem+json'];
   assert.deepEqual(
     ['later', 7].map((state) => accepts(receipt, { state })),
     [true, false],
