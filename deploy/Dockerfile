@@ -10,7 +10,7 @@ COPY Makefile VERSION ./
 COPY mk mk
 COPY include include
 COPY src src
-COPY api/openapi.json api/openapi-3.0.json api/
+COPY api/openapi.json api/openapi-3.0.json api/openapi-core.json api/
 RUN make -j"$(nproc)"
 COPY .npmrc package.json package-lock.json ./
 COPY api/client api/client
