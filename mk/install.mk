@@ -39,6 +39,8 @@ install: programs manual console-if-possible install-docs
 install-docs:
 	install -D -m 644 -t $(DOCDIR) systemd/evidenced.conf
 	@for file in $(DOCUMENTS); do install -D -m 644 $$file $(DOCDIR)/$$file || exit; done
+# Sources are not installed, so a link to one becomes its text and its path.
+	@sed -Ei 's,\[([^]]*)\]\(\.\./\.\./((src|include|tests)/[^)]*\.(c|h|ts))\),\1 (`\2`),g' $(DOCDIR)/docs/dev/*.md
 
 # uninstall: remove what install put there
 uninstall:
