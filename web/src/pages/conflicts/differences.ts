@@ -1,6 +1,7 @@
 // The rows of a comparison as the form shows them, and what choosing a reviewer's answer changes. Pure.
 import { resultsOf } from '../../components/answers/outcomes/by-outcome';
-import { compareTimes, joined } from '../../components/answers/outcomes/outcome';
+import { joined } from '../../components/answers/outcomes/outcome';
+import { compareTimes } from '../../rules/time-order';
 import { isNumeric, NOT_REPORTED } from '../../components/answers/table/cells';
 import {
   contentOf,

@@ -1,6 +1,7 @@
 // Forms in which each arm has its own list of results. Results of one name are shown as one outcome. Pure.
 import { isGrid } from '../rows';
 import { columnsOf } from '../table/cells';
+import { compareTimes } from '../../../rules/time-order';
 import {
   compareInstances,
   groupBy,
@@ -13,7 +14,6 @@ import {
   type Question,
 } from '../../../rules/tree';
 import {
-  compareTimes,
   folded,
   joined,
   measuring,

@@ -1,6 +1,7 @@
 // Forms that nest outcome, time point and row, where a row refers to its arm. Pure.
 import { NO_TIME, ROW_NAME } from '../../../rules/outcome-table';
 import { columnsOf, fitsCell } from '../table/cells';
+import { compareTimes } from '../../../rules/time-order';
 import {
   compareNames,
   elementOf,
@@ -14,7 +15,6 @@ import {
   type Question,
 } from '../../../rules/tree';
 import {
-  compareTimes,
   folded,
   joined,
   measuring,

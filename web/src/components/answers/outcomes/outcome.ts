@@ -1,17 +1,7 @@
 // An outcome as its table shows it, however the form nests its questions. Pure.
 import { foldName } from '../../../rules/folding';
-import { followUpOf } from '../../../rules/follow-up';
 import type { Row } from '../table/cells';
-import { timesIn } from '../../../rules/printed/times';
-import {
-  compareNames,
-  newInstanceId,
-  type Answer,
-  type Edit,
-  type Node,
-  type Path,
-  type Question,
-} from '../../../rules/tree';
+import { newInstanceId, type Answer, type Edit, type Node, type Path, type Question } from '../../../rules/tree';
 
 /** `subgroup` is set for an arm's row that describes only some of its participants, such as the men. */
 export type ResultRow = Row & { arm?: string; subgroup?: string };
@@ -67,19 +57,3 @@ export const newInstance = (
   path: [...above, { question: unit.id, element }],
   value,
 });
-
-/** A name of unknown length, such as “2 weeks after surgery”, is shown beside the latest time that it mentions. */
-function rankOf(name: string): number {
-  const { kind, length } = followUpOf(name);
-  if (kind === 'days') return length;
-  // Day 0 may follow a baseline.
-  if (kind === 'baseline') return /\b0/.test(name) ? 0 : -1;
-  const mentioned = timesIn(name).flatMap(({ days }) => days ?? []);
-  return mentioned.length > 0 ? Math.max(...mentioned) : Number.MAX_VALUE;
-}
-
-const isFollowUp = (name: string) => /^follow/i.test(name);
-
-/** Chronological where the names say a duration. Only the display depends on it. */
-export const compareTimes = (a: string, b: string): number =>
-  rankOf(a) - rankOf(b) || Number(isFollowUp(a)) - Number(isFollowUp(b)) || compareNames(a, b);
