@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { judgementOf } from '../../web/src/rules/bias-warning.js';
-import { suggestsControl } from '../../web/src/rules/control-name.js';
+import { likelyControls, suggestsControl } from '../../web/src/rules/control-name.js';
 import { valuesAgree } from '../../web/src/rules/equality.js';
 import { foldName } from '../../web/src/rules/folding.js';
 import { followUpOf } from '../../web/src/rules/follow-up.js';
@@ -40,6 +40,12 @@ test('time points are read as in the daemon', () => {
 test('every arm that the daemon takes for the control is proposed as one', () => {
   for (const [name, context] of table('controls'))
     assert.equal(suggestsControl(name), ['plotLabel', 'armName', 'proposal'].includes(context), name);
+});
+
+test('a name that the daemon takes for the control rules out those that only suggest one', () => {
+  for (const [name, context] of table('controls').filter(([, context]: string[]) => /plotLabel|armName/.test(context!)))
+    assert.deepEqual(likelyControls(['Active comparator', 'CBT + treatment as usual', name]), [name], context);
+  assert.deepEqual(likelyControls(['Drug', 'Matching placebo']), ['Matching placebo']);
 });
 
 test('answers agree as in the daemon', () => {

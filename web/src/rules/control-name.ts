@@ -2,10 +2,16 @@
 import vocabulary from '@evidenced/vocabulary';
 import { foldName } from './folding';
 
-const CONTROL = new RegExp(
-  ` (?:${vocabulary.CONTROL_IN_PLOT_LABELS}|${vocabulary.CONTROL_IN_ARM_NAMES}|${vocabulary.CONTROL_IN_PROPOSALS}) `,
-);
+const CERTAIN = `${vocabulary.CONTROL_IN_PLOT_LABELS}|${vocabulary.CONTROL_IN_ARM_NAMES}`;
+const WHOLE = new RegExp(`^(?:${CERTAIN})$`);
+const PART = new RegExp(` (?:${CERTAIN}|${vocabulary.CONTROL_IN_PROPOSALS}) `);
 
 /** A part of the name is enough, as in “Matching placebo”, because a person sees the proposal. */
 export const suggestsControl = (name: string): boolean =>
-  CONTROL.test(` ${foldName(name).replace(/[^\p{L}\d]+/gu, ' ')} `);
+  PART.test(` ${foldName(name).replace(/[^\p{L}\d]+/gu, ' ')} `);
+
+/** The arms that could be the control. “Placebo” can mean nothing else, so it rules out “Active comparator”. */
+export function likelyControls(names: string[]): string[] {
+  const certain = names.filter((name) => WHOLE.test(foldName(name)));
+  return certain.length > 0 ? certain : names.filter(suggestsControl);
+}

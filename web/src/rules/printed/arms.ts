@@ -1,5 +1,5 @@
 // Which arm a printed result belongs to, by the paper's headings. Pure.
-import { suggestsControl } from '../control-name';
+import { likelyControls } from '../control-name';
 import { foldName } from '../folding';
 import type { Headings } from './excerpt';
 
@@ -72,7 +72,7 @@ export function isOfAnotherArm(
  * them, and `headings` what tells them apart.
  */
 export function areInOrder(named: (string | undefined)[], headings: string[], arms: string[]): boolean {
-  const controls = [arms, headings].map((names) => names.findIndex(suggestsControl));
+  const controls = [arms, headings].map((names) => names.findIndex((name) => name === likelyControls(names)[0]));
   const unplaced = named.filter((arm, at) => !arm && !controls.every((control) => control === at));
   return (
     named.length <= arms.length &&

@@ -1,5 +1,5 @@
 // The rows of a form that a grid's results go to, with the arms, outcomes and time points that they need. Pure.
-import { suggestsControl } from '../../../rules/control-name';
+import { likelyControls } from '../../../rules/control-name';
 import type { Known } from '../../../rules/grid/mapping';
 import { timeKey, VERSUS, type Kind } from '../../../rules/grid/wording';
 import { FORMATS, NO_TIME, ROW_NAME, type Format } from '../../../rules/outcome-table';
@@ -164,7 +164,7 @@ export class Staging {
     const hasControl = node?.elements.some(({ children }) =>
       children.some((child) => child.question === flag && child.answer?.value),
     );
-    const controls = hasControl || !flag ? [] : names.filter(suggestsControl);
+    const controls = hasControl || !flag ? [] : likelyControls(names);
     const isControl = (name: string) => controls.length === 1 && controls[0] === name;
     this.added.arms = names.map((name) => (isControl(name) ? `${name} (the control)` : name));
     this.#write(
