@@ -18,7 +18,8 @@ import {
   withSuggestions,
 } from '../../web/src/pages/analyses/sorting/names.js';
 import type { Step } from '../../web/src/pages/analyses/sorting/sorting.js';
-import { effectText, nameText } from '../../web/src/pages/analyses/wording.js';
+import type { Result } from '../../web/src/pages/analyses/result/use-result.js';
+import { effectFormatOf, effectText, nameText } from '../../web/src/pages/analyses/wording.js';
 
 const base: Definition = {
   name: 'Pain',
@@ -104,10 +105,10 @@ test('the editor and the list follow the times that count now', () => {
   assert.equal(nameText({ ...definition, times: ['6 weeks', '4 weeks'] }), 'Pain at 6 weeks or 4 weeks');
 });
 
-test('rounding hides neither a narrow interval nor a limit near zero', () => {
-  const text = (estimate: string, lower: string, upper: string) => effectText({ estimate, interval: { lower, upper } });
-  assert.equal(text('1.2e-3', '-4e-4', '0.0028'), '0.0012 (−0.0004 to 0.0028)');
-  assert.equal(text('0.05', '0.003', '0.9'), '0.05 (0.003 to 0.90)');
-  assert.equal(text('-1e-17', '-1', '1'), '0.00 (−1.00 to 1.00)');
-  assert.equal(text('2', '0', '1e+308'), '2.00 (0.00 to >10¹⁰⁰)');
+test('a total has the digits of its analysis’s rows', () => {
+  const rows = [{ interval: { lower: '0.5', upper: '1.4' } }, { notEstimable: 'No events' }];
+  const format = effectFormatOf({ analysis: { definition: { measure: 'RR' } }, rows } as Result);
+  const total = { estimate: '0.8512', interval: { lower: '0.8123', upper: '0.8901' } };
+  assert.equal(effectText(format, total), '0.85 (0.81 to 0.89)');
+  assert.equal(effectText(format), 'Not estimable');
 });

@@ -4,6 +4,8 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { judgementOf } from '../../web/src/rules/bias-warning.js';
 import { likelyControls, suggestsControl } from '../../web/src/rules/control-name.js';
+import { EFFECT_MEASURES } from '../../web/src/rules/effect-measures.js';
+import { effectFormat, effectValueText } from '../../web/src/rules/effect-text.js';
 import { valuesAgree } from '../../web/src/rules/equality.js';
 import { foldName } from '../../web/src/rules/folding.js';
 import { followUpOf } from '../../web/src/rules/follow-up.js';
@@ -46,6 +48,14 @@ test('a name that the daemon takes for the control rules out those that only sug
   for (const [name, context] of table('controls').filter(([, context]: string[]) => /plotLabel|armName/.test(context!)))
     assert.deepEqual(likelyControls(['Active comparator', 'CBT + treatment as usual', name]), [name], context);
   assert.deepEqual(likelyControls(['Drug', 'Matching placebo']), ['Matching placebo']);
+});
+
+test('effects are rounded as in the daemon', () => {
+  for (const [name, rows, value, expected] of table('effects')) {
+    const measure = EFFECT_MEASURES.find((each) => each.name === name)!;
+    const intervals = rows.map(([lower, upper]: string[]) => ({ lower, upper }));
+    assert.equal(effectValueText(effectFormat(measure, intervals), Number(value)), expected);
+  }
 });
 
 test('answers agree as in the daemon', () => {

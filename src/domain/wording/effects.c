@@ -8,6 +8,9 @@
 #include <math.h>
 #include <stdlib.h>
 
+/* A reported interval is often exactly 0.1 or 100 wide. Rounding errors must not choose its digits. */
+static const double WIDTH_TOLERANCE = 1e-6;
+
 static int compare_numbers(const void *a, const void *b) {
     return (*(const double *)a > *(const double *)b) - (*(const double *)a < *(const double *)b);
 }
@@ -20,7 +23,8 @@ double evd_meta_median(double *numbers, size_t count) {
 
 static struct evd_meta_format format_for(enum evd_meta_measure measure, double *widths, size_t count,
                                          struct evd_arena *arena) {
-    double magnitude = count > 0 ? floor(log10(fmax(evd_meta_median(widths, count), 1e-30))) : 0;
+    double width = count > 0 ? fmax(evd_meta_median(widths, count), 1e-30) : 1;
+    double magnitude = floor(log10(width) + WIDTH_TOLERANCE);
     bool is_large = evd_meta_measure_is_unit_difference(evd_meta_measure_info(measure)) && magnitude >= 2;
     return (struct evd_meta_format){
         .measure = measure, .decimals = is_large ? magnitude < 3 : (int)fmax(2, 1 - magnitude), .arena = arena};
@@ -80,4 +84,8 @@ struct evd_text evd_fit_text(const struct evd_meta_format *format, const struct 
 
 struct evd_text evd_row_effect_text(const struct evd_meta_format *format, const struct evd_analysis_row *row) {
     return evd_text_from(evd_effect_text(format, shown_of(row->estimate, row->interval), "", ""));
+}
+
+const char *evd_weight_text(double percent, struct evd_arena *arena) {
+    return evd_text_print(arena, "%s%%", evd_meta_fixed(percent, 1, arena)).bytes;
 }

@@ -29,10 +29,6 @@ static const char *format_effect(const struct evd_meta_format *format, struct ev
                           format_interval(format, shown));
 }
 
-static const char *format_weight(double percent, struct evd_arena *arena) {
-    return EVD_META_PRINT(arena, "%s%%", evd_meta_fixed(percent, 1, arena));
-}
-
 static void fill_arms(struct evd_forest_line *line, const struct evd_meta_format *format,
                       const struct evd_meta_data *data, bool is_sum) {
     for (int side = 0; side < (evd_meta_measure_info(format->measure)->has_comparator ? 2 : 1); side++) {
@@ -71,7 +67,7 @@ static struct evd_forest_line row_line(const struct evd_meta_report *report, siz
                        shows_time ? time_suffix(report, index, arena) : "", evd_forest_marks(report, index, arena));
     fill_arms(&line, format, &row->data, row->experiment_count > 1);
     if (computed->effect.estimability == EVD_META_ESTIMABLE) line.effect = format_effect(format, computed->shown);
-    if (computed->has_weight) line.weight = format_weight(computed->weight, arena);
+    if (computed->has_weight) line.weight = evd_weight_text(computed->weight, arena);
     return line;
 }
 
@@ -88,8 +84,8 @@ static struct evd_forest_line total_line(const struct evd_meta_result *result, c
     line.effect = fit->status == EVD_META_NOT_CONVERGED ? "Did not converge" : "Not estimable";
     if (fit->status != EVD_META_FITTED) return line;
     line.effect = format_effect(format, fit->shown);
-    if (subgroup != NULL && subgroup->weight > 0) line.weight = format_weight(subgroup->weight, format->arena);
-    if (subgroup == NULL && !result->is_within_subgroups) line.weight = format_weight(100, format->arena);
+    if (subgroup != NULL && subgroup->weight > 0) line.weight = evd_weight_text(subgroup->weight, format->arena);
+    if (subgroup == NULL && !result->is_within_subgroups) line.weight = evd_weight_text(100, format->arena);
     if (subgroup == NULL && fit->has_tau2 && fit->row_count >= PREDICTION_MIN_ROWS)
         line.prediction = format_interval(format, evd_forest_prediction(result));
     return line;

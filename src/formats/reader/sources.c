@@ -131,7 +131,8 @@ static void write_analysed(const struct evd_page_writer *writer, const struct ev
         evd_html_text(out, "", evd_row_effect_text(&analysis->format, row), "");
     evd_html_markup(out, "</dd></div>");
     if (row->weight.size_bytes > 0)
-        evd_buffer_print(out, "<div><dt>Weight</dt><dd>%.1f%%</dd></div>", evd_shown_number(row->weight));
+        evd_buffer_print(out, "<div><dt>Weight</dt><dd>%s</dd></div>",
+                         evd_weight_text(evd_shown_number(row->weight), out->arena));
     if (row->risk.size_bytes > 0) evd_html_text(out, "<div><dt>Risk of bias</dt><dd>", row->risk, "</dd></div>");
     evd_html_markup(out, "</dl>\n");
     if (row->is_change) evd_html_markup(out, "<p class=\"note\">These are changes from baseline.</p>\n");

@@ -1,4 +1,7 @@
-/* An effect and its interval as text. Everything that shows a result rounds it by one format. Pure. */
+/*
+ * An effect and its interval as text. Everything that shows a result rounds it by one format. Pure.
+ * The console has the same rule in effect-text.ts, and tests/fixtures/effects.json tests both.
+ */
 #ifndef EVIDENCED_DOMAIN_WORDING_EFFECTS_H
 #define EVIDENCED_DOMAIN_WORDING_EFFECTS_H
 
@@ -34,5 +37,8 @@ struct evd_text evd_fit_text(const struct evd_meta_format *format, const struct 
 
 /** "−0.30 (95% CI −0.45 to −0.15)". The row must have an interval. */
 struct evd_text evd_row_effect_text(const struct evd_meta_format *format, const struct evd_analysis_row *row);
+
+/** "12.5%" */
+const char *evd_weight_text(double percent, struct evd_arena *arena);
 
 #endif

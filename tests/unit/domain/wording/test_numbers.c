@@ -4,6 +4,7 @@
 #include "evidenced/domain/wording/numbers.h"
 
 #include <float.h>
+#include <jansson.h>
 #include <math.h>
 
 static struct evd_arena arena = {.cap_bytes = 1 << 20};
@@ -43,5 +44,41 @@ START_TEST(a_total_is_rounded_as_in_its_plot) {
 }
 END_TEST
 
+static struct evd_meta_format format_of_rows(const char *measure_name, const json_t *intervals) {
+    struct evd_analysis_result result = {.rows.count = json_array_size(intervals)};
+    result.rows.items = EVD_NEW_ARRAY(&arena, struct evd_analysis_row, result.rows.count);
+    for (size_t i = 0; i < result.rows.count; i++) {
+        const char *lower, *upper;
+        ck_assert_int_eq(json_unpack(json_array_get(intervals, i), "[ss]", &lower, &upper), 0);
+        const struct evd_analysis_interval interval = {.lower = evd_text_from(lower), .upper = evd_text_from(upper)};
+        result.rows.items[i].interval = evd_arena_copy(&arena, &interval, sizeof interval);
+    }
+    return evd_meta_format_of_view(&result, evd_meta_measure_named(evd_text_from(measure_name))->id, &arena);
+}
+
+START_TEST(an_effect_is_rounded_as_in_the_console) {
+    json_t *cases = json_load_file("tests/fixtures/effects.json", 0, NULL);
+    ck_assert_uint_gt(json_array_size(cases), 0);
+    for (size_t i = 0; i < json_array_size(cases); i++) {
+        const char *measure, *value, *expected;
+        json_t *intervals;
+        ck_assert_int_eq(json_unpack(json_array_get(cases, i), "[soss]", &measure, &intervals, &value, &expected), 0);
+        const struct evd_meta_format format = format_of_rows(measure, intervals);
+        ck_assert_str_eq(evd_meta_value_text(&format, evd_shown_number(evd_text_from(value))), expected);
+    }
+    json_decref(cases);
+}
+END_TEST
+
+START_TEST(a_plot_and_its_stored_result_have_the_same_digits) {
+    struct evd_meta_row_result row = {.effect.estimability = EVD_META_ESTIMABLE, .shown.upper = 0.1 - 1e-13};
+    const struct evd_meta_result result = {.settings.measure = EVD_META_RD, .row_results = &row, .row_count = 1};
+    ck_assert_str_eq(evd_meta_decimal(row.shown.upper, &arena).bytes, "0.1");
+    ck_assert_str_eq(total_of(EVD_META_RD, "0.05", "0", "0.1"), "0.05 (95% CI 0.00 to 0.10; 1 study)");
+    ck_assert_int_eq(evd_meta_format_of(&result, &arena).decimals, 2);
+}
+END_TEST
+
 EVD_TEST_MAIN("domain: shown numbers", an_overflow_is_a_bound, a_stored_overflow_agrees_only_with_an_overflow,
-              a_total_is_rounded_as_in_its_plot)
+              a_total_is_rounded_as_in_its_plot, an_effect_is_rounded_as_in_the_console,
+              a_plot_and_its_stored_result_have_the_same_digits)

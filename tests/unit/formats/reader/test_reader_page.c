@@ -119,6 +119,13 @@ START_TEST(a_number_says_where_it_comes_from) {
 }
 END_TEST
 
+START_TEST(a_weight_is_rounded_as_in_the_plot) {
+    struct review *review = review_new();
+    review->row.weight = EVD_TEXT("6.25");
+    HAS(html_of(review), "<dd>6.3%</dd>");
+}
+END_TEST
+
 START_TEST(the_top_names_an_expression_of_concern_unless_the_report_is_retracted) {
     struct review *review = review_new();
     review->study.has_concern = true;
@@ -175,6 +182,6 @@ START_TEST(a_page_past_the_limit_is_refused) {
 END_TEST
 
 EVD_TEST_MAIN("formats: the reader's page", hostile_text_stays_text, a_number_says_where_it_comes_from,
-              the_top_names_an_expression_of_concern_unless_the_report_is_retracted, a_gap_is_marked_without_its_text,
-              a_plots_rows_become_links, a_page_as_large_as_that_of_the_largest_import_is_written,
-              a_page_past_the_limit_is_refused)
+              a_weight_is_rounded_as_in_the_plot, the_top_names_an_expression_of_concern_unless_the_report_is_retracted,
+              a_gap_is_marked_without_its_text, a_plots_rows_become_links,
+              a_page_as_large_as_that_of_the_largest_import_is_written, a_page_past_the_limit_is_refused)

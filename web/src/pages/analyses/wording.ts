@@ -1,10 +1,13 @@
 // An analysis's names and numbers as text. Pure.
 import type { Schemas } from '@evidenced/client';
+import { measureOf } from '../../rules/analysis';
+import { effectFormat, effectValueText, type EffectFormat } from '../../rules/effect-text';
 import { count } from '../../rules/format';
 import { fixed, significant } from '../../rules/rounding';
 import type { Definition } from './definition';
 
 type Interval = Schemas['AnalysisInterval'];
+type Effect = { estimate?: string; interval?: Interval };
 
 export const studiesText = (n: number) => count(n, 'study', 'studies');
 export const timeText = (time?: string) => time || 'no stated time';
@@ -34,20 +37,19 @@ export const rowText = (row: Schemas['AnalysisRow'], { rows }: Schemas['Analysis
     ? `${row.label}, ${row.subgroup}`
     : row.label;
 
-/** Two decimals, or more where those would hide the interval's width or show a limit as zero. */
-function valueText(value: string, { lower, upper }: Interval): string {
-  if (Number(value) > 1e100) return '>10¹⁰⁰'; // as in the plot: the limit may have overflowed
-  const zeros = (number: number) => (number ? -Math.floor(Math.log10(Math.abs(number))) : 0);
-  const nearest = Number(lower) * Number(upper) > 0 ? zeros(Number(value)) : 0;
-  const decimals = Math.min(12, Math.max(2, 1 + zeros(Number(upper) - Number(lower)), nearest));
-  return fixed(Number(value), decimals).replace('-', '−');
+export const effectFormatOf = ({ analysis, rows }: Schemas['AnalysisResult']): EffectFormat =>
+  effectFormat(
+    measureOf(analysis.definition),
+    rows.flatMap(({ interval }) => interval ?? []),
+  );
+
+export const intervalText = (format: EffectFormat, { lower, upper }: Interval) =>
+  `${effectValueText(format, Number(lower))} to ${effectValueText(format, Number(upper))}`;
+
+export function effectText(format: EffectFormat, { estimate, interval }: Effect = {}, prefix = ''): string {
+  if (!estimate || !interval) return 'Not estimable';
+  return `${effectValueText(format, Number(estimate))} (${prefix}${intervalText(format, interval)})`;
 }
-
-export const intervalText = (interval: Interval) =>
-  `${valueText(interval.lower, interval)} to ${valueText(interval.upper, interval)}`;
-
-export const effectText = ({ estimate, interval }: { estimate?: string; interval?: Interval } = {}, prefix = '') =>
-  estimate && interval ? `${valueText(estimate, interval)} (${prefix}${intervalText(interval)})` : 'Not estimable';
 
 export function numberText(value?: string, digits = 5): string {
   const number = Number(value);

@@ -1,5 +1,5 @@
 import { Empty, Table } from '../../../ui/layout';
-import { effectText, percentText, rowText } from '../wording';
+import { effectFormatOf, effectText, percentText, rowText } from '../wording';
 import { inPlotOrder, isWithinSubgroups, useSourceLink, type Result } from './use-result';
 
 export function LeaveOneOut({ result }: { result: Result }) {
@@ -8,6 +8,7 @@ export function LeaveOneOut({ result }: { result: Result }) {
   const isWithin = isWithinSubgroups(result);
   if (totals === 'none') return <Empty>Nothing is pooled, so there is nothing to leave a study out of.</Empty>;
   if (!rows.some(({ leaveOneOut }) => leaveOneOut)) return <Empty>There are too few studies to leave one out.</Empty>;
+  const format = effectFormatOf(result);
   return (
     <div class="stack analysis-table">
       <p class="muted">
@@ -21,10 +22,12 @@ export function LeaveOneOut({ result }: { result: Result }) {
             .filter(({ leaveOneOut }) => leaveOneOut)
             .map((row) => [
               <a href={sourceLink(row)}>{rowText(row, result)}</a>,
-              effectText(row.leaveOneOut),
+              effectText(format, row.leaveOneOut),
               percentText(row.leaveOneOut?.i2),
             ]),
-          ...(isWithin ? [] : [[<b>With all studies</b>, <b>{effectText(pooled)}</b>, percentText(pooled?.i2)]]),
+          ...(isWithin
+            ? []
+            : [[<b>With all studies</b>, <b>{effectText(format, pooled)}</b>, percentText(pooled?.i2)]]),
         ]}
       />
     </div>

@@ -1,12 +1,23 @@
 import type { Schemas } from '@evidenced/client';
 import type { ComponentChild } from 'preact';
 import { NewBadge } from '../../../components/versions/new-badge';
+import type { EffectFormat } from '../../../rules/effect-text';
 import { Table } from '../../../ui/layout';
-import { effectText, intervalText, numbersText, numberText, percentText, pText, sizeText, testText } from '../wording';
+import {
+  effectFormatOf,
+  effectText,
+  intervalText,
+  numbersText,
+  numberText,
+  percentText,
+  pText,
+  sizeText,
+  testText,
+} from '../wording';
 import { Facts } from './facts';
 import { inPlotOrder, isWithinSubgroups, useSourceLink, type Result, type Row } from './use-result';
 
-function statisticsOf({ pooled, subgroupTest, egger, testsEffect }: Result) {
+function statisticsOf({ pooled, subgroupTest, egger, testsEffect }: Result, format: EffectFormat) {
   const { p, i2, heterogeneity, tau2, tau2Interval, tau2Between, tau2Within, prediction, rowCount = 0 } = pooled ?? {};
   const range = tau2Interval ? ` (${numberText(tau2Interval.lower, 3)} to ${numberText(tau2Interval.upper, 3)})` : '';
   return {
@@ -14,7 +25,7 @@ function statisticsOf({ pooled, subgroupTest, egger, testsEffect }: Result) {
     Heterogeneity: heterogeneity && `I² = ${percentText(i2)}; ${testText('Q', heterogeneity)}`,
     'Variance between studies': tau2 && `τ² = ${numberText(tau2Between ?? tau2, 3)}${range}`,
     'Variance within studies': tau2Within && `τ² = ${numberText(tau2Within, 3)}`,
-    'Prediction interval': prediction && rowCount > 2 && intervalText(prediction),
+    'Prediction interval': prediction && rowCount > 2 && intervalText(format, prediction),
     'Subgroup differences': subgroupTest && testText('Q', subgroupTest),
     'Egger’s test': egger && testText('t', egger),
   };
@@ -34,6 +45,7 @@ export function RowTable({ result }: { result: Result }) {
   const sourceLink = useSourceLink(result);
   const { subgroups, pooled, totals } = result;
   const rows = inPlotOrder(result.rows);
+  const format = effectFormatOf(result);
   const optional = (heading: string, cell: Column['cell']): Column[] => (rows.some(cell) ? [{ heading, cell }] : []);
   const side = (part: 'intervention' | 'comparator') =>
     optional(
@@ -56,8 +68,8 @@ export function RowTable({ result }: { result: Result }) {
     ...side('comparator'),
     {
       heading: `${result.measureName} (95% CI)`,
-      cell: (row) => (row.notEstimable ? `Not estimable: ${row.notEstimable}` : effectText(row)),
-      total: (_, fit) => effectText(fit),
+      cell: (row) => (row.notEstimable ? `Not estimable: ${row.notEstimable}` : effectText(format, row)),
+      total: (_, fit) => effectText(format, fit),
     },
     ...optional(isWithinSubgroups(result) ? 'Weight in its subgroup' : 'Weight', (row) => percentText(row.weight, 1)),
     ...optional('Risk of bias', (row) => row.riskOfBias),
@@ -78,7 +90,7 @@ export function RowTable({ result }: { result: Result }) {
           ...(totals === 'all' ? [total('Total', pooled)] : []),
         ]}
       />
-      <Facts facts={statisticsOf(result)} />
+      <Facts facts={statisticsOf(result, format)} />
     </div>
   );
 }

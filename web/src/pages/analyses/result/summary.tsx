@@ -1,7 +1,7 @@
 import { count } from '../../../rules/format';
 import { Note } from '../../../ui/layout';
 import { convertsUnits } from '../definition';
-import { effectText, sizeText } from '../wording';
+import { effectFormatOf, effectText, sizeText } from '../wording';
 import { DoubtfulNumbers } from './doubtful-numbers';
 import { OverlapNote } from './overlap-note';
 import type { Result } from './use-result';
@@ -17,7 +17,7 @@ export function Summary({ result }: { result: Result }) {
           <p class="pooled" role="status">
             {result.measureName}
             {convertsUnits(definition) && definition.unit && ` (${definition.unit})`}:{' '}
-            <b>{effectText(pooled, '95% CI ')}</b>, {sizeText(pooled)}
+            <b>{effectText(effectFormatOf(result), pooled, '95% CI ')}</b>, {sizeText(pooled)}
           </p>
         )}
         <DoubtfulNumbers form={definition.formId} studies={rows.map(({ studyId }) => studyId)} />

@@ -9,7 +9,7 @@ import { Card, Note } from '../../../ui/layout';
 import { useQueryState } from '../../../ui/location';
 import type { Result, Row } from '../result/use-result';
 import { ReasonRemedy } from '../studies/reason-remedy';
-import { effectText, rowText } from '../wording';
+import { effectFormatOf, effectText, rowText } from '../wording';
 import { CorrectButton } from './correct-button';
 
 /** By experiment, and then in the order of the plot's columns. */
@@ -57,7 +57,7 @@ export function SourceNumbers({ result, study }: { result: Result; study: string
           title={rowText(row, result)}
           actions={
             <span>
-              {result.measureName}: <b>{effectText(row)}</b>
+              {result.measureName}: <b>{effectText(effectFormatOf(result), row)}</b>
             </span>
           }
         >
