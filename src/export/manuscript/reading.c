@@ -8,6 +8,7 @@
 #include "evidenced/domain/manuscript/declarations.h"
 #include "evidenced/domain/manuscript/grade/section.h"
 #include "evidenced/domain/manuscript/methods/methods.h"
+#include "evidenced/domain/manuscript/open_findings.h"
 #include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/domain/manuscript/retractions.h"
 #include "evidenced/domain/references/retraction.h"
@@ -187,27 +188,23 @@ static void pool_analyses(struct evd_manuscript_reading *reading) {
 
 /* Writing. */
 
-/* By kind, and without their details, which may name members. */
+/* Findings of one kind are adjacent. */
 static void write_open_findings(const struct evd_manuscript_reading *reading) {
     const struct evd_review_checks *checks = reading->checks;
-    struct evd_builder *builder = reading->builder;
-    bool is_sealed = reading->call->cut.is_sealed;
-    if (is_sealed && (checks == NULL || checks->open_count == 0)) return;
-    evd_prose_section(builder, 1, "open-findings", "To settle before submission");
-    if (!is_sealed)
-        evd_builder_gap(builder, EVD_PLACE_AUTHORS,
-                        "Work that was still being saved may be missing. Download the manuscript again.");
+    const size_t finding_count = checks == NULL ? 0 : checks->findings.count;
+    struct evd_open_finding_kind *kinds =
+        EVD_NEW_ARRAY(evd_call_arena(reading->call), struct evd_open_finding_kind, finding_count);
+    size_t kind_count = 0;
     int64_t count = 0;
-    for (size_t i = 0; checks != NULL && i < checks->findings.count; i++) {
+    for (size_t i = 0; i < finding_count; i++) {
         const struct evd_review_finding *finding = &checks->findings.items[i];
         count += finding->accepted == NULL;
-        if (count == 0 || (i + 1 < checks->findings.count && evd_text_equal(finding[1].kind, finding->kind))) continue;
-        evd_builder_list_item(builder);
-        evd_builder_gap(builder, EVD_PLACE_CHECKS, EVD_TEXT_FMT " (%s). " EVD_TEXT_FMT, EVD_TEXT_ARG(finding->title),
-                        evd_prose_count(builder, count, "open finding", "open findings"),
-                        EVD_TEXT_ARG(finding->effect));
+        if (count == 0 || (i + 1 < finding_count && evd_text_equal(finding[1].kind, finding->kind))) continue;
+        kinds[kind_count++] =
+            (struct evd_open_finding_kind){.title = finding->title, .effect = finding->effect, .count = count};
         count = 0;
     }
+    evd_open_findings_write(kinds, kind_count, reading->call->cut.is_sealed, reading->builder);
 }
 
 static bool has_certainty(const struct evd_manuscript_reading *reading) {

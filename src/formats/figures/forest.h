@@ -66,7 +66,6 @@ static inline bool evd_forest_has_total_line(const struct evd_meta_fit *fit) {
 const char *evd_forest_marks(const struct evd_meta_report *report, size_t row, struct evd_arena *arena);
 
 struct evd_text evd_forest_title(const struct evd_meta_report *report, struct evd_arena *arena);
-struct evd_text evd_forest_describe(const struct evd_forest_layout *layout, struct evd_arena *arena);
 
 /** The lines of no effect and of the pooled estimate, where the axis holds them. Returns their number. */
 size_t evd_forest_rules(const struct evd_forest_layout *layout, struct evd_strip_rule ret_rules[2]);

@@ -1,6 +1,8 @@
 /* The forest plot in a journal's layout. Columns that do not fit beside the plot follow it as tables. */
 #include "formats/figures/forest.h"
 
+#include "evidenced/domain/manuscript/results/plot_notes.h"
+
 #include <assert.h>
 #include <math.h>
 
@@ -55,7 +57,7 @@ struct evd_figure_pages evd_meta_forest_pages(const struct evd_meta_report *repo
     evd_forest_draw_notes(report, EVD_STRIP_MAX_WIDTH - 2 * FOREST_MARGIN, notes);
     parts[count++] = (struct evd_figure_part){.body = notes};
     const struct evd_figure figure = {.title = evd_forest_title(report, arena),
-                                      .description = evd_forest_describe(&plot, arena),
+                                      .description = evd_meta_forest_description(report, plot.total.effect, arena),
                                       .width = (int)fmax(plot.width, EVD_STRIP_MAX_WIDTH)};
     return evd_figure_paginate(&figure, parts, count, arena);
 }

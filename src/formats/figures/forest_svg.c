@@ -1,6 +1,7 @@
 #include "formats/figures/forest.h"
 
 #include "evidenced/domain/manuscript/meta_sentences.h"
+#include "evidenced/domain/manuscript/results/plot_notes.h"
 #include "evidenced/formats/figures/meta_plots.h"
 #include "formats/figures/bias_svg.h"
 
@@ -324,23 +325,6 @@ struct evd_text evd_forest_title(const struct evd_meta_report *report, struct ev
     return evd_text_print(arena, "Forest plot: %s", evd_meta_title(report, arena));
 }
 
-struct evd_text evd_forest_describe(const struct evd_forest_layout *layout, struct evd_arena *arena) {
-    const struct evd_meta_result *result = layout->report->result;
-    const char *count = evd_meta_count(result->overall.row_count, result->overall.study_count, arena);
-    if (layout->report->excess_row_count > 0) return evd_text_from(evd_meta_excess(layout->report, arena));
-    if (result->row_count == 0) return EVD_TEXT("No study has a result.");
-    if (result->overall.row_count == 0)
-        return evd_text_print(
-            arena, "%s, without an estimate.",
-            evd_meta_count(result->overall.left_out.row_count, result->overall.left_out.study_count, arena));
-    if (!evd_meta_fit_pools(&result->overall))
-        return evd_text_print(arena, "%s, %s.", count,
-                              evd_meta_survey_of(result).has_subtotal ? "pooled only within subgroups"
-                                                                      : "without a pooled estimate");
-    return evd_text_print(arena, "%s. Pooled %s with its 95%% confidence interval: %s.", count,
-                          evd_meta_measure_info(result->settings.measure)->name, layout->total.effect);
-}
-
 void evd_meta_write_forest(const struct evd_meta_report *report, struct evd_buffer *out) {
     assert(report->result != NULL);
     struct evd_arena *arena = out->arena;
@@ -360,7 +344,7 @@ void evd_meta_write_forest(const struct evd_meta_report *report, struct evd_buff
     strip->height += FOREST_GAP;
     evd_forest_draw_notes(report, layout.width - 2 * FOREST_MARGIN, strip);
     const struct evd_figure figure = {.title = evd_forest_title(report, arena),
-                                      .description = evd_forest_describe(&layout, arena),
+                                      .description = evd_meta_forest_description(report, layout.total.effect, arena),
                                       .width = layout.width};
     evd_figure_write(&figure, strip, out);
 }

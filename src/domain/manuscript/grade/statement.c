@@ -184,9 +184,7 @@ static bool is_eventless(const struct evd_evidence *evidence) {
 }
 
 static struct evd_text of_no_events(const struct evd_evidence *evidence, struct evd_arena *arena) {
-    const char *studies = evd_text_print(arena, "%s %s", evd_count_digits(evidence->study_count, arena),
-                                         evidence->study_count == 1 ? "study" : "studies")
-                              .bytes;
+    const char *studies = evd_count_studies(evidence->study_count, arena);
     if (evidence->has_clusters || evidence->unsized_count > 0 || evidence->participants > 1e15)
         return evd_text_print(arena, "No events occurred in %s.", studies);
     return evd_text_print(arena, "No events occurred in %s with %s participants.", studies,

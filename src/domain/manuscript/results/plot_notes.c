@@ -1,5 +1,7 @@
 #include "evidenced/domain/manuscript/results/plot_notes.h"
 
+#include "evidenced/domain/manuscript/meta_sentences.h"
+
 #include <string.h>
 
 static const struct {
@@ -68,6 +70,24 @@ const char *evd_meta_left_out_note(const struct evd_meta_result *result, struct 
                           evd_meta_count(left_out->row_count, left_out->study_count, arena),
                           left_out->participants > 0 ? people : "",
                           is_counted ? " The sums in the line of the total include them." : "");
+}
+
+struct evd_text evd_meta_forest_description(const struct evd_meta_report *report, const char *total,
+                                            struct evd_arena *arena) {
+    const struct evd_meta_result *result = report->result;
+    const char *count = evd_meta_count(result->overall.row_count, result->overall.study_count, arena);
+    if (report->excess_row_count > 0) return evd_text_from(evd_meta_excess(report, arena));
+    if (result->row_count == 0) return EVD_TEXT("No study has a result.");
+    if (result->overall.row_count == 0)
+        return evd_text_print(
+            arena, "%s, without an estimate.",
+            evd_meta_count(result->overall.left_out.row_count, result->overall.left_out.study_count, arena));
+    if (!evd_meta_fit_pools(&result->overall))
+        return evd_text_print(arena, "%s, %s.", count,
+                              evd_meta_survey_of(result).has_subtotal ? "pooled only within subgroups"
+                                                                      : "without a pooled estimate");
+    return evd_text_print(arena, "%s. Pooled %s with its 95%% confidence interval: %s.", count,
+                          evd_meta_measure_info(result->settings.measure)->name, total);
 }
 
 struct evd_text evd_meta_funnel_note(const struct evd_meta_result *result, struct evd_arena *arena) {

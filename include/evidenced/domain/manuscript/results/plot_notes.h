@@ -20,6 +20,10 @@ const char *evd_meta_heterogeneity_note(const struct evd_meta_result *result);
 /** How many studies and participants the total leaves out for lack of an estimate. */
 const char *evd_meta_left_out_note(const struct evd_meta_result *result, struct evd_arena *arena);
 
+/** For a reader who cannot see the forest plot. `total` is the pooled effect as the plot prints it. */
+struct evd_text evd_meta_forest_description(const struct evd_meta_report *report, const char *total,
+                                            struct evd_arena *arena);
+
 /** Egger's test, or why there is no funnel plot. */
 struct evd_text evd_meta_funnel_note(const struct evd_meta_result *result, struct evd_arena *arena);
 
