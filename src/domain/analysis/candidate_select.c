@@ -1,4 +1,5 @@
 #include "domain/analysis/candidate.h"
+#include "domain/results/vocabulary.h"
 
 #include <assert.h>
 #include <math.h>

@@ -10,10 +10,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-bool evd_word_is_among(struct evd_text word, const char *list) {
-    return evd_vocabulary_find(list, word) > 0;
-}
-
 /* Outcomes and scales. */
 
 bool evd_analysis_has_outcome(const struct evd_analysis_rules *rules, evd_uuid study, struct evd_term outcome) {

@@ -97,7 +97,4 @@ enum evd_sex { EVD_SEX_UNNAMED, EVD_SEX_MEN, EVD_SEX_WOMEN, EVD_SEX_BOYS, EVD_SE
 /** What a name of participants, such as "Males", says. */
 enum evd_sex evd_sex_of(struct evd_text participants);
 
-/** Is the word in this list, whose entries end in "|"? Ignores ASCII case. */
-bool evd_word_is_among(struct evd_text word, const char *list);
-
 #endif

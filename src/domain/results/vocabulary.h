@@ -10,4 +10,8 @@
 /** The position of `word` in a list such as "one|two", from 1, or 0. Ignores ASCII case. */
 size_t evd_vocabulary_find(const char *list, struct evd_text word);
 
+static inline bool evd_word_is_among(struct evd_text word, const char *list) {
+    return evd_vocabulary_find(list, word) > 0;
+}
+
 #endif

@@ -5,7 +5,7 @@
  *                              └ the flow, the lists, the methods, the checks and each form's studies
  *
  * It is a long read. Records come in batches and are freed with them, so store calls grow with batches, and memory
- * with the summaries. Only report*.c call the store: rules are in domain/, and the formats take what was read.
+ * with the summaries. Only this folder calls the store: rules are in domain/, and the formats take what was read.
  */
 #ifndef EXPORT_REPORT_REPORT_H
 #define EXPORT_REPORT_REPORT_H

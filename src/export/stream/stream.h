@@ -67,7 +67,7 @@ struct evd_export_stream {
     struct evd_export_part part;
     struct evd_arena part_arena; /* reset for each file */
     struct evd_export_archive *archive;
-    struct evd_export_rehearsal *rehearsal; /* see export/withheld.h; NULL before and after it */
+    struct evd_export_rehearsal *rehearsal; /* see withheld.h; NULL before and after it */
     bool is_rehearsed;
     evd_uuid cache_id;
     uint64_t revision;      /* of the project in the first run; 0: the file is not to be cached */

@@ -1,4 +1,4 @@
-/* What the records show about how a review was done. domain/manuscript/methods.h puts it in words. Pure. */
+/* What the records show about how a review was done. domain/manuscript/methods/ puts it in words. Pure. */
 #ifndef EVIDENCED_DOMAIN_METHODS_H
 #define EVIDENCED_DOMAIN_METHODS_H
 
