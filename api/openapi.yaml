@@ -157,7 +157,7 @@ tags:
   - name: Server
     description: |-
       For the operator, and for server administrators with a live session. Every operation is `NotFound` for other people.
-      Without `sign-in-url`, only SetDisabled, ListExternalPeople and the operations on link requests and retractions exist.
+      Without `sign-in-url`, only SetDisabled, ListExternalPeople and the operations on upgrades, link requests and retractions exist.
   - name: Service
     description: Health probes and problem pages. No token is needed.
   - name: Sign-in
@@ -4965,6 +4965,189 @@ paths:
         - NotFound
         - StoreUnavailable
         - StoreCorrupt
+        - OutOfMemory
+  /v1/server/upgrade:
+    get:
+      operationId: getServerUpgrade
+      tags:
+        - Server
+      summary: Read whether this release is activated
+      description: Until it is, the last release can use the store, and what needs the new level is `Refused` with `notActivated`.
+      parameters:
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/UpgradeView"
+              example:
+                activated: false
+                storeLevel: 6
+                supportedLevel: 7
+                heldAt: 2026-03-01T09:00:00.000Z
+                olderDaemons:
+                  - version: 0.6.0
+                    address: evidenced-1:8080
+                    level: 6
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/ListProjectsConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetServerUpgrade
+      x-capability: nothing
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/operator/upgrade/hold:
+    post:
+      operationId: holdServerUpgrade
+      tags:
+        - Server
+      summary: Keep this release from being activated
+      description: Only over the control socket. The hold is stored, and lasts until ActivateServerUpgrade.
+      parameters: []
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/UpgradeView"
+              example:
+                activated: false
+                storeLevel: 6
+                supportedLevel: 7
+                heldAt: 2026-03-01T09:00:00.000Z
+                olderDaemons: []
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/HoldServerUpgradeConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: HoldServerUpgrade
+      x-capability: nothing
+      x-outcomes:
+        - RetryableConflict
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - AlreadyDecided
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/operator/upgrade/activation:
+    post:
+      operationId: activateServerUpgrade
+      tags:
+        - Server
+      summary: Activate this release, and end the hold
+      description: |-
+        Only over the control socket. Earlier releases can then no longer use the store. It is `Refused` with `writerFloor` while
+        an older daemon runs. Daemons on MongoDB learn of it within seconds.
+      parameters: []
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/UpgradeView"
+              example:
+                activated: true
+                storeLevel: 7
+                supportedLevel: 7
+                heldAt: null
+                olderDaemons: []
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/ActivateServerUpgradeConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ActivateServerUpgrade
+      x-capability: nothing
+      x-outcomes:
+        - RetryableConflict
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
         - OutOfMemory
   /v1/server/people:
     get:
@@ -10870,7 +11053,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/StageLockHomesConflict"
+          $ref: "#/components/responses/ActivateServerUpgradeConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -10945,7 +11128,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/StageLockHomesConflict"
+          $ref: "#/components/responses/ActivateServerUpgradeConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -11020,7 +11203,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/StageLockHomesConflict"
+          $ref: "#/components/responses/ActivateServerUpgradeConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -32325,7 +32508,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/StageLockHomesConflict"
+          $ref: "#/components/responses/ActivateServerUpgradeConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -37514,6 +37697,29 @@ components:
           $ref: "#/components/schemas/ProfileDefinitionInputOrNull"
           description: "Instead of `profileId`: a profile to create under the stage's name, and publish as version 1."
       additionalProperties: false
+    DaemonView:
+      type: object
+      description: A daemon on the same MongoDB.
+      required:
+        - version
+        - address
+        - level
+      properties:
+        version:
+          type: string
+          maxLength: 60
+          x-max-bytes: 60
+          description: Its release.
+        address:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its host name and port.
+        level:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The level of its release.
     DecideChangeRequest:
       type: object
       description: A decision.
@@ -49948,6 +50154,7 @@ components:
         - writerFloor
         - blinded
         - notYetAvailable
+        - notActivated
     Refused:
       type: object
       description: Not allowed. The action is not allowed; `detail` gives the reason.
@@ -55242,6 +55449,41 @@ components:
           description: Other reviewers' revisions shown since `baseVersion`. Ids that are not revisions of this study are ignored.
             An empty list declares that none were shown.
       additionalProperties: false
+    UpgradeView:
+      type: object
+      description: The state of an upgrade. Without a hold or an older daemon, it is activated after `activation-delay-seconds`.
+      required:
+        - activated
+        - storeLevel
+        - supportedLevel
+        - heldAt
+        - olderDaemons
+      properties:
+        activated:
+          type: boolean
+          description: The store is at the level of this release.
+        storeLevel:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The level at which daemons write. A release below it cannot use the store.
+        supportedLevel:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The level of this release.
+        heldAt:
+          type:
+            - string
+            - "null"
+          format: date-time
+          description: Since when the operator holds the activation.
+        olderDaemons:
+          type: array
+          maxItems: 256
+          items:
+            $ref: "#/components/schemas/DaemonView"
+          description: The registered daemons below `supportedLevel`.
     ValidationError:
       type: object
       description: One validation error.
@@ -56378,6 +56620,32 @@ components:
                 Refused: "#/components/schemas/Refused"
                 SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                 LockNotHeld: "#/components/schemas/LockNotHeld"
+    ActivateServerUpgradeConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
     AddStudiesConflict:
       description: |-
         - `RetryableConflict`: Busy.
@@ -57606,6 +57874,35 @@ components:
                 Refused: "#/components/schemas/Refused"
                 SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                 AsOfTooRecent: "#/components/schemas/AsOfTooRecent"
+    HoldServerUpgradeConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `AlreadyDecided`: Already decided.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/AlreadyDecided"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                AlreadyDecided: "#/components/schemas/AlreadyDecided"
     ImportProjectConflict:
       description: |-
         - `RetryableConflict`: Busy.
@@ -59118,32 +59415,6 @@ components:
                 Refused: "#/components/schemas/Refused"
                 SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                 CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-    StageLockHomesConflict:
-      description: |-
-        - `RetryableConflict`: Busy.
-        - `OutcomeUnknown`: The result is not known yet.
-        - `Refused`: Not allowed.
-        - `SizeLimitExceeded`: Too large.
-      headers:
-        X-Request-Id:
-          $ref: "#/components/headers/RequestId"
-        Retry-After:
-          $ref: "#/components/headers/RetryAfter"
-      content:
-        application/problem+json:
-          schema:
-            oneOf:
-              - $ref: "#/components/schemas/RetryableConflict"
-              - $ref: "#/components/schemas/OutcomeUnknown"
-              - $ref: "#/components/schemas/Refused"
-              - $ref: "#/components/schemas/SizeLimitExceeded"
-            discriminator:
-              propertyName: outcome
-              mapping:
-                RetryableConflict: "#/components/schemas/RetryableConflict"
-                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                Refused: "#/components/schemas/Refused"
-                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
     StartTaskConflict:
       description: |-
         - `RetryableConflict`: Busy.

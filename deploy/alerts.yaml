@@ -172,6 +172,14 @@ groups:
           summary: "{{ $labels.instance }} is read-only"
           description: An incompatible older version is still running. Finish the upgrade.
 
+      - alert: EvidencedUpgradeHeld
+        expr: time() - min by (namespace, job) (evidenced_activation_held_timestamp_seconds != 0) > 14 * 86400
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: The upgrade of {{ $labels.job }} has been held for over two weeks
+          description: What needs the new level stays off. Run `evidencectl upgrade activate`, or go back.
+
       - alert: EvidencedFails
         expr: >-
           sum by (namespace, job) (rate(evidenced_requests_total{outcome=~"StoreUnavailable|StoreFull|OutOfMemory|OutcomeUnknown"}[10m]))

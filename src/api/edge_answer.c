@@ -49,7 +49,7 @@ struct evd_edge_reply *evd_edge_problem(struct evd_edge_request *request, const 
     evd_buffer_init(&body, &exchange->arena, PROBLEM_BYTES);
     evd_problem_render(&problem, &body);
     struct evd_edge_reply *reply = evd_edge_reply_new(request, problem.status);
-    unsigned seconds = evd_problem_retry_seconds(outcome->code);
+    unsigned seconds = evd_problem_retry_after(outcome);
     if (seconds > 0) evd_edge_reply_header(reply, "Retry-After", number_text(request, seconds));
     evd_edge_reply_header(reply, "Cache-Control", EVD_TEXT("no-store"));
     reply->response.content_type = EVD_PROBLEM_CONTENT_TYPE;

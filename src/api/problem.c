@@ -47,7 +47,7 @@ void evd_problem_render(const struct evd_problem *problem, struct evd_buffer *bu
                          EVD_TEXT_ARG(problem->request_id));
     evd_buffer_print(buffer, ",\"outcome\":\"%s\"", entry->name);
     if (reason != NULL) evd_buffer_print(buffer, ",\"reason\":\"%s\"", reason);
-    evd_buffer_print(buffer, ",\"retryable\":%s", entry->retryable ? "true" : "false");
+    evd_buffer_print(buffer, ",\"retryable\":%s", evd_outcome_is_retryable(outcome) ? "true" : "false");
     if (problem->command_id != NULL) add_command_id(buffer, *problem->command_id);
     if (outcome->members.size_bytes > 0) {
         evd_buffer_add_byte(buffer, ',');
@@ -71,6 +71,12 @@ unsigned evd_problem_retry_seconds(enum evd_outcome_code code) {
     if (code == EVD_PUBLICATION_IN_PROGRESS || code == EVD_DRAINING || code == EVD_CLOCK_DRIFT) return 5;
     if (code == EVD_FENCED || code == EVD_STORE_IS_UNAVAILABLE || code == EVD_STALE_PROJECTION) return 2;
     return 1;
+}
+
+unsigned evd_problem_retry_after(const struct evd_outcome *outcome) {
+    enum { UPGRADE_SECONDS = 5 };
+    return outcome->code == EVD_REFUSED && outcome->for_now ? UPGRADE_SECONDS
+                                                            : evd_problem_retry_seconds(outcome->code);
 }
 
 enum evd_outcome_code evd_problem_of_status(unsigned status) {

@@ -238,6 +238,7 @@ static void open_runtime(struct evd_daemon *daemon) {
                                                        .lost_access_line = on_lost_access_line,
                                                        .began = evd_daemon_began,
                                                        .may_have_begun = evd_daemon_may_have_begun}};
+    options.level = evd_daemon_open_upgrade(daemon);
     options.has_restore_gate = true;
     options.budget = &daemon->budget;
     options.data_directory = text_of(daemon, EVD_CONFIG_DATA);
@@ -290,6 +291,7 @@ static bool open_all(struct evd_daemon *daemon, int log_fd, char *ret_error) {
     if (!make_data(daemon, ret_error) || !open_keyring(daemon, ret_error) || !open_edge(daemon, ret_error) ||
         !open_spool(daemon, ret_error) || !open_doors(daemon, ret_error) || !evd_daemon_open_store(daemon, ret_error))
         return false;
+    evd_daemon_inspect_store(daemon);
     if (!evd_daemon_check_origin(daemon, ret_error) || !evd_daemon_check_access(daemon, ret_error) ||
         !evd_daemon_open_sign_in(daemon, ret_error))
         return false;
@@ -357,6 +359,7 @@ int evd_daemon_run(const struct evd_config *config, const struct evd_config_inpu
         evd_daemon_join(&daemon);
         if (daemon.fleet != NULL) evd_daemon_open_checker(&daemon); /* it cannot write before joining */
         evd_daemon_follow_home_map(&daemon);
+        evd_daemon_watch_upgrade(&daemon);
         log_start(&daemon);
         evd_daemon_tell_serving(&daemon);
         evd_daemon_loop(&daemon);

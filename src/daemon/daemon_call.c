@@ -2,6 +2,7 @@
 
 #include "evidenced/base/clock.h"
 #include "evidenced/base/random.h"
+#include "evidenced/records/level.h"
 
 static void on_done(struct evd_call *call) {
     (void)sem_post(call->owner);
@@ -50,6 +51,10 @@ enum evd_outcome_code evd_daemon_call(struct evd_runtime *runtime, const struct 
 }
 
 struct evd_runtime *evd_daemon_open_lone_runtime(struct evd_store *store) {
-    return evd_runtime_open(&(struct evd_runtime_options){
-        .store = store, .clock = evd_clock_system(), .random = evd_random_system(), .workers = 1, .queue = 1});
+    return evd_runtime_open(&(struct evd_runtime_options){.store = store,
+                                                          .clock = evd_clock_system(),
+                                                          .random = evd_random_system(),
+                                                          .workers = 1,
+                                                          .queue = 1,
+                                                          .level = EVD_RECORDS_FLOOR});
 }

@@ -11,8 +11,8 @@
 #include "evidenced/base/clock.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
-#include "evidenced/records/level.h"
 #include "evidenced/store/embedded.h"
+#include "evidenced/store/level.h"
 #include "evidenced/store/transfer.h"
 
 #include <errno.h>
@@ -185,7 +185,8 @@ static enum evd_store_status open_target(struct move *move) {
         service = (struct evd_service){.base.id = evd_service_id(), .epoch = 1};
     else if (evd_bson_decode(&evd_type_service, stored.bson, stored.size_bytes, &move->arena, &service) != EVD_DECODED)
         return EVD_STORE_CORRUPT;
-    if (service.floor < EVD_RECORDS_FLOOR) service.floor = EVD_RECORDS_FLOOR;
+    const int level = evd_store_format_level(move->source);
+    if (service.floor < level) service.floor = level;
     move->writes[0] = put(move, &evd_type_service, &service.base, stored);
     move->origin.is_moving = false;
     return commit(move, 1);

@@ -8,6 +8,7 @@
 #include "evidenced/http/server.h"
 
 #include "daemon_locks.h"
+#include "daemon_upgrade.h"
 #include "systemd.h"
 
 #include "evidenced/api/console.h"
@@ -59,6 +60,7 @@ struct evd_daemon {
     struct evd_ranker *ranker;              /* of priority screening */
     struct evd_fleet *fleet;                /* NULL: the store is this daemon's alone */
     char address[EVD_DAEMON_ADDRESS_BYTES]; /* as its others know it */
+    struct evd_daemon_upgrade upgrade;
 
     uv_loop_t loop;
     uv_timer_t reaper, prober, key_watch, waits, watchdog, ender;

@@ -21,7 +21,7 @@
  * An instance writes only when it has read that the store's floor is F or more. The floor never sinks. Both who joins
  * and who raises it write the service's record, so one of them saw the other. If the instance below F came first,
  * whoever raised the floor found its record, and did not; unless it was gone: see 1. If it came later, it found the
- * floor, and did not join.
+ * floor, and did not join. An activation raises the floor in the same way (commands/server/upgrade.c).
  *
  * 3. An instance that finds itself alone, with a licence, is: whoever is there beside it writes only later.
  *

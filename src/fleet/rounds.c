@@ -4,6 +4,7 @@
  */
 #include "evidenced/base/clock.h"
 #include "evidenced/base/limits.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/store/store.h"
 #include "private.h"
 
@@ -58,6 +59,8 @@ static void looked(struct evd_fleet *fleet) {
     bool inherits = evd_roster_replace(&fleet->roster, &fleet->asked.seen, fleet->asked.own.base.id, now_ms(fleet));
     atomic_store(&fleet->other_count, fleet->roster.count);
     atomic_store(&fleet->holds_floor, fleet->roster.floor >= options->floor);
+    evd_runtime_raise_level(fleet->runtime,
+                            (int)(fleet->roster.floor < options->level ? fleet->roster.floor : options->level));
     check_clock(fleet);
     evd_runtime_see(fleet->runtime, fleet->roster.epoch);
     if (fleet->is_joined && !fleet->roster.has_own) be_another(fleet);

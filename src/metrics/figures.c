@@ -11,6 +11,7 @@
 #include "evidenced/metrics/metrics.h"
 #include "evidenced/metrics/ranking.h"
 #include "evidenced/metrics/retractions.h"
+#include "evidenced/metrics/upgrade.h"
 #include "evidenced/operation/driver.h"
 #include "evidenced/runtime/runtime.h"
 #include "evidenced/store/backup.h"
@@ -100,6 +101,7 @@ struct evd_figures {
     struct evd_counter *rejected_tokens, *key_failures;
     struct evd_integrity_metrics integrity;
     struct evd_ranking_metrics ranking;
+    struct evd_upgrade_metrics upgrade;
     struct evd_retraction_metrics retractions;
     struct reading readings[SOURCE_COUNT];
     time_t begun;
@@ -355,6 +357,7 @@ struct evd_figures *evd_figures_new(const struct evd_command *const *commands, s
     evd_integrity_metrics_declare(figures->metrics, &figures->integrity);
     evd_ranking_metrics_declare(figures->metrics, &figures->ranking);
     evd_retraction_metrics_declare(figures->metrics, &figures->retractions);
+    evd_upgrade_metrics_declare(figures->metrics, &figures->upgrade);
     declare_sources(figures);
     evd_metrics_seal(figures->metrics);
     return figures;
@@ -407,6 +410,10 @@ void evd_figures_key_refresh_failed(struct evd_figures *figures) {
 
 struct evd_ranking_metrics *evd_figures_ranking(struct evd_figures *figures) {
     return &figures->ranking;
+}
+
+struct evd_upgrade_metrics *evd_figures_upgrade(struct evd_figures *figures) {
+    return &figures->upgrade;
 }
 
 struct evd_integrity_metrics *evd_figures_integrity(struct evd_figures *figures) {

@@ -4,6 +4,7 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/base/limits.h"
 #include "evidenced/store/adapter.h"
+#include "evidenced/store/level.h"
 
 #include <assert.h>
 
@@ -224,6 +225,15 @@ int64_t evd_store_lands_within_ms(const struct evd_store *store) {
 void evd_store_complaint(struct evd_store *store, char ret_complaint[EVD_STORE_COMPLAINT_BYTES]) {
     ret_complaint[0] = '\0';
     if (store->adapter->complaint != NULL) store->adapter->complaint(store, ret_complaint);
+}
+
+int evd_store_format_level(struct evd_store *store) {
+    return store->adapter->format_level == NULL ? 0 : store->adapter->format_level(store);
+}
+
+struct evd_store_result evd_store_raise_format(struct evd_store *store, int level) {
+    assert(store->adapter->raise_format != NULL);
+    return store->adapter->raise_format(store, level);
 }
 
 void evd_store_close(struct evd_store *store) {

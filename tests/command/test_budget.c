@@ -149,6 +149,12 @@ static void pin_links(void) {
     calls_watch(&house);
     ck_assert_int_eq(dumping_as_operator(&house, &evd_command_confirm_access, (struct evd_ids){0}, NULL), EVD_OK);
     compare(&evd_command_confirm_access, "get accessCheck 1\n");
+    calls_watch(&house);
+    ck_assert_int_eq(dumping_as_operator(&house, &evd_command_hold_upgrade, (struct evd_ids){0}, NULL), EVD_OK);
+    compare(&evd_command_hold_upgrade, "get service 1\nscan instance 0\ninsert service 1\n");
+    calls_watch(&house);
+    ck_assert_int_eq(dumping_as_operator(&house, &evd_command_activate_upgrade, (struct evd_ids){0}, NULL), EVD_OK);
+    compare(&evd_command_activate_upgrade, "get service 1\nscan instance 0\nreplace service 1\n");
     pin_decision(
         &evd_command_decline_link,
         "get commandLedger 1\nget invitation 1\nget person 1\nget signInKey 1\nscan discontinuity 0\nget "

@@ -480,6 +480,8 @@ START_TEST(whatever_is_asked_is_OutOfMemory_at_every_allocation_writes_nothing_a
     decide_link(&evd_command_decline_link);
     decide_link(&evd_command_confirm_link);
     ck_assert_int_eq(dumping_as_operator(&house, &evd_command_confirm_access, (struct evd_ids){0}, NULL), EVD_OK);
+    ck_assert_int_eq(dumping_as_operator(&house, &evd_command_hold_upgrade, (struct evd_ids){0}, NULL), EVD_OK);
+    ck_assert_int_eq(dumping_as_operator(&house, &evd_command_activate_upgrade, (struct evd_ids){0}, NULL), EVD_OK);
     delete ();
     for (size_t i = 0; i < count; i++)
         ck_assert_msg(times[i] > 0, "%s was not asked", table[i]->name);

@@ -100,6 +100,8 @@ const stories: { when: string; series: Record<string, string>; fire: string[] }[
   { when: 'clocks differ by two seconds', series: { 'evidenced_clock_skew_seconds': '0x120', 'evidenced_clock_skew_seconds{instance="two"}': '2x120' }, fire: ['EvidencedClockSkew', 'EvidencedClockSkewCritical'] },
   { when: 'the clock is behind', series: { 'evidenced_clock_drift_total': '3x115 4x5' }, fire: ['EvidencedClockBehind'] },
   { when: 'an older version is still at work', series: { 'evidenced_may_write': '1x90 0x30' }, fire: ['EvidencedHeldBack'] },
+  { when: 'an upgrade was held an hour ago', series: { 'evidenced_activation_held_timestamp_seconds': '3600x120' }, fire: [] },
+  { when: 'an upgrade was held weeks ago', series: { 'evidenced_activation_held_timestamp_seconds': '-2000000x120' }, fire: ['EvidencedUpgradeHeld'] },
   { when: 'the store is away for every twentieth call', series: { 'evidenced_requests_total{command="Save",outcome="StoreUnavailable"}': '0+30x120' }, fire: ['EvidencedFails'] },
   { when: 'a tenth is turned away', series: { 'evidenced_requests_total{command="Save",outcome="RetryableConflict"}': '0+80x120' }, fire: ['EvidencedBusy'] },
   { when: 'memory stays short', series: { 'evidenced_memory_refusals_total': '0+5x120' }, fire: ['EvidencedMemoryShort'] },

@@ -79,7 +79,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     evd_arena_init(&arena, ARENA_BYTES);
     struct evd_problem problem = {
         .outcome = evd_outcome_of((enum evd_outcome_code)(EVD_OK + 1 + data[0] % (EVD_OUTCOME_COUNT - 1)))};
-    problem.outcome.reason = (enum evd_reason)(data[1] % (EVD_REASON_NOT_YET_AVAILABLE + 1));
+    problem.outcome.reason = (enum evd_reason)(data[1] % (EVD_REASON_NOT_ACTIVATED + 1));
     problem.request_id = EVD_TEXT(REQUEST_ID);
     problem.status = flags & WITH_STATUS ? 418 : 0;
     problem.command_id = flags & WITH_COMMAND ? &command : NULL;

@@ -90,6 +90,12 @@ void house_restart(struct house *house) {
     start(house, evd_store_fixture_reopen(house->store, evd_catalogue_stored()), house->script != NULL);
 }
 
+void house_restart_at_level(struct house *house, int level) {
+    evd_runtime_close(house->runtime);
+    house->level = level;
+    start_runtime(house);
+}
+
 void house_move(struct house *house, struct evd_store *store) {
     evd_runtime_close(house->runtime);
     evd_store_close(house->store);

@@ -68,6 +68,9 @@ void house_know(struct house *house, const struct house *other);
 /** Stop and start again on what the store holds. */
 void house_restart(struct house *house);
 
+/** A new runtime on the open store, which it takes to be at this level. */
+void house_restart_at_level(struct house *house, int level);
+
 /** Stop, close the store, and start again on this one, which it takes. */
 void house_move(struct house *house, struct evd_store *store);
 

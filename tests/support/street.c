@@ -58,6 +58,7 @@ void street_move_in(struct street *street, unsigned number, int64_t level, int64
     at->inherited = 0;
     start_fleet(at, level, floor);
     house_open_beside(&at->house, 0, street->store, evd_fleet_hooks(at->fleet));
+    if (street->level != 0) house_restart_at_level(&at->house, street->level);
     house_know(&at->house, &before);
     evd_test_random_init(&at->house.random, ++street->starts); /* no two processes have the same id */
     evd_test_clock_advance(&at->house.clock, street->passed_ms);

@@ -15,6 +15,7 @@ enum { STREET_HOUSES = 3, STREET_LANDS_WITHIN_MS = 20000 };
 
 struct street {
     struct evd_store *store;
+    int level; /* at which houses start; 0: the newest */
     int64_t passed_ms;
     unsigned starts;
     struct street_house {

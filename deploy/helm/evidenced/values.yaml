@@ -24,6 +24,10 @@ tokens:
 # The default lists all private networks; narrow it to yours.
 trustedProxies: [10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16, "fc00::/7"]
 
+# Lets you go back to the last release without a backup, until you run `evidencectl upgrade activate`.
+# Unlike `options`, it does not reach the old pods, which would not restart with an option that they do not know.
+holdActivation: false
+
 # Any other option of `evidenced --help`, by its name:
 #   allowed-origins: https://review.example.org
 options: {}

@@ -34,6 +34,9 @@ struct evd_text evd_problem_out_of_memory(void);
 /** When to try again, for `Retry-After`; 0 for what is not retryable. */
 unsigned evd_problem_retry_seconds(enum evd_outcome_code code);
 
+/** The same for one response: a refusal that passes by itself is retryable too. */
+unsigned evd_problem_retry_after(const struct evd_outcome *outcome);
+
 /** The outcome of a request the server refused with this status by itself. */
 enum evd_outcome_code evd_problem_of_status(unsigned status);
 

@@ -30,6 +30,9 @@ struct evd_store_adapter {
     void (*figures)(struct evd_store *, struct evd_store_figures *);
     void (*complaint)(struct evd_store *, char ret_complaint[EVD_STORE_COMPLAINT_BYTES]); /* NULL: it never says */
     void (*close)(struct evd_store *);
+    /* Both NULL: its format has no level. */
+    int (*format_level)(struct evd_store *);
+    struct evd_store_result (*raise_format)(struct evd_store *, int level);
     /* NULL: the adapter keeps no index entries of its own. */
     struct evd_store_result (*txn_audit_indexes)(struct evd_txn *, evd_uuid project, struct evd_index_audit *);
     bool (*has_room)(struct evd_store *, uint64_t size_bytes); /* NULL: always */

@@ -35,9 +35,15 @@ struct evd_embedded_options {
 };
 
 /* 1 was that of versions before the first release, whose records had other names. 3 records which indexes are built.
- * 4 has full texts in a column family, and 5 in files. 6 has stored analyses, and 7 strict blinding. Opening upgrades
- * a store, which keeps older versions out. */
-enum { EVD_EMBEDDED_FORMAT = 7, EVD_EMBEDDED_OLDEST_FORMAT = 2, EVD_EMBEDDED_ERROR_BYTES = 512 };
+ * 4 has full texts in a column family, and 5 in files. 6 has stored analyses, and 7 strict blinding. From 7 on, a
+ * format stands for a level (store/level.h). A version opens no format above its own. */
+enum {
+    EVD_EMBEDDED_FORMAT = 8,       /* only evd_store_raise_format writes it */
+    EVD_EMBEDDED_FLOOR_FORMAT = 7, /* opening creates a store in this one, or upgrades it to this one */
+    EVD_EMBEDDED_OLDEST_FORMAT = 2,
+    EVD_EMBEDDED_FORMAT_ABOVE_LEVEL = 1,
+    EVD_EMBEDDED_ERROR_BYTES = 512
+};
 
 /**
  * Open or create. On failure returns NULL and a sentence in ret_error for the operator: the directory is in use by

@@ -5,6 +5,7 @@
 #include "commands/dump/people.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/runtime/copy.h"
+#include "evidenced/runtime/level.h"
 
 #include <assert.h>
 
@@ -81,6 +82,7 @@ static struct evd_outcome load_refuse(struct evd_call *call) {
     const struct loading *state = call->state;
     const struct evd_dump_position *position = &state->block.position;
     if (state->fault != EVD_DUMP_SOUND) return refusal(EVD_MALFORMED, evd_dump_fault_sentence(state->fault));
+    if (position->level > evd_call_level(call)) return evd_call_require_level(call, position->level);
     if (!evd_uuid_equal(position->project, call->ids.project))
         return refusal(EVD_MALFORMED, "This is a dump of another project.");
     if (is_repeated(state)) return evd_ok();

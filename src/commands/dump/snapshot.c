@@ -2,6 +2,7 @@
 
 #include "evidenced/records/bson.h"
 #include "evidenced/runtime/copy.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/runtime/temporary.h"
 #include "evidenced/runtime/walk.h"
 
@@ -129,8 +130,10 @@ void evd_dump_snapshot_read(struct evd_dump_snapshot *snapshot, struct evd_call 
     evd_reader_begin_long(call);
     close_files(snapshot);
     int64_t sealed_ms = evd_stamp_ms(call->long_read.watermark); /* exports may have been made up to then */
-    snapshot->position = (struct evd_dump_position){
-        .project = call->ids.project, .dumped_at_ms = sealed_ms > call->now_ms ? sealed_ms : call->now_ms};
+    snapshot->position =
+        (struct evd_dump_position){.level = (uint16_t)evd_call_level(call),
+                                   .project = call->ids.project,
+                                   .dumped_at_ms = sealed_ms > call->now_ms ? sealed_ms : call->now_ms};
     snapshot->blocks = evd_temporary_open(call->temporary);
     snapshot->contents = evd_temporary_open(call->temporary);
     snapshot->has_backlog = false;

@@ -1,7 +1,7 @@
 tags:
   Server: |
     For the operator, and for server administrators with a live session. Every operation is `NotFound` for other people.
-    Without `sign-in-url`, only SetDisabled, ListExternalPeople and the operations on link requests and retractions exist.
+    Without `sign-in-url`, only SetDisabled, ListExternalPeople and the operations on upgrades, link requests and retractions exist.
 
 parameters:
   token: The personal token's id.
@@ -12,6 +12,23 @@ operations:
     summary: Read disk use, the state of backups and open damage
     description: They are known only for the embedded store.
     response: {embeddedStore: true, diskBytes: 42949672960, freeBytes: 32212254720, lastBackupAt: "2026-03-01T03:00:00.000Z"}
+  GetServerUpgrade:
+    tag: Server
+    summary: Read whether this release is activated
+    description: Until it is, the last release can use the store, and what needs the new level is `Refused` with `notActivated`.
+    response: {activated: false, storeLevel: 6, supportedLevel: 7, heldAt: "2026-03-01T09:00:00.000Z", olderDaemons: [{version: 0.6.0, address: "evidenced-1:8080", level: 6}]}
+  HoldServerUpgrade:
+    tag: Server
+    summary: Keep this release from being activated
+    description: Only over the control socket. The hold is stored, and lasts until ActivateServerUpgrade.
+    response: {activated: false, storeLevel: 6, supportedLevel: 7, heldAt: "2026-03-01T09:00:00.000Z", olderDaemons: []}
+  ActivateServerUpgrade:
+    tag: Server
+    summary: Activate this release, and end the hold
+    description: |
+      Only over the control socket. Earlier releases can then no longer use the store. It is `Refused` with `writerFloor` while
+      an older daemon runs. Daemons on MongoDB learn of it within seconds.
+    response: {activated: true, storeLevel: 7, supportedLevel: 7, heldAt: null, olderDaemons: []}
   ListPeople:
     tag: Server
     summary: List built-in accounts
@@ -70,6 +87,17 @@ operations:
     response: {serverAdministrator: false, tokens: []}
 
 types:
+  upgrade_view:
+    description: The state of an upgrade. Without a hold or an older daemon, it is activated after `activation-delay-seconds`.
+    members:
+      activated: The store is at the level of this release.
+      storeLevel: The level at which daemons write. A release below it cannot use the store.
+      supportedLevel: The level of this release.
+      heldAt: Since when the operator holds the activation.
+      olderDaemons: The registered daemons below `supportedLevel`.
+  daemon_view:
+    description: A daemon on the same MongoDB.
+    members: {version: Its release., address: Its host name and port., level: The level of its release.}
   server_view:
     description: The server's disk and backups.
     members:

@@ -69,7 +69,7 @@ void evd_dump_block_end(struct evd_buffer *block, struct evd_dump_position *posi
     uint8_t *header = block->bytes;
     assert(block->size_bytes + EVD_SHA256_BYTES <= EVD_DUMP_BLOCK_BYTES);
     put_number(header + AT_FORMAT, 2, EVD_DUMP_FORMAT);
-    put_number(header + AT_LEVEL, 2, EVD_RECORDS_LEVEL);
+    put_number(header + AT_LEVEL, 2, position->level);
     put_number(header + AT_SIZE, 4, block->size_bytes + EVD_SHA256_BYTES);
     put_number(header + AT_NUMBER, 4, position->number++);
     put_number(header + AT_LAST, 4, is_last);
@@ -190,6 +190,7 @@ enum evd_dump_fault evd_dump_block_read(struct evd_text bytes, struct evd_arena 
     if (get_number(bytes.bytes + AT_LEVEL, 2) > EVD_RECORDS_LEVEL) return EVD_DUMP_NEWER;
 
     struct evd_dump_block block = {.position = {.dumped_at_ms = (int64_t)get_number(bytes.bytes + AT_TIME, 8),
+                                                .level = (uint16_t)get_number(bytes.bytes + AT_LEVEL, 2),
                                                 .number = (uint32_t)get_number(bytes.bytes + AT_NUMBER, 4)},
                                    .is_last = get_number(bytes.bytes + AT_LAST, 4) != 0};
     memcpy(&block.position.project, bytes.bytes + AT_PROJECT, sizeof block.position.project);

@@ -240,7 +240,7 @@ static enum format format_check(rocksdb_t *base, rocksdb_column_family_handle_t 
     bool absent = value == NULL;
     rocksdb_free(value);
     if (known && format >= EVD_EMBEDDED_OLDEST_FORMAT && format <= EVD_EMBEDDED_FORMAT)
-        return format == EVD_EMBEDDED_FORMAT ? FORMAT_OURS : FORMAT_OLDER;
+        return format >= EVD_EMBEDDED_FLOOR_FORMAT ? FORMAT_OURS : FORMAT_OLDER;
     if (absent && is_empty(base, families, count)) return FORMAT_NONE;
     if (known && format > EVD_EMBEDDED_FORMAT)
         (void)EVD_REFUSE(
@@ -328,10 +328,10 @@ static bool directory_check(const struct evd_database_options *options, const ch
     return fine;
 }
 
-static bool format_write(struct evd_database *database, const struct evd_database_options *options,
-                         const char *directory, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
+bool evd_database_write_format(struct evd_database *database, const struct evd_database_options *options, int format,
+                               const char *directory, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
     char text[FORMAT_TEXT_BYTES], *said = NULL;
-    int size = snprintf(text, sizeof text, "%d", EVD_EMBEDDED_FORMAT);
+    int size = snprintf(text, sizeof text, "%d", format);
     rocksdb_put(database->base, options->write, format_key, sizeof format_key - 1, text, (size_t)size, &said);
     return said == NULL || refuse_by_rocksdb(ret_error, directory, said);
 }
@@ -425,13 +425,15 @@ bool evd_database_open(struct evd_database *database, const struct evd_database_
     switch (format_check(opened.base, opened.families, EVD_FAMILY_CHUNKS, directory, ret_error)) {
     case FORMAT_OURS: break;
     case FORMAT_OLDER:
-        if (has_room_to_migrate(&opened, directory, ret_error) && format_write(&opened, options, directory, ret_error))
+        if (has_room_to_migrate(&opened, directory, ret_error) &&
+            evd_database_write_format(&opened, options, EVD_EMBEDDED_FLOOR_FORMAT, directory, ret_error))
             break;
         evd_database_close(&opened);
         return false;
     case FORMAT_NONE:
         /* Written out at once, so that no damaged log makes it a stranger's. */
-        if (may_create && format_write(&opened, options, directory, ret_error) &&
+        if (may_create &&
+            evd_database_write_format(&opened, options, EVD_EMBEDDED_FLOOR_FORMAT, directory, ret_error) &&
             evd_database_flush(&opened, ret_error))
             break;
         if (!may_create) (void)EVD_REFUSE(ret_error, "%s holds no store.", directory);
@@ -522,11 +524,24 @@ uint64_t evd_database_format(const struct evd_database *database, char **error) 
     return is_known ? format : 0;
 }
 
+bool evd_database_read_format(const struct evd_database *database, const char *directory, int *ret_format,
+                              char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
+    char *said = NULL;
+    uint64_t format = evd_database_format(database, &said);
+    if (said != NULL) return refuse_by_rocksdb(ret_error, directory, said);
+    assert(format <= EVD_EMBEDDED_FORMAT); /* opening checked it */
+    *ret_format = (int)format;
+    return true;
+}
+
 /* A log is given up when every family has written out something newer; and files are only looked at when some are
  * deleted, which closing does. */
 bool evd_database_forget_logs(struct evd_database *database, const struct evd_database_options *options,
                               const char *directory, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
-    if (!format_write(database, options, directory, ret_error) || !evd_database_flush(database, ret_error))
+    int format = 0;
+    if (!evd_database_read_format(database, directory, &format, ret_error) ||
+        !evd_database_write_format(database, options, format, directory, ret_error) ||
+        !evd_database_flush(database, ret_error))
         return false;
     evd_database_close(database);
     return evd_database_open(database, options, directory, false, ret_error);

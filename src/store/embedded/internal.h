@@ -134,6 +134,11 @@ char *evd_database_open_read_only(struct evd_database *database, const struct ev
                                   const char *directory);
 /** 0: it has none, or *error is set as RocksDB does. */
 uint64_t evd_database_format(const struct evd_database *database, char **error);
+/** The format of a database that is open. False as for open. */
+bool evd_database_read_format(const struct evd_database *database, const char *directory, int *ret_format,
+                              char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
+bool evd_database_write_format(struct evd_database *database, const struct evd_database_options *options, int format,
+                               const char *directory, char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
 /** Creates the family of chunks, to salvage a store of format 4. False as for open. */
 bool evd_database_add_chunks(struct evd_database *database, const struct evd_database_options *options,
                              const char *directory, char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
@@ -280,6 +285,7 @@ struct evd_embedded {
     const struct evd_clock *clock;
     char *directory;
     struct evd_database_options options;
+    atomic_int format;
     struct evd_database database; /* changed by the recovery thread while nobody is inside the gate */
     struct evd_gate gate;
     struct evd_space space;
@@ -384,6 +390,9 @@ struct evd_store_result evd_embedded_scan(struct evd_txn *txn, const struct evd_
                                           struct evd_image *ret_images, size_t *ret_count);
 struct evd_store_result evd_embedded_commit(struct evd_txn *txn, const struct evd_write *writes, size_t count);
 struct evd_store_result evd_embedded_commit_again(struct evd_txn *txn, int64_t deadline_ms);
+int evd_embedded_format_level(struct evd_store *base);
+struct evd_store_result evd_embedded_raise_format(struct evd_store *base, int level);
+
 struct evd_store_result evd_embedded_swap(struct evd_store *store, const struct evd_write *write, int64_t deadline_ms);
 struct evd_store_result evd_embedded_backup(struct evd_store *store, const char *directory, struct evd_damage *damage);
 void evd_embedded_damage(struct evd_store *store, struct evd_damage *damage);

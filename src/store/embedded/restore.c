@@ -81,11 +81,21 @@ static bool add_records(struct rewriting *rewriting, enum evd_family family, roc
     return false;
 }
 
+/* The new store must keep out the releases that the damaged one did. */
+static bool copy_format(struct rewriting *rewriting, const struct evd_database *from,
+                        char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
+    int format = 0;
+    return evd_database_read_format(from, rewriting->from, &format, ret_error) &&
+           (format <= EVD_EMBEDDED_FLOOR_FORMAT ||
+            evd_database_write_format(&rewriting->to, &rewriting->options, format, rewriting->from, ret_error));
+}
+
 static bool copy_family(struct rewriting *rewriting, enum evd_family family, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
     struct evd_database from;
     if (!evd_database_salvage_family(&from, &rewriting->options, rewriting->from, family, ret_error)) return false;
     bool is_copied = family != EVD_FAMILY_CHUNKS || from.families[family] == NULL ||
                      evd_database_add_chunks(&rewriting->to, &rewriting->options, rewriting->from, ret_error);
+    is_copied = is_copied && copy_format(rewriting, &from, ret_error);
     if (is_copied && from.families[family] != NULL) {
         rocksdb_readoptions_t *options = evd_read_options_new();
         rocksdb_iterator_t *at = rocksdb_create_iterator_cf(from.base, options, from.families[family]);

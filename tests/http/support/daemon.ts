@@ -121,8 +121,8 @@ export class Daemon {
   }
 
   /** Another one on the same records, which takes the same tokens. Only a MongoDB has room for two. */
-  beside(options: Record<string, string> = {}): Promise<Daemon> {
-    return Daemon.start({ ...this.#options, ...options, data: join(mkdtempSync(join(this.#directory, 'beside-')), 'data') });
+  beside(options: Record<string, string> = {}, released: string | null = null): Promise<Daemon> {
+    return Daemon.start({ ...this.#options, ...options, data: join(mkdtempSync(join(this.#directory, 'beside-')), 'data') }, {}, released);
   }
 
   /** Run again on the same data, on other ports unless `overrides` names them. */

@@ -4,6 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
+import { asOperator, type Schemas } from './caller.js';
 import { Daemon } from './daemon.js';
 import { ctl } from './integrity.js';
 import type { Review } from './review.js';
@@ -15,9 +16,21 @@ export const releases = ['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0'] a
 export type Release = (typeof releases)[number];
 export const since = (first: Release) => releases.slice(releases.indexOf(first));
 
-/** These have the embedded format and the level of this build, so one can go back to them. */
-export const sameLevel = since('0.6.0');
-export const lowerLevel = releases.filter((release) => !sameLevel.includes(release));
+/** The level of this build, once it is activated. */
+export const level = 7;
+
+/** These have the level at which this build writes before its activation. They run beside it, and one can go back to them. */
+export const compatible = since('0.6.0');
+export const incompatible = releases.filter((release) => !compatible.includes(release));
+
+/** No other test has used this database, so it has none of this build's indexes. */
+export function unusedDatabase(): { database: string; store: string } {
+  const database = `${process.env['EVIDENCED_TEST_MONGODB_PREFIX'] ?? ''}${randomUUID()}`;
+  const store = onMongoDB
+    ? process.env['MONGODB_URI']!.replace(/^([^/]*\/\/[^/?]*)[^?]*/, `$1/${database}`)
+    : 'embedded';
+  return { database, store };
+}
 
 /** `daemon` runs `release` on an empty store; on MongoDB that is `database`. */
 type Start = { daemon: Daemon; release: Release; database: string; context: TestContext };
@@ -34,11 +47,7 @@ export function testUpgrade(
     const directory = join(process.env['RELEASES_DIR'] ?? 'build/released', release);
     const missing = !existsSync(join(directory, 'evidenced')) && `release ${release} is not built`;
     test(`${name} (from ${release})`, { ...options, skip: skip || missing }, async (context) => {
-      // No other test has used this database, so it has none of this build's indexes.
-      const database = `${process.env['EVIDENCED_TEST_MONGODB_PREFIX'] ?? ''}${randomUUID()}`;
-      const store = onMongoDB
-        ? process.env['MONGODB_URI']!.replace(/^([^/]*\/\/[^/?]*)[^?]*/, `$1/${database}`)
-        : 'embedded';
+      const { database, store } = unusedDatabase();
       const daemon = await Daemon.start({ store }, {}, directory);
       context.after(() => daemon.done());
       await run({ daemon, release, database, context });
@@ -66,6 +75,12 @@ export async function upgrade(daemon: Daemon): Promise<void> {
   if (onMongoDB) buildIndexes(daemon);
   daemon.released = null;
   await daemon.restart();
+}
+
+export async function upgradeOf(daemon: Daemon): Promise<Schemas['UpgradeView']> {
+  const { status, text, json } = await asOperator(daemon, 'GET', '/v1/server/upgrade');
+  assert.equal(status, 200, text);
+  return json;
 }
 
 /** Asserts that verification has no findings, and returns its counts. */

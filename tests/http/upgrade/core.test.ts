@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { asOperator, newKey } from '../support/caller.js';
 import { Review } from '../support/review.js';
 import { body } from '../support/screening.js';
-import { lowerLevel, onMongoDB, sameLevel, stop, testUpgrade, upgrade, verified } from '../support/upgrade.js';
+import { incompatible, onMongoDB, compatible, stop, testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
 /** Objects may have gained members. Everything else must be equal. */
 function assertContains(actual: any, expected: any, where: string): void {
@@ -78,7 +78,7 @@ testUpgrade('reads, exports, receipts and unfinished work survive the upgrade', 
 
 testUpgrade(
   'the release and this build continue each other’s work after a kill',
-  { from: sameLevel },
+  { from: compatible },
   async ({ daemon }) => {
     const review = await Review.ready(daemon, 200);
     const ada = await review.member('reviewer');
@@ -103,7 +103,7 @@ testUpgrade(
 if (!onMongoDB) {
   testUpgrade(
     'the store of a killed release is upgraded, and the release then refuses to open it',
-    { from: lowerLevel },
+    { from: incompatible },
     async ({ daemon, release }) => {
       const review = await Review.ready(daemon, 200);
       const { released } = daemon;

@@ -3,11 +3,12 @@
  */
 #include "../../support/behind.h"
 #include "../../support/calls.h"
+#include "../../support/dumping.h"
 #include "../../support/simulated_store.h"
 #include "../../support/street.h"
 
 #include "evidenced/base/limits.h"
-#include "evidenced/records/level.h"
+#include "evidenced/runtime/level.h"
 #include "fleet/private.h"
 
 static struct street street;
@@ -214,6 +215,56 @@ START_TEST(an_older_version_that_slept_through_an_update_writes_nothing_when_it_
 }
 END_TEST
 
+static enum evd_outcome_code activate(unsigned where) {
+    return dumping_as_operator(&street.houses[where].house, &evd_command_activate_upgrade, (struct evd_ids){0}, NULL);
+}
+
+START_TEST(a_level_is_activated_only_when_nothing_of_an_older_version_can_land) {
+    street_open(&street);
+    street.level = EVD_RECORDS_FLOOR;
+    street_fill(&street, 2);
+    street_move_in(&street, 2, EVD_RECORDS_FLOOR, EVD_RECORDS_FLOOR);
+    (void)await_serving(2, 3000);
+    ck_assert_int_eq(activate(0), EVD_REFUSED);
+    street_kill(&street, 2);
+    street_pass(&street, STREET_LANDS_WITHIN_MS);
+    ck_assert_int_eq(activate(0), EVD_REFUSED);
+    street_pass(&street, 10000);
+    ck_assert_int_eq(evd_runtime_level(street.houses[1].house.runtime), EVD_RECORDS_FLOOR);
+    ck_assert_int_eq(activate(0), EVD_OK);
+    street_pass(&street, 2000);
+    ck_assert_int_eq(evd_runtime_level(street.houses[1].house.runtime), EVD_RECORDS_LEVEL);
+    street_move_in(&street, 2, EVD_RECORDS_FLOOR, EVD_RECORDS_FLOOR);
+    street_pass(&street, 10);
+    ck_assert_int_eq(street_state(&street, 2), EVD_FLEET_TOO_OLD);
+    street_close(&street);
+}
+END_TEST
+
+START_TEST(a_command_that_declares_a_level_is_refused_until_its_activation) {
+    struct evd_command newer_save = evd_command_save;
+    newer_save.level = EVD_RECORDS_LEVEL;
+    street_open(&street);
+    street.level = EVD_RECORDS_FLOOR;
+    street_fill(&street, 1);
+    struct house *house = &street.houses[0].house;
+    house_furnish(house, 1, 9);
+    char *body = save_body(house, NULL, 1, 1, "a");
+    struct reply refused = ask(house, &newer_save, session_ids(house), person(1), command_id(1), body);
+    ck_assert_int_eq(refused.code, EVD_REFUSED);
+    ck_assert_int_eq(refused.reason, EVD_REASON_NOT_ACTIVATED);
+    ck_assert_int_eq(save(0, 2, 2), EVD_OK);
+    ck_assert_int_eq(activate(0), EVD_OK);
+    street_pass(&street, 2000);
+    struct reply saved = ask(house, &newer_save, session_ids(house), person(1), command_id(1), body);
+    ck_assert_int_eq(saved.code, EVD_OK);
+    reply_done(&saved);
+    reply_done(&refused);
+    free(body);
+    street_close(&street);
+}
+END_TEST
+
 START_TEST(a_newer_version_with_the_same_floor_writes_beside_an_older_one) {
     begin(1);
     street_move_in(&street, 1, EVD_RECORDS_LEVEL + 1, EVD_RECORDS_FLOOR);
@@ -361,6 +412,8 @@ EVD_TEST_MAIN("fleet: instances on one store", the_first_instance_serves_at_once
               where_as_many_as_may_be_have_died_a_newcomer_buries_them_and_serves,
               a_newer_version_writes_nothing_while_an_older_one_is_there_and_then_the_older_one_cannot_come_back,
               an_older_version_that_slept_through_an_update_writes_nothing_when_it_wakes,
+              a_level_is_activated_only_when_nothing_of_an_older_version_can_land,
+              a_command_that_declares_a_level_is_refused_until_its_activation,
               a_newer_version_with_the_same_floor_writes_beside_an_older_one,
               a_command_asks_the_store_nothing_about_who_may_write,
               alone_a_revocation_asks_the_store_nothing_about_others,

@@ -62,6 +62,10 @@ spec:
             resourceFieldRef:
               resource: limits.memory
               divisor: 1Mi
+      {{- if .Values.holdActivation }}
+        - name: EVIDENCED_ACTIVATION
+          value: hold
+      {{- end }}
       {{- if .Values.locks.enabled }}
         {{- include "evidenced.lockEnvironment" . | nindent 8 }}
       {{- end }}

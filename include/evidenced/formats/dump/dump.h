@@ -21,6 +21,7 @@ enum { EVD_DUMP_FORMAT = 1, EVD_DUMP_HEADER_BYTES = 80, EVD_DUMP_BLOCK_RECORDS =
 struct evd_dump_position {
     evd_uuid project;
     int64_t dumped_at_ms;
+    uint16_t level;             /* of the store that was dumped (records/level.h) */
     uint32_t number;            /* from 0 */
     struct evd_sha256 previous; /* the digest of the block before; zero for the first */
 };

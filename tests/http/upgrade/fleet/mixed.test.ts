@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Review } from '../../support/review.js';
 import { body as accepted } from '../../support/screening.js';
-import { buildIndexes, lowerLevel, sameLevel, stop, testUpgrade, verified } from '../../support/upgrade.js';
+import { buildIndexes, incompatible, compatible, stop, testUpgrade, verified } from '../../support/upgrade.js';
 
 const levels = { '0.1.0': 1, '0.2.0': 2, '0.3.0': 3, '0.4.0': 4, '0.5.0': 5, '0.6.0': 6 };
 const writerFloor = Number(
@@ -37,7 +37,7 @@ testUpgrade('a Study that the release replaces keeps the fields it does not know
 
 testUpgrade(
   'a rolling upgrade keeps every Save and respects the writer floor',
-  { from: lowerLevel },
+  { from: incompatible },
   async ({ daemon: released, release, context }) => {
     const review = await Review.ready(released);
     const ada = await review.member('reviewer'),
@@ -54,7 +54,9 @@ testUpgrade(
     assert.equal((await ada.get(review.session())).json.versionId, saved.json.versionId);
 
     if (writerFloor > levels[release]) {
-      assert.equal((await ben.refused('Refused', 'POST', path, { body }))['reason'], 'writerFloor');
+      const { status, headers, json } = await ben.post(path, body);
+      assert.deepEqual([status, json.outcome, json.reason, json.retryable], [409, 'Refused', 'writerFloor', true]);
+      assert.equal(headers.get('retry-after'), '5');
       await Promise.all([current.logged('instance-serving'), stop(released)]);
       await Promise.all([released.restart(), released.logged('instance-too-old')]);
       assert.equal((await fetch(`${released.admin}/readyz`)).status, 503);
@@ -88,8 +90,8 @@ testUpgrade(
 );
 
 testUpgrade(
-  'a release of the same level writes beside this build, and alone afterwards',
-  { from: sameLevel },
+  'the last release writes beside this build, and alone afterwards',
+  { from: compatible },
   async ({ daemon: released, release, context }) => {
     assert.ok(levels[release] >= writerFloor);
     const review = await Review.ready(released);

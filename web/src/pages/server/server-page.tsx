@@ -9,17 +9,19 @@ import { LinkRequestsCard } from './link-requests-card';
 import { PersonRow, type Person } from './person-row';
 import { RetractionsCard } from './retractions-card';
 import { StorageCard } from './storage-card';
+import { UpgradeCard } from './upgrade-card';
 
 const SHOWN = 50;
 
 async function load(client: Client) {
   const server = ok(await client.reads.get('/v1/server', {})).value;
+  const upgrade = ok(await client.reads.get('/v1/server/upgrade', {})).value;
   const people: Person[] = [];
   for await (const person of client.reads.each('/v1/server/people', {})) people.push(person);
   for await (const person of client.reads.each('/v1/server/external-people', {}))
     people.push({ ...person, isExternal: true });
   people.sort((a, b) => Number(!a.name) - Number(!b.name) || (a.name ?? '').localeCompare(b.name ?? ''));
-  return { server, people };
+  return { server, upgrade, people };
 }
 
 export function ServerPage({ client, me }: User) {
@@ -35,6 +37,7 @@ export function ServerPage({ client, me }: User) {
           value ? (
             <>
               <LinkRequestsCard client={client} />
+              <UpgradeCard upgrade={value.upgrade} />
               <StorageCard server={value.server} />
               <RetractionsCard client={client} />
               <Card title="People">
