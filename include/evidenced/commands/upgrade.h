@@ -2,7 +2,7 @@
 #ifndef EVIDENCED_COMMANDS_UPGRADE_H
 #define EVIDENCED_COMMANDS_UPGRADE_H
 
-#include "evidenced/domain/activation.h"
+#include "evidenced/fleet/activation.h"
 #include "evidenced/runtime/command.h"
 
 /* The request and result of all these calls. The result is as of the snapshot, before any write. */

@@ -1,4 +1,4 @@
-#include "evidenced/domain/activation.h"
+#include "evidenced/fleet/activation.h"
 
 #include <assert.h>
 

@@ -1,7 +1,7 @@
 /* When an upgrade is activated automatically. */
 #include "../../support/test.h"
 
-#include "evidenced/domain/activation.h"
+#include "evidenced/fleet/activation.h"
 
 static const struct evd_activation_facts clear = {0};
 
@@ -32,5 +32,5 @@ START_TEST(whatever_prevents_it_starts_the_delay_again) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: activation", it_is_due_after_the_delay, without_a_delay_it_is_due_at_once,
+EVD_TEST_MAIN("fleet: activation", it_is_due_after_the_delay, without_a_delay_it_is_due_at_once,
               whatever_prevents_it_starts_the_delay_again)
