@@ -464,6 +464,7 @@ START_TEST(whatever_is_asked_is_OutOfMemory_at_every_allocation_writes_nothing_a
         times[i] += strstr(table[i]->path, "/lock") != NULL || table[i]->uses_sign_in ||
                     strstr(table[i]->path, "/v1/server/") != NULL; /* test_locks.c, test_sign_in.c */
     set_up();
+    ck_assert_int_eq(dumping_as_operator(&house, &evd_command_hold_upgrade, (struct evd_ids){0}, NULL), EVD_OK);
     extract();
     type();
     import();
@@ -480,7 +481,6 @@ START_TEST(whatever_is_asked_is_OutOfMemory_at_every_allocation_writes_nothing_a
     decide_link(&evd_command_decline_link);
     decide_link(&evd_command_confirm_link);
     ck_assert_int_eq(dumping_as_operator(&house, &evd_command_confirm_access, (struct evd_ids){0}, NULL), EVD_OK);
-    ck_assert_int_eq(dumping_as_operator(&house, &evd_command_hold_upgrade, (struct evd_ids){0}, NULL), EVD_OK);
     ck_assert_int_eq(dumping_as_operator(&house, &evd_command_activate_upgrade, (struct evd_ids){0}, NULL), EVD_OK);
     delete ();
     for (size_t i = 0; i < count; i++)
