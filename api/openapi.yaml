@@ -457,7 +457,8 @@ tags:
       - `permission`: the member's roles do not allow it, or the token lacks the scope.
       - `notYetAvailable`: the configured store does not support it, for example a backup on MongoDB.
       - `writerFloor`: a newer version of the service wrote records this one does not fully know; it will not write over them.
-        It also occurs temporarily while an older version is running during an upgrade; `detail` then says so.
+        During an upgrade it is retryable, until the daemons that are too old to run beside this one have stopped.
+      - `notActivated`: the request needs a release that the operator has not activated yet.
       - `admission`: the stage has nothing published, or the reviewer has too many unfinished studies.
       - `notAssigned`: the study is outside the open batches.
       - `reviewedTheStudy`: the caller's own work on the study rules this out.
@@ -466,7 +467,7 @@ tags:
       - `ownership`: the stage is external and takes only loads, or a load names a stage that is not external.
       - `statisticsMode`: reserved.
 
-      Show `detail`. A retry gets the same response until roles, definitions or the service change.
+      If `retryable` is true, wait `Retry-After` seconds and send the same request. Otherwise show `detail`; a retry gets the same response until roles, definitions or the service change.
 
       ### RequestTimeout
 
@@ -50190,8 +50191,7 @@ components:
           description: The error type. Clients should branch on this.
         retryable:
           type: boolean
-          const: false
-          description: Whether the same request may succeed later.
+          description: True only with `writerFloor`, while an upgrade waits for older daemons to stop.
         commandId:
           type: string
           format: uuid
@@ -56966,7 +56966,7 @@ components:
         - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
         - `Fenced`: The form or stage is being changed. Wait `Retry-After` seconds and send the same request with the same key.
         - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
-        - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+        - `Refused`: The action is not allowed; `detail` gives the reason. If `retryable` is true, wait `Retry-After` seconds and send the same request. Otherwise show `detail`; a retry gets the same response until roles, definitions or the service change.
         - `PublicationInProgress`: A new version of this form is being published. Wait `Retry-After` seconds and send the same request with the same key.
         - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
         - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
@@ -57111,7 +57111,7 @@ components:
         - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
         - `Fenced`: The form or stage is being changed. Wait `Retry-After` seconds and send the same request with the same key.
         - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
-        - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+        - `Refused`: The action is not allowed; `detail` gives the reason. If `retryable` is true, wait `Retry-After` seconds and send the same request. Otherwise show `detail`; a retry gets the same response until roles, definitions or the service change.
         - `PublicationInProgress`: A new version of this form is being published. Wait `Retry-After` seconds and send the same request with the same key.
         - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
         - `ConflictedLegacyAnswer`: An answer migrated from an older system has two values. Show the session's `conflictingAnswers`, and send the one that the person chooses, or withdraw the answer.
@@ -57216,7 +57216,7 @@ components:
         - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
         - `Fenced`: The form or stage is being changed. Wait `Retry-After` seconds and send the same request with the same key.
         - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
-        - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+        - `Refused`: The action is not allowed; `detail` gives the reason. If `retryable` is true, wait `Retry-After` seconds and send the same request. Otherwise show `detail`; a retry gets the same response until roles, definitions or the service change.
         - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
         - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
         - `StageCompleted`: This stage is closed. What was typed is kept. Show `detail`. The change needs a change request.
@@ -57826,7 +57826,7 @@ components:
     GetSessionConflict:
       description: |-
         - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
-        - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+        - `Refused`: The action is not allowed; `detail` gives the reason. If `retryable` is true, wait `Retry-After` seconds and send the same request. Otherwise show `detail`; a retry gets the same response until roles, definitions or the service change.
       headers:
         X-Request-Id:
           $ref: "#/components/headers/RequestId"
@@ -57937,7 +57937,7 @@ components:
         - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
         - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
         - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
-        - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+        - `Refused`: The action is not allowed; `detail` gives the reason. If `retryable` is true, wait `Retry-After` seconds and send the same request. Otherwise show `detail`; a retry gets the same response until roles, definitions or the service change.
         - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
         - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
       headers:
@@ -58150,7 +58150,7 @@ components:
       description: |-
         - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
         - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
-        - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+        - `Refused`: The action is not allowed; `detail` gives the reason. If `retryable` is true, wait `Retry-After` seconds and send the same request. Otherwise show `detail`; a retry gets the same response until roles, definitions or the service change.
         - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
         - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
       headers:
@@ -58304,7 +58304,7 @@ components:
         - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
         - `Fenced`: The form or stage is being changed. Wait `Retry-After` seconds and send the same request with the same key.
         - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
-        - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+        - `Refused`: The action is not allowed; `detail` gives the reason. If `retryable` is true, wait `Retry-After` seconds and send the same request. Otherwise show `detail`; a retry gets the same response until roles, definitions or the service change.
         - `PublicationInProgress`: A new version of this form is being published. Wait `Retry-After` seconds and send the same request with the same key.
         - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
         - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
@@ -58724,7 +58724,7 @@ components:
         - `RetryableConflict`: Too many requests are competing for the same records. The draft is safe. Wait `Retry-After` seconds and send the same request with the same key. Show "busy, saving…", not an error.
         - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
         - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
-        - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+        - `Refused`: The action is not allowed; `detail` gives the reason. If `retryable` is true, wait `Retry-After` seconds and send the same request. Otherwise show `detail`; a retry gets the same response until roles, definitions or the service change.
         - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
       headers:
         X-Request-Id:
@@ -59125,7 +59125,7 @@ components:
         - `Locked`: An administrator is updating many studies at once, this one among them. It takes minutes. Keep the draft. Retry with the same key after `Retry-After` (120 s).
         - `Fenced`: The form or stage is being changed. Wait `Retry-After` seconds and send the same request with the same key.
         - `OutcomeUnknown`: The result is not known yet. A retry will not apply the command twice. Retry with **the same key** until the outcome changes. With a new key the command could take effect twice.
-        - `Refused`: The action is not allowed; `detail` gives the reason. Show `detail`. A retry gets the same response until roles, definitions or the service change.
+        - `Refused`: The action is not allowed; `detail` gives the reason. If `retryable` is true, wait `Retry-After` seconds and send the same request. Otherwise show `detail`; a retry gets the same response until roles, definitions or the service change.
         - `PublicationInProgress`: A new version of this form is being published. Wait `Retry-After` seconds and send the same request with the same key.
         - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
         - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.

@@ -485,7 +485,8 @@ outcomes:
       - `permission`: the member's roles do not allow it, or the token lacks the scope.
       - `notYetAvailable`: the configured store does not support it, for example a backup on MongoDB.
       - `writerFloor`: a newer version of the service wrote records this one does not fully know; it will not write over them.
-        It also occurs temporarily while an older version is running during an upgrade; `detail` then says so.
+        During an upgrade it is retryable, until the daemons that are too old to run beside this one have stopped.
+      - `notActivated`: the request needs a release that the operator has not activated yet.
       - `admission`: the stage has nothing published, or the reviewer has too many unfinished studies.
       - `notAssigned`: the study is outside the open batches.
       - `reviewedTheStudy`: the caller's own work on the study rules this out.
@@ -493,9 +494,10 @@ outcomes:
       - `blinded`: strict blinding hides colleagues' work from the caller, who can hand in their own or ask to see it.
       - `ownership`: the stage is external and takes only loads, or a load names a stage that is not external.
       - `statisticsMode`: reserved.
-    do: Show `detail`. A retry gets the same response until roles, definitions or the service change.
+    do: If `retryable` is true, wait `Retry-After` seconds and send the same request. Otherwise show `detail`; a retry gets the same response until roles, definitions or the service change.
     members:
       reason: {$ref: "#/components/schemas/RefusalReason"}
+      retryable: {type: boolean, description: "True only with `writerFloor`, while an upgrade waits for older daemons to stop."}
       copyId: {type: string, format: uuid, description: "The conflict copy that holds the answers of a Save, unless the draft does."}
     required: [reason]
     example: {reason: permission}

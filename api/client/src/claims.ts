@@ -60,7 +60,7 @@ export class Claim {
       // Any failure, including a token that must be renewed by signing in, is retried at the next interval.
       const fate = await attempt(wire, heartbeat, { signal, patienceMs: 0 }).catch(() => null);
       if (signal.aborted) return;
-      if (fate?.kind === 'refused' && ['NotFound', 'Refused'].includes(fate.problem.outcome)) return onEnded?.();
+      if (fate?.kind === 'refused' && !fate.problem.retryable && ['NotFound', 'Refused'].includes(fate.problem.outcome)) return onEnded?.();
       if (fate?.kind !== 'success') continue;
       const { claim } = fate.answer.json as Schemas['ClaimReceipt'];
       if (claim === null) return onEnded?.();
