@@ -160,6 +160,10 @@ function errorCodes() {
 
 // Problems.
 
+const operationPath = '/v1/projects/{project}/operations/{operation}';
+const awaitsOperation = command => command.beginsOperation || (command.path === operationPath && command.method === 'get');
+const operationRefusals = tables.outcomes.filter(outcome => outcome.endsOperation).map(outcome => outcome.name);
+
 // What a well made client never meets is described once, as every operation's default.
 const expected = [400, 401, 404, 409, 413, 415, 429, 503];
 const edgeOnly = tables.edge.filter(name => !expected.includes(outcomeOf[name].status));
@@ -182,6 +186,11 @@ function problemExample(outcome) {
   return { ...example, ...others };
 }
 
+function ownMembers(outcome) {
+  const operation = { ...ref('schemas', 'OperationView'), description: words('problemMembers', 'operation') };
+  return { ...prose.outcomes[outcome.name]?.members, ...(outcome.endsOperation && { operation }) };
+}
+
 function problem(outcome) {
   const own = prose.outcomes[outcome.name];
   const about = member => words('problemMembers', member);
@@ -199,7 +208,7 @@ function problem(outcome) {
       outcome: { type: 'string', const: outcome.name, description: about('outcome') },
       retryable: { type: 'boolean', const: outcome.retryable, description: about('retryable') },
       commandId: { type: 'string', format: 'uuid', description: about('commandId') },
-      ...own.members,
+      ...ownMembers(outcome),
     },
     examples: [problemExample(outcome)],
   };
@@ -258,6 +267,8 @@ const conflictNames = new Map();
 
 function conflictResponse(command, names) {
   const response = core.includes(command.name) ? explainedResponse(names) : problemResponse(names);
+  if (awaitsOperation(command)) response.headers['Preference-Applied'] = ref('headers', 'PreferenceApplied');
+  if (command.beginsOperation) response.headers['Idempotency-Replayed'] = ref('headers', 'IdempotencyReplayed');
   const key = JSON.stringify(response);
   if (!conflictNames.has(key)) conflictNames.set(key, `${command.name}Conflict`);
   components.responses[conflictNames.get(key)] = response;
@@ -266,7 +277,7 @@ function conflictResponse(command, names) {
 
 function refusals(command) {
   const names = tables.outcomes.map(outcome => outcome.name).filter(
-    name => (command.outcomes.includes(name) || tables.edge.includes(name)) && !edgeOnly.includes(name));
+    name => [...command.outcomes, ...tables.edge, ...(awaitsOperation(command) ? operationRefusals : [])].includes(name) && !edgeOnly.includes(name));
   const responses = {};
   for (const status of [...new Set(names.map(name => outcomeOf[name].status))].sort()) {
     const here = names.filter(name => outcomeOf[name].status === status);
@@ -323,8 +334,9 @@ function headerParameters() {
   };
   made.Prefer = {
     name: 'Prefer', in: 'header', schema: { type: 'string' },
-    description: `\`wait=N\`: wait up to N seconds (at most ${tables.limits.waitSeconds}) for the operation to finish. Other preferences are ignored.`,
-    example: 'wait=10',
+    description: `\`wait=N\`: wait up to N seconds (at most ${tables.limits.waitSeconds}) for the operation to finish. `
+      + '`refusal-as-problem`: if it ends as `refused`, respond with a 409 problem instead of 200. Other preferences are ignored.',
+    example: 'wait=10, refusal-as-problem',
   };
 }
 
@@ -372,7 +384,7 @@ function headersOf(command) {
   if (command.sendsFile) names.push('Range', 'IfRange');
   if (isDownload(command)) names.push('PreferEndMark');
   if (command.fenceable) names.push('LockToken');
-  if (command.beginsOperation) names.push('Prefer');
+  if (awaitsOperation(command)) names.push('Prefer');
   return names;
 }
 
@@ -392,13 +404,11 @@ function content(command) {
   return { ...(!isKnown && { 'application/octet-stream': bytes }), [type]: { schema, example: words('operations', command.name, 'response') } };
 }
 
-const operationPath = '/v1/projects/{project}/operations/{operation}';
-
 function answerHeaders(command) {
   const headers = { 'X-Request-Id': ref('headers', 'RequestId'), 'Cache-Control': ref('headers', 'CacheControl') };
   if (command.conditional || !command.writes) headers.ETag = ref('headers', command.streamed ? 'ETagOfOnePiece' : 'ETag');
   if (command.method === 'get') headers['Read-Consistency'] = ref('headers', 'ReadConsistency');
-  if (isDownload(command)) headers['Preference-Applied'] = ref('headers', 'PreferenceApplied');
+  if (isDownload(command) || awaitsOperation(command)) headers['Preference-Applied'] = ref('headers', 'PreferenceApplied');
   if (command.path.includes('/exports/')) Object.assign(headers, { 'As-Of': ref('headers', 'AsOf'), Withheld: ref('headers', 'Withheld') });
   if (command.contentType?.startsWith('text/html')) headers['Content-Disposition'] = { description: '`attachment`.', schema: { type: 'string' } };
   if (command.idempotencyKey) headers['Idempotency-Replayed'] = ref('headers', 'IdempotencyReplayed');
@@ -453,6 +463,7 @@ function success(command) {
     },
   };
   if (headersOf(command).includes('IfNoneMatch')) responses[304] = ref('responses', 'NotModified');
+  if (awaitsOperation(command)) responses[304] = { description: 'Not modified.', headers: responses[200].headers };
   return responses;
 }
 
@@ -493,6 +504,7 @@ function operation(command) {
   made['x-capability'] = command.needs;
   if (hasBody) made['x-max-bytes'] = command.bodyLimitBytes;
   made['x-outcomes'] = command.outcomes;
+  if (awaitsOperation(command)) made['x-refusals'] = operationRefusals;
   return made;
 }
 
@@ -525,7 +537,7 @@ function commonComponents() {
   headers.RetryAfter = { description: 'Seconds to wait. Present when `retryable` is true.', schema: { type: 'integer', minimum: 1 } };
   headers.AskAgain = { description: 'Seconds until the next poll. Present while the operation runs.', schema: { type: 'integer', minimum: 1 } };
   headers.Location = { description: 'The URL of the operation.', schema: { type: 'string' } };
-  headers.PreferenceApplied = { description: 'The applied `wait=N` or `end-mark`, if the client sent it in `Prefer`.', schema: { type: 'string' } };
+  headers.PreferenceApplied = { description: 'The applied `wait=N`, `refusal-as-problem` or `end-mark`, if the client sent it in `Prefer`.', schema: { type: 'string' } };
   headers.WwwAuthenticate = { description: 'What is wrong with the token.', schema: { type: 'string' } };
   headers.Allow = { description: 'The methods the path takes.', schema: { type: 'string' } };
   responses.NotModified = { description: 'Not modified.', headers: { ETag: ref('headers', 'ETag'), 'X-Request-Id': ref('headers', 'RequestId') } };
@@ -612,15 +624,16 @@ function givenBy(name) {
   const commands = tables.commands.filter(command => command.outcomes.includes(name)).map(command => `\`${command.name}\``);
   if (tables.edge.includes(name)) return 'Any route can return this outcome.';
   if (commands.length === tables.commands.length) return 'Any route can return this outcome.';
-  if (commands.length === 0) return 'Reserved; no route returns this outcome yet.';
-  return `Returned by ${commands.join(', ')}.`;
+  const asRefusal = 'As the refusal of an operation, it is returned to a caller that sends `Prefer: refusal-as-problem`.';
+  const sources = [commands.length > 0 && `Returned by ${commands.join(', ')}.`, operationRefusals.includes(name) && asRefusal];
+  return sources.filter(Boolean).join('\n\n') || words('outcomes', name, 'unsent');
 }
 
 const plain = schema => (schema.$ref ? schema.$ref.split('/').pop() : [schema.type].flat().join(' or '));
 
 function page(outcome) {
   const own = prose.outcomes[outcome.name] ?? {};
-  const members = Object.entries(own.members ?? {}).map(([name, schema]) => {
+  const members = Object.entries(ownMembers(outcome)).map(([name, schema]) => {
     const about = schema.description ?? (name === 'reason' ? 'The rule that refused the request.' : '');
     return `| \`${name}\` | ${plain(schema)}${own.required?.includes(name) ? '' : ', optional'} | ${about} |`;
   });

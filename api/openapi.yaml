@@ -56,6 +56,11 @@ info:
     `error.current` is the current base. Outcomes that a later version adds have the type `OtherProblem`.
     That name is never sent, so handle them in a `default` branch.
 
+    With NSwag, every error is an `ApiException<Problem>`. `Problem` has the members of all outcomes, and an answer's `value` is an `object`.
+
+    `GET /v1/openapi-core.json` is a small description with only publication, claims, drafts, Save, Complete, stage completion and their reads.
+    In both, a shared 409 response is named after the first operation that has it. Those names can change, so refer to an operation's own responses.
+
     ## Conventions
 
     - **Ids** are lower-case UUIDs. Ids the service makes are version 8; an `Idempotency-Key` may be of any other version,
@@ -68,7 +73,9 @@ info:
     - **Preconditions**: create a draft with `If-None-Match: *` and update it with `If-Match: "<etag>"`, using the last response's
       `ETag`. A mismatch gets 412 and a missing precondition 428. These requests ignore `Idempotency-Key`.
     - **Long-running commands** return 202 with an operation's `Location`. Poll it at the `Retry-After` interval, or send
-      `Prefer: wait=N` to wait up to N seconds for the result. A retry always returns the same `Location`.
+      `Prefer: wait=N` with the command or the poll to wait up to N seconds for the result. A retry always returns the same `Location`.
+      An operation that fails is 200 with `status: refused`. With `Prefer: wait=N, refusal-as-problem` it is a 409 problem instead,
+      such as `NotReady`, which is never retryable and has the operation in `operation`.
     - **Large responses** are streamed. If the transfer fails, discard the partial body and retry.
     - **Files** of references are sent as they are: as `application/octet-stream` or under their own media type.
       The format and the encoding are detected from the content.
@@ -85,6 +92,8 @@ info:
       In a project with strict blinding, that holds for everybody who could still do the step, until they ask to see the work.
       Administrators and reconcilers see members.
     - Every response carries `X-Request-Id`; it is also in a problem's `instance`. Name it when you report a fault.
+    - **Tracing**: any request may carry a W3C `traceparent` header. Its trace id then becomes the `X-Request-Id`, and the `request_id`
+      in the service's log. An invalid header is ignored. The service exports no spans, and ignores `tracestate`.
 
     ## Units, chosen options, references, series
 
@@ -218,9 +227,11 @@ tags:
 
       409. The operation was stopped before it finished.
 
-      As the `refusal` of an operation that was cancelled, or whose fence expired or was released.
+      An operation was cancelled, or its fence expired or was released. By default the response is 200, with `status: refused`.
+      As a problem, it also stands for a refusal that would invite a retry with the same key, such as `Locked` or `Fenced`, or that
+      is no 409. `operation.refusal` then names that.
 
-      Start it again if it is still wanted.
+      If the operation is still wanted, start it again with a new `Idempotency-Key`.
 
       ### ClockDrift
 
@@ -380,9 +391,9 @@ tags:
 
       409. The stage stays Active.
 
-      As the `refusal` of a stage completion that found unfinished work.
+      A stage completion found unfinished work. By default the response is 200, with `status: refused` and `refusal: NotReady`.
 
-      Resolve what the operation's `result.blockers` lists, then complete the stage again.
+      Resolve what `operation.result.blockers` lists, then complete the stage again with a new `Idempotency-Key`.
 
       ### OutOfMemory
 
@@ -473,7 +484,7 @@ tags:
 
       408, retryable. The connection is too slow, or broke.
 
-      The request did not arrive in time (15 s unless configured, plus 1 s per 64 KiB of body). This version closes the connection without an answer.
+      The request did not arrive in time (15 s unless configured, plus 1 s per 64 KiB of body).
 
       Send the same request with the same key.
 
@@ -1398,12 +1409,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
           content:
             application/json:
               schema:
@@ -1439,12 +1450,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
             Retry-After:
               $ref: "#/components/headers/AskAgain"
           content:
@@ -1513,6 +1524,15 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/projects:
     post:
       operationId: createProject
@@ -2827,12 +2847,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
           content:
             application/json:
               schema:
@@ -2868,12 +2888,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
             Retry-After:
               $ref: "#/components/headers/AskAgain"
           content:
@@ -2911,7 +2931,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/SetMemberConflict"
+          $ref: "#/components/responses/WithdrawMemberWorkConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -2941,6 +2961,15 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/me:
     get:
       operationId: getMe
@@ -6227,12 +6256,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
           content:
             application/json:
               schema:
@@ -6268,12 +6297,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
             Retry-After:
               $ref: "#/components/headers/AskAgain"
           content:
@@ -6311,7 +6340,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/DeleteStageConflict"
+          $ref: "#/components/responses/MergeStudyConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -6340,6 +6369,15 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/projects/{project}/forms/{form}/draft:
     post:
       operationId: editForm
@@ -6604,12 +6642,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
           content:
             application/json:
               schema:
@@ -6645,12 +6683,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
             Retry-After:
               $ref: "#/components/headers/AskAgain"
           content:
@@ -6718,6 +6756,15 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/projects/{project}/profiles/{profile}/previews:
     post:
       operationId: previewProfile
@@ -6741,12 +6788,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
           content:
             application/json:
               schema:
@@ -6782,12 +6829,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
             Retry-After:
               $ref: "#/components/headers/AskAgain"
           content:
@@ -6855,6 +6902,15 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/projects/{project}/forms/{form}/policy:
     post:
       operationId: reviseFormPolicy
@@ -6890,12 +6946,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
           content:
             application/json:
               schema:
@@ -6931,12 +6987,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
             Retry-After:
               $ref: "#/components/headers/AskAgain"
           content:
@@ -7006,6 +7062,15 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/projects/{project}/profiles/{profile}/policy:
     post:
       operationId: reviseProfilePolicy
@@ -7040,12 +7105,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
           content:
             application/json:
               schema:
@@ -7081,12 +7146,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
             Retry-After:
               $ref: "#/components/headers/AskAgain"
           content:
@@ -7156,6 +7221,15 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/projects/{project}/name:
     post:
       operationId: renameProject
@@ -7915,12 +7989,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
           content:
             application/json:
               schema:
@@ -7956,12 +8030,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
             Retry-After:
               $ref: "#/components/headers/AskAgain"
           content:
@@ -7999,7 +8073,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/DeleteStageConflict"
+          $ref: "#/components/responses/MergeStudyConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -8028,6 +8102,15 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/projects/{project}/stages/{stage}/settings:
     post:
       operationId: publishStageSettings
@@ -8063,12 +8146,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
           content:
             application/json:
               schema:
@@ -8104,12 +8187,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
             Retry-After:
               $ref: "#/components/headers/AskAgain"
           content:
@@ -8147,7 +8230,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/PublishStageSettingsConflict"
+          $ref: "#/components/responses/ReviseFormPolicyConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -8180,6 +8263,15 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/projects/{project}/stages/{stage}/reopen:
     post:
       operationId: reopenStage
@@ -9193,12 +9285,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
           content:
             application/json:
               schema:
@@ -9234,12 +9326,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
             Retry-After:
               $ref: "#/components/headers/AskAgain"
           content:
@@ -9310,6 +9402,15 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/projects/{project}/studies/{study}/split:
     post:
       operationId: splitStudy
@@ -9341,12 +9442,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
           content:
             application/json:
               schema:
@@ -9382,12 +9483,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
             Retry-After:
               $ref: "#/components/headers/AskAgain"
           content:
@@ -9458,6 +9559,15 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/projects/{project}/studies/{study}/remove:
     post:
       operationId: removeStudy
@@ -9800,12 +9910,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
           content:
             application/json:
               schema:
@@ -9841,12 +9951,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
             Retry-After:
               $ref: "#/components/headers/AskAgain"
           content:
@@ -9884,7 +9994,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/SetEnrolmentConflict"
+          $ref: "#/components/responses/FindDuplicatesConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -9912,6 +10022,15 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/projects/{project}/duplicates:
     get:
       operationId: listDuplicates
@@ -10026,12 +10145,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
           content:
             application/json:
               schema:
@@ -10067,12 +10186,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
             Retry-After:
               $ref: "#/components/headers/AskAgain"
           content:
@@ -10142,6 +10261,15 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/projects/{project}/duplicates/{pair}/reject:
     post:
       operationId: rejectDuplicate
@@ -12433,12 +12561,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
           content:
             application/json:
               schema:
@@ -12474,12 +12602,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
             Retry-After:
               $ref: "#/components/headers/AskAgain"
           content:
@@ -12517,7 +12645,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/RequestDisclosureConflict"
+          $ref: "#/components/responses/FindDuplicatesConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -12546,6 +12674,15 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/projects/{project}/imports/{operation}/undo:
     post:
       operationId: undoImport
@@ -12575,12 +12712,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
           content:
             application/json:
               schema:
@@ -12616,12 +12753,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
             Retry-After:
               $ref: "#/components/headers/AskAgain"
           content:
@@ -12659,7 +12796,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/CreateStageConflict"
+          $ref: "#/components/responses/MergeStudyConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -12688,6 +12825,15 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/projects/{project}/operations/{operation}/rows:
     get:
       operationId: listOperationRows
@@ -12901,12 +13047,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
           content:
             application/json:
               schema:
@@ -12942,12 +13088,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
             Retry-After:
               $ref: "#/components/headers/AskAgain"
           content:
@@ -12985,7 +13131,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/RequestDisclosureConflict"
+          $ref: "#/components/responses/FindDuplicatesConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -13014,6 +13160,15 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/projects/{project}/bulk-updates/{operation}/rows:
     get:
       operationId: listBulkUpdateRows
@@ -13123,12 +13278,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
           content:
             application/json:
               schema:
@@ -13164,12 +13319,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
             Retry-After:
               $ref: "#/components/headers/AskAgain"
           content:
@@ -13207,7 +13362,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/RequestDisclosureConflict"
+          $ref: "#/components/responses/FindDuplicatesConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -13235,6 +13390,15 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/projects/{project}/bulk-updates/{operation}/release:
     post:
       operationId: releaseBulkUpdate
@@ -13541,12 +13705,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
           content:
             application/json:
               schema:
@@ -13582,12 +13746,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
             Retry-After:
               $ref: "#/components/headers/AskAgain"
           content:
@@ -13657,6 +13821,15 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/projects/{project}/stages/{stage}/adoption:
     post:
       operationId: adoptStage
@@ -13688,12 +13861,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
           content:
             application/json:
               schema:
@@ -13729,12 +13902,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
             Retry-After:
               $ref: "#/components/headers/AskAgain"
           content:
@@ -13772,7 +13945,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/AdoptStageConflict"
+          $ref: "#/components/responses/MergeStudyConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -13801,6 +13974,15 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/projects/{project}/ownership:
     get:
       operationId: listOwnership
@@ -14107,12 +14289,14 @@ paths:
       summary: Read an operation
       description: |-
         Returns progress and results, with `Retry-After` while the operation runs. A dry run's counts are predictions.
+        With `Prefer: wait=N` it waits for the end, and with `Prefer: refusal-as-problem` a refused operation is a 409 problem.
 
         Needs the role `admin`.
       parameters:
         - $ref: "#/components/parameters/Project"
         - $ref: "#/components/parameters/Operation"
         - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/Prefer"
       responses:
         "200":
           description: The resource.
@@ -14125,6 +14309,8 @@ paths:
               $ref: "#/components/headers/ETag"
             Read-Consistency:
               $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Retry-After:
               $ref: "#/components/headers/AskAgain"
           content:
@@ -14156,7 +14342,20 @@ paths:
                 undoneBy: null
                 refusal: null
         "304":
-          $ref: "#/components/responses/NotModified"
+          description: Not modified.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Retry-After:
+              $ref: "#/components/headers/AskAgain"
         "400":
           $ref: "#/components/responses/Malformed"
         "401":
@@ -14164,7 +14363,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/ListProjectsConflict"
+          $ref: "#/components/responses/GetOperationConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -14185,6 +14384,15 @@ paths:
         - StoreUnavailable
         - StoreCorrupt
         - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/projects/{project}/operations/{operation}/cancel:
     post:
       operationId: cancelOperation
@@ -16891,7 +17099,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/ReviseFormPolicyConflict"
+          $ref: "#/components/responses/OpenBatchConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -17312,12 +17520,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
           content:
             application/json:
               schema:
@@ -17353,12 +17561,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
             Retry-After:
               $ref: "#/components/headers/AskAgain"
           content:
@@ -17396,7 +17604,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/DeleteStageConflict"
+          $ref: "#/components/responses/MergeStudyConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -17425,6 +17633,15 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/projects/{project}/profiles/{profile}/draft:
     post:
       operationId: editProfile
@@ -18719,12 +18936,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
           content:
             application/json:
               schema:
@@ -18760,12 +18977,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
             Retry-After:
               $ref: "#/components/headers/AskAgain"
           content:
@@ -18835,6 +19052,15 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/projects/{project}/stages/{stage}/ranking/reopen:
     post:
       operationId: reopenScreening
@@ -18866,12 +19092,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
           content:
             application/json:
               schema:
@@ -18907,12 +19133,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
             Retry-After:
               $ref: "#/components/headers/AskAgain"
           content:
@@ -18950,7 +19176,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/ReopenScreeningConflict"
+          $ref: "#/components/responses/ReviseFormPolicyConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -18981,6 +19207,15 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/projects/{project}/forms/{form}/tasks:
     get:
       operationId: listTasks
@@ -19914,12 +20149,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
           content:
             application/json:
               schema:
@@ -19955,12 +20190,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
             Retry-After:
               $ref: "#/components/headers/AskAgain"
           content:
@@ -19998,7 +20233,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/SetEnrolmentConflict"
+          $ref: "#/components/responses/FindDuplicatesConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -20026,6 +20261,15 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/projects/{project}/studies/{study}/forms/{form}/gold:
     get:
       operationId: getGold
@@ -26677,12 +26921,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
           content:
             application/json:
               schema:
@@ -26718,12 +26962,12 @@ paths:
               $ref: "#/components/headers/RequestId"
             Cache-Control:
               $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
             Idempotency-Replayed:
               $ref: "#/components/headers/IdempotencyReplayed"
             Location:
               $ref: "#/components/headers/Location"
-            Preference-Applied:
-              $ref: "#/components/headers/PreferenceApplied"
             Retry-After:
               $ref: "#/components/headers/AskAgain"
           content:
@@ -26761,7 +27005,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          $ref: "#/components/responses/SplitCitationConflict"
+          $ref: "#/components/responses/MergeStudyConflict"
         "413":
           $ref: "#/components/responses/BodyTooLarge"
         "415":
@@ -26790,6 +27034,15 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/projects/{project}/forms/{form}/exports/answers.csv:
     get:
       operationId: exportAnswersCsv
@@ -36157,6 +36410,58 @@ components:
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: Busy
           retryable: true
+    Cancelled:
+      type: object
+      description: Cancelled. The operation was stopped before it finished.
+      required:
+        - type
+        - title
+        - status
+        - detail
+        - outcome
+        - retryable
+      properties:
+        type:
+          type: string
+          const: urn:evidenced:problem:cancelled
+          description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
+        title:
+          type: string
+          description: A fixed summary of the outcome.
+        status:
+          type: integer
+          const: 409
+          description: The HTTP status.
+        detail:
+          type: string
+          description: A message for the user.
+        instance:
+          type: string
+          description: The request id, as it appears in the log.
+        outcome:
+          type: string
+          const: Cancelled
+          description: The error type. Clients should branch on this.
+        retryable:
+          type: boolean
+          const: false
+          description: Whether the same request may succeed later.
+        commandId:
+          type: string
+          format: uuid
+          description: The `Idempotency-Key`, where one was sent.
+        operation:
+          $ref: "#/components/schemas/OperationView"
+          description: "The refused operation, with `Prefer: refusal-as-problem`."
+      examples:
+        - type: urn:evidenced:problem:cancelled
+          title: Cancelled
+          status: 409
+          detail: The operation was cancelled.
+          instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+          outcome: Cancelled
+          retryable: false
+          commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
     CandidateAnswer:
       type: object
       description: One candidate's answer.
@@ -39529,6 +39834,7 @@ components:
         - `noDefinition`: The stage needs a published screening profile for decisions, and a published form for answers.
         - `existingWork`: This reviewer has done the same work in another stage. Clear their external data for this study.
         - `studyFull`: A study can have 64 forms and 64 screening profiles, with 200 reviewers each.
+        - `seeOperation`: The operation found invalid data. Its result, or its list of rows, has the details.
         - `tooManyBytes`: The file exceeds the import size limit.
         - `utf16`: The file is in UTF-16 ("Unicode text"). Save it as CSV in UTF-8.
         - `nulByte`: The file contains a NUL byte, so it is not a text file.
@@ -39727,6 +40033,7 @@ components:
         - noDefinition
         - existingWork
         - studyFull
+        - seeOperation
         - tooManyBytes
         - utf16
         - nulByte
@@ -43568,6 +43875,9 @@ components:
           type: string
           format: uuid
           description: The `Idempotency-Key`, where one was sent.
+        operation:
+          $ref: "#/components/schemas/OperationView"
+          description: "The refused operation, with `Prefer: refusal-as-problem`."
       examples:
         - type: urn:evidenced:problem:in-use
           title: In use
@@ -46065,6 +46375,58 @@ components:
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: NotImplemented
           retryable: false
+    NotReady:
+      type: object
+      description: The stage has unfinished work. The stage stays Active.
+      required:
+        - type
+        - title
+        - status
+        - detail
+        - outcome
+        - retryable
+      properties:
+        type:
+          type: string
+          const: urn:evidenced:problem:not-ready
+          description: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
+        title:
+          type: string
+          description: A fixed summary of the outcome.
+        status:
+          type: integer
+          const: 409
+          description: The HTTP status.
+        detail:
+          type: string
+          description: A message for the user.
+        instance:
+          type: string
+          description: The request id, as it appears in the log.
+        outcome:
+          type: string
+          const: NotReady
+          description: The error type. Clients should branch on this.
+        retryable:
+          type: boolean
+          const: false
+          description: Whether the same request may succeed later.
+        commandId:
+          type: string
+          format: uuid
+          description: The `Idempotency-Key`, where one was sent.
+        operation:
+          $ref: "#/components/schemas/OperationView"
+          description: "The refused operation, with `Prefer: refusal-as-problem`."
+      examples:
+        - type: urn:evidenced:problem:not-ready
+          title: The stage has unfinished work
+          status: 409
+          detail: "The stage has unfinished work: see `operation.result.blockers`."
+          instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+          outcome: NotReady
+          retryable: false
+          commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
     NoticeKind:
       type: string
       description: What a notice reports.
@@ -50202,6 +50564,9 @@ components:
           type: string
           format: uuid
           description: The conflict copy that holds the answers of a Save, unless the draft does.
+        operation:
+          $ref: "#/components/schemas/OperationView"
+          description: "The refused operation, with `Prefer: refusal-as-problem`."
       examples:
         - type: urn:evidenced:problem:refused
           title: Not allowed
@@ -52780,6 +53145,9 @@ components:
             - "null"
           format: date-time
           description: When the lease expires.
+        operation:
+          $ref: "#/components/schemas/OperationView"
+          description: "The refused operation, with `Prefer: refusal-as-problem`."
       examples:
         - type: urn:evidenced:problem:size-limit-exceeded
           title: Too large
@@ -52921,6 +53289,9 @@ components:
           type: string
           format: uuid
           description: The conflict copy that holds the answers of a Save, unless the draft does.
+        operation:
+          $ref: "#/components/schemas/OperationView"
+          description: "The refused operation, with `Prefer: refusal-as-problem`."
       examples:
         - type: urn:evidenced:problem:stage-completed
           title: The stage is completed
@@ -53975,6 +54346,9 @@ components:
           type: string
           format: uuid
           description: The `Idempotency-Key`, where one was sent.
+        operation:
+          $ref: "#/components/schemas/OperationView"
+          description: "The refused operation, with `Prefer: refusal-as-problem`."
       examples:
         - type: urn:evidenced:problem:study-busy
           title: Somebody is working on the study
@@ -55611,6 +55985,9 @@ components:
           maxItems: 1000
           items:
             $ref: "#/components/schemas/ValidationError"
+        operation:
+          $ref: "#/components/schemas/OperationView"
+          description: "The refused operation, with `Prefer: refusal-as-problem`."
       examples:
         - type: urn:evidenced:problem:validation-failed
           title: The content is not valid
@@ -56444,8 +56821,9 @@ components:
       in: header
       schema:
         type: string
-      description: "`wait=N`: wait up to N seconds (at most 30) for the operation to finish. Other preferences are ignored."
-      example: wait=10
+      description: "`wait=N`: wait up to N seconds (at most 30) for the operation to finish. `refusal-as-problem`: if it ends
+        as `refused`, respond with a 409 problem instead of 200. Other preferences are ignored."
+      example: wait=10, refusal-as-problem
     PreferEndMark:
       name: Prefer
       in: header
@@ -56728,44 +57106,6 @@ components:
                 StageCompleted: "#/components/schemas/StageCompleted"
                 ValidationFailed: "#/components/schemas/ValidationFailed"
                 LockNotHeld: "#/components/schemas/LockNotHeld"
-    AdoptStageConflict:
-      description: |-
-        - `RetryableConflict`: Busy.
-        - `Locked`: The study is being updated in bulk.
-        - `Fenced`: A definition is changing.
-        - `OutcomeUnknown`: The result is not known yet.
-        - `Refused`: Not allowed.
-        - `SizeLimitExceeded`: Too large.
-        - `CommandDigestMismatch`: The Idempotency-Key was used before.
-        - `StageCompleted`: The stage is completed.
-      headers:
-        X-Request-Id:
-          $ref: "#/components/headers/RequestId"
-        Retry-After:
-          $ref: "#/components/headers/RetryAfter"
-      content:
-        application/problem+json:
-          schema:
-            oneOf:
-              - $ref: "#/components/schemas/RetryableConflict"
-              - $ref: "#/components/schemas/Locked"
-              - $ref: "#/components/schemas/Fenced"
-              - $ref: "#/components/schemas/OutcomeUnknown"
-              - $ref: "#/components/schemas/Refused"
-              - $ref: "#/components/schemas/SizeLimitExceeded"
-              - $ref: "#/components/schemas/CommandDigestMismatch"
-              - $ref: "#/components/schemas/StageCompleted"
-            discriminator:
-              propertyName: outcome
-              mapping:
-                RetryableConflict: "#/components/schemas/RetryableConflict"
-                Locked: "#/components/schemas/Locked"
-                Fenced: "#/components/schemas/Fenced"
-                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                Refused: "#/components/schemas/Refused"
-                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                StageCompleted: "#/components/schemas/StageCompleted"
     ApproveChangeConflict:
       description: |-
         - `StaleBase`: The base version has changed.
@@ -57220,11 +57560,21 @@ components:
         - `SizeLimitExceeded`: The request exceeds a size limit. Show `detail`. Reduce the size before sending again.
         - `CommandDigestMismatch`: The client has a bug. Generate a new key for each command. Reuse a key only for retries.
         - `StageCompleted`: This stage is closed. What was typed is kept. Show `detail`. The change needs a change request.
+        - `StudyBusy`: Nothing was merged, split or removed. Wait for that work to end, or release it, and try again.
+        - `NotReady`: The stage stays Active. Resolve what `operation.result.blockers` lists, then complete the stage again with a new `Idempotency-Key`.
+        - `InUse`: Nothing was deleted. Remove the use that `detail` names. Review work is never deleted, except with its whole project.
+        - `Cancelled`: The operation was stopped before it finished. If the operation is still wanted, start it again with a new `Idempotency-Key`.
+        - `ValidationFailed`: Some values are invalid; nothing was saved. Mark each invalid field. `question` and `path` locate it in the form. `pointer` locates it in the request body, and is
+          empty for a missing or previously saved answer. Branch on `code` and show `message`.
       headers:
         X-Request-Id:
           $ref: "#/components/headers/RequestId"
         Retry-After:
           $ref: "#/components/headers/RetryAfter"
+        Preference-Applied:
+          $ref: "#/components/headers/PreferenceApplied"
+        Idempotency-Replayed:
+          $ref: "#/components/headers/IdempotencyReplayed"
       content:
         application/problem+json:
           schema:
@@ -57237,6 +57587,11 @@ components:
               - $ref: "#/components/schemas/SizeLimitExceeded"
               - $ref: "#/components/schemas/CommandDigestMismatch"
               - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/StudyBusy"
+              - $ref: "#/components/schemas/NotReady"
+              - $ref: "#/components/schemas/InUse"
+              - $ref: "#/components/schemas/Cancelled"
+              - $ref: "#/components/schemas/ValidationFailed"
             discriminator:
               propertyName: outcome
               mapping:
@@ -57248,6 +57603,11 @@ components:
                 SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                 CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
                 StageCompleted: "#/components/schemas/StageCompleted"
+                StudyBusy: "#/components/schemas/StudyBusy"
+                NotReady: "#/components/schemas/NotReady"
+                InUse: "#/components/schemas/InUse"
+                Cancelled: "#/components/schemas/Cancelled"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
           examples:
             RetryableConflict:
               $ref: "#/components/examples/RetryableConflict"
@@ -57265,6 +57625,16 @@ components:
               $ref: "#/components/examples/CommandDigestMismatch"
             StageCompleted:
               $ref: "#/components/examples/StageCompleted"
+            StudyBusy:
+              $ref: "#/components/examples/StudyBusy"
+            NotReady:
+              $ref: "#/components/examples/NotReady"
+            InUse:
+              $ref: "#/components/examples/InUse"
+            Cancelled:
+              $ref: "#/components/examples/Cancelled"
+            ValidationFailed:
+              $ref: "#/components/examples/ValidationFailed"
     ConfirmRatingConflict:
       description: |-
         - `StaleBase`: The base version has changed.
@@ -57543,44 +57913,6 @@ components:
                 Refused: "#/components/schemas/Refused"
                 SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                 InUse: "#/components/schemas/InUse"
-    DeleteStageConflict:
-      description: |-
-        - `RetryableConflict`: Busy.
-        - `Locked`: The study is being updated in bulk.
-        - `Fenced`: A definition is changing.
-        - `OutcomeUnknown`: The result is not known yet.
-        - `Refused`: Not allowed.
-        - `SizeLimitExceeded`: Too large.
-        - `CommandDigestMismatch`: The Idempotency-Key was used before.
-        - `InUse`: In use.
-      headers:
-        X-Request-Id:
-          $ref: "#/components/headers/RequestId"
-        Retry-After:
-          $ref: "#/components/headers/RetryAfter"
-      content:
-        application/problem+json:
-          schema:
-            oneOf:
-              - $ref: "#/components/schemas/RetryableConflict"
-              - $ref: "#/components/schemas/Locked"
-              - $ref: "#/components/schemas/Fenced"
-              - $ref: "#/components/schemas/OutcomeUnknown"
-              - $ref: "#/components/schemas/Refused"
-              - $ref: "#/components/schemas/SizeLimitExceeded"
-              - $ref: "#/components/schemas/CommandDigestMismatch"
-              - $ref: "#/components/schemas/InUse"
-            discriminator:
-              propertyName: outcome
-              mapping:
-                RetryableConflict: "#/components/schemas/RetryableConflict"
-                Locked: "#/components/schemas/Locked"
-                Fenced: "#/components/schemas/Fenced"
-                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                Refused: "#/components/schemas/Refused"
-                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                InUse: "#/components/schemas/InUse"
     DiscardDraftConflict:
       description: |-
         - `StaleBase`: The base version has changed.
@@ -57709,6 +58041,60 @@ components:
                 RetryableConflict: "#/components/schemas/RetryableConflict"
                 Refused: "#/components/schemas/Refused"
                 SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+    FindDuplicatesConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `StageCompleted`: The stage is completed.
+        - `StudyBusy`: Somebody is working on the study.
+        - `NotReady`: The stage has unfinished work.
+        - `InUse`: In use.
+        - `Cancelled`: Cancelled.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+        Preference-Applied:
+          $ref: "#/components/headers/PreferenceApplied"
+        Idempotency-Replayed:
+          $ref: "#/components/headers/IdempotencyReplayed"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/StudyBusy"
+              - $ref: "#/components/schemas/NotReady"
+              - $ref: "#/components/schemas/InUse"
+              - $ref: "#/components/schemas/Cancelled"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                StudyBusy: "#/components/schemas/StudyBusy"
+                NotReady: "#/components/schemas/NotReady"
+                InUse: "#/components/schemas/InUse"
+                Cancelled: "#/components/schemas/Cancelled"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
     FixConflict:
       description: |-
         - `StaleBase`: The base version has changed.
@@ -57800,6 +58186,49 @@ components:
                 Refused: "#/components/schemas/Refused"
                 SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                 FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
+    GetOperationConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `StageCompleted`: The stage is completed.
+        - `StudyBusy`: Somebody is working on the study.
+        - `NotReady`: The stage has unfinished work.
+        - `InUse`: In use.
+        - `Cancelled`: Cancelled.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+        Preference-Applied:
+          $ref: "#/components/headers/PreferenceApplied"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/StudyBusy"
+              - $ref: "#/components/schemas/NotReady"
+              - $ref: "#/components/schemas/InUse"
+              - $ref: "#/components/schemas/Cancelled"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                StudyBusy: "#/components/schemas/StudyBusy"
+                NotReady: "#/components/schemas/NotReady"
+                InUse: "#/components/schemas/InUse"
+                Cancelled: "#/components/schemas/Cancelled"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
     GetRankingConflict:
       description: |-
         - `RetryableConflict`: Busy.
@@ -58049,12 +58478,20 @@ components:
         - `CommandDigestMismatch`: The Idempotency-Key was used before.
         - `FormVersionNotRenderable`: This form version cannot be shown.
         - `StageCompleted`: The stage is completed.
+        - `StudyBusy`: Somebody is working on the study.
+        - `NotReady`: The stage has unfinished work.
+        - `InUse`: In use.
+        - `Cancelled`: Cancelled.
         - `ValidationFailed`: The content is not valid.
       headers:
         X-Request-Id:
           $ref: "#/components/headers/RequestId"
         Retry-After:
           $ref: "#/components/headers/RetryAfter"
+        Preference-Applied:
+          $ref: "#/components/headers/PreferenceApplied"
+        Idempotency-Replayed:
+          $ref: "#/components/headers/IdempotencyReplayed"
       content:
         application/problem+json:
           schema:
@@ -58068,6 +58505,10 @@ components:
               - $ref: "#/components/schemas/CommandDigestMismatch"
               - $ref: "#/components/schemas/FormVersionNotRenderable"
               - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/StudyBusy"
+              - $ref: "#/components/schemas/NotReady"
+              - $ref: "#/components/schemas/InUse"
+              - $ref: "#/components/schemas/Cancelled"
               - $ref: "#/components/schemas/ValidationFailed"
             discriminator:
               propertyName: outcome
@@ -58081,6 +58522,10 @@ components:
                 CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
                 FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
                 StageCompleted: "#/components/schemas/StageCompleted"
+                StudyBusy: "#/components/schemas/StudyBusy"
+                NotReady: "#/components/schemas/NotReady"
+                InUse: "#/components/schemas/InUse"
+                Cancelled: "#/components/schemas/Cancelled"
                 ValidationFailed: "#/components/schemas/ValidationFailed"
     LockHeld:
       description: The study is locked.
@@ -58113,12 +58558,19 @@ components:
         - `CommandDigestMismatch`: The Idempotency-Key was used before.
         - `StageCompleted`: The stage is completed.
         - `StudyBusy`: Somebody is working on the study.
+        - `NotReady`: The stage has unfinished work.
+        - `InUse`: In use.
+        - `Cancelled`: Cancelled.
         - `ValidationFailed`: The content is not valid.
       headers:
         X-Request-Id:
           $ref: "#/components/headers/RequestId"
         Retry-After:
           $ref: "#/components/headers/RetryAfter"
+        Preference-Applied:
+          $ref: "#/components/headers/PreferenceApplied"
+        Idempotency-Replayed:
+          $ref: "#/components/headers/IdempotencyReplayed"
       content:
         application/problem+json:
           schema:
@@ -58132,6 +58584,9 @@ components:
               - $ref: "#/components/schemas/CommandDigestMismatch"
               - $ref: "#/components/schemas/StageCompleted"
               - $ref: "#/components/schemas/StudyBusy"
+              - $ref: "#/components/schemas/NotReady"
+              - $ref: "#/components/schemas/InUse"
+              - $ref: "#/components/schemas/Cancelled"
               - $ref: "#/components/schemas/ValidationFailed"
             discriminator:
               propertyName: outcome
@@ -58145,6 +58600,9 @@ components:
                 CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
                 StageCompleted: "#/components/schemas/StageCompleted"
                 StudyBusy: "#/components/schemas/StudyBusy"
+                NotReady: "#/components/schemas/NotReady"
+                InUse: "#/components/schemas/InUse"
+                Cancelled: "#/components/schemas/Cancelled"
                 ValidationFailed: "#/components/schemas/ValidationFailed"
     NextStudyConflict:
       description: |-
@@ -58237,6 +58695,50 @@ components:
           $ref: "#/components/headers/ETag"
         X-Request-Id:
           $ref: "#/components/headers/RequestId"
+    OpenBatchConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `Fenced`: A definition is changing.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `StageCompleted`: The stage is completed.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                Fenced: "#/components/schemas/Fenced"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
     PreconditionFailed:
       description: Precondition failed.
       headers:
@@ -58266,11 +58768,20 @@ components:
         - `SizeLimitExceeded`: Too large.
         - `CommandDigestMismatch`: The Idempotency-Key was used before.
         - `StageCompleted`: The stage is completed.
+        - `StudyBusy`: Somebody is working on the study.
+        - `NotReady`: The stage has unfinished work.
+        - `InUse`: In use.
+        - `Cancelled`: Cancelled.
+        - `ValidationFailed`: The content is not valid.
       headers:
         X-Request-Id:
           $ref: "#/components/headers/RequestId"
         Retry-After:
           $ref: "#/components/headers/RetryAfter"
+        Preference-Applied:
+          $ref: "#/components/headers/PreferenceApplied"
+        Idempotency-Replayed:
+          $ref: "#/components/headers/IdempotencyReplayed"
       content:
         application/problem+json:
           schema:
@@ -58284,6 +58795,11 @@ components:
               - $ref: "#/components/schemas/SizeLimitExceeded"
               - $ref: "#/components/schemas/CommandDigestMismatch"
               - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/StudyBusy"
+              - $ref: "#/components/schemas/NotReady"
+              - $ref: "#/components/schemas/InUse"
+              - $ref: "#/components/schemas/Cancelled"
+              - $ref: "#/components/schemas/ValidationFailed"
             discriminator:
               propertyName: outcome
               mapping:
@@ -58296,6 +58812,11 @@ components:
                 SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                 CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
                 StageCompleted: "#/components/schemas/StageCompleted"
+                StudyBusy: "#/components/schemas/StudyBusy"
+                NotReady: "#/components/schemas/NotReady"
+                InUse: "#/components/schemas/InUse"
+                Cancelled: "#/components/schemas/Cancelled"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
     PublishFormConflict:
       description: |-
         - `StaleBase`: Another user or tab changed the data that this request was based on. The change was not applied. Keep the user's input. Load the current state, show both and let the user choose. Then send the new base with a new
@@ -58422,53 +58943,6 @@ components:
                 CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
                 StageCompleted: "#/components/schemas/StageCompleted"
                 PreviewDigestChanged: "#/components/schemas/PreviewDigestChanged"
-                ValidationFailed: "#/components/schemas/ValidationFailed"
-    PublishStageSettingsConflict:
-      description: |-
-        - `StaleBase`: The base version has changed.
-        - `RetryableConflict`: Busy.
-        - `Locked`: The study is being updated in bulk.
-        - `Fenced`: A definition is changing.
-        - `OutcomeUnknown`: The result is not known yet.
-        - `Refused`: Not allowed.
-        - `SizeLimitExceeded`: Too large.
-        - `CommandDigestMismatch`: The Idempotency-Key was used before.
-        - `StageCompleted`: The stage is completed.
-        - `InUse`: In use.
-        - `ValidationFailed`: The content is not valid.
-      headers:
-        X-Request-Id:
-          $ref: "#/components/headers/RequestId"
-        Retry-After:
-          $ref: "#/components/headers/RetryAfter"
-      content:
-        application/problem+json:
-          schema:
-            oneOf:
-              - $ref: "#/components/schemas/StaleBase"
-              - $ref: "#/components/schemas/RetryableConflict"
-              - $ref: "#/components/schemas/Locked"
-              - $ref: "#/components/schemas/Fenced"
-              - $ref: "#/components/schemas/OutcomeUnknown"
-              - $ref: "#/components/schemas/Refused"
-              - $ref: "#/components/schemas/SizeLimitExceeded"
-              - $ref: "#/components/schemas/CommandDigestMismatch"
-              - $ref: "#/components/schemas/StageCompleted"
-              - $ref: "#/components/schemas/InUse"
-              - $ref: "#/components/schemas/ValidationFailed"
-            discriminator:
-              propertyName: outcome
-              mapping:
-                StaleBase: "#/components/schemas/StaleBase"
-                RetryableConflict: "#/components/schemas/RetryableConflict"
-                Locked: "#/components/schemas/Locked"
-                Fenced: "#/components/schemas/Fenced"
-                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                Refused: "#/components/schemas/Refused"
-                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                StageCompleted: "#/components/schemas/StageCompleted"
-                InUse: "#/components/schemas/InUse"
                 ValidationFailed: "#/components/schemas/ValidationFailed"
     PutDraftConflict:
       description: |-
@@ -58791,47 +59265,6 @@ components:
                 Refused: "#/components/schemas/Refused"
                 SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                 DraftLeaseHeld: "#/components/schemas/DraftLeaseHeld"
-    ReopenScreeningConflict:
-      description: |-
-        - `StaleBase`: The base version has changed.
-        - `RetryableConflict`: Busy.
-        - `Locked`: The study is being updated in bulk.
-        - `Fenced`: A definition is changing.
-        - `OutcomeUnknown`: The result is not known yet.
-        - `Refused`: Not allowed.
-        - `SizeLimitExceeded`: Too large.
-        - `CommandDigestMismatch`: The Idempotency-Key was used before.
-        - `StageCompleted`: The stage is completed.
-      headers:
-        X-Request-Id:
-          $ref: "#/components/headers/RequestId"
-        Retry-After:
-          $ref: "#/components/headers/RetryAfter"
-      content:
-        application/problem+json:
-          schema:
-            oneOf:
-              - $ref: "#/components/schemas/StaleBase"
-              - $ref: "#/components/schemas/RetryableConflict"
-              - $ref: "#/components/schemas/Locked"
-              - $ref: "#/components/schemas/Fenced"
-              - $ref: "#/components/schemas/OutcomeUnknown"
-              - $ref: "#/components/schemas/Refused"
-              - $ref: "#/components/schemas/SizeLimitExceeded"
-              - $ref: "#/components/schemas/CommandDigestMismatch"
-              - $ref: "#/components/schemas/StageCompleted"
-            discriminator:
-              propertyName: outcome
-              mapping:
-                StaleBase: "#/components/schemas/StaleBase"
-                RetryableConflict: "#/components/schemas/RetryableConflict"
-                Locked: "#/components/schemas/Locked"
-                Fenced: "#/components/schemas/Fenced"
-                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
-                Refused: "#/components/schemas/Refused"
-                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
-                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
-                StageCompleted: "#/components/schemas/StageCompleted"
     RequestChangeConflict:
       description: |-
         - `StaleBase`: The base version has changed.
@@ -59049,12 +59482,20 @@ components:
         - `SizeLimitExceeded`: Too large.
         - `CommandDigestMismatch`: The Idempotency-Key was used before.
         - `StageCompleted`: The stage is completed.
+        - `StudyBusy`: Somebody is working on the study.
+        - `NotReady`: The stage has unfinished work.
+        - `InUse`: In use.
+        - `Cancelled`: Cancelled.
         - `ValidationFailed`: The content is not valid.
       headers:
         X-Request-Id:
           $ref: "#/components/headers/RequestId"
         Retry-After:
           $ref: "#/components/headers/RetryAfter"
+        Preference-Applied:
+          $ref: "#/components/headers/PreferenceApplied"
+        Idempotency-Replayed:
+          $ref: "#/components/headers/IdempotencyReplayed"
       content:
         application/problem+json:
           schema:
@@ -59068,6 +59509,10 @@ components:
               - $ref: "#/components/schemas/SizeLimitExceeded"
               - $ref: "#/components/schemas/CommandDigestMismatch"
               - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/StudyBusy"
+              - $ref: "#/components/schemas/NotReady"
+              - $ref: "#/components/schemas/InUse"
+              - $ref: "#/components/schemas/Cancelled"
               - $ref: "#/components/schemas/ValidationFailed"
             discriminator:
               propertyName: outcome
@@ -59081,6 +59526,10 @@ components:
                 SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
                 CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
                 StageCompleted: "#/components/schemas/StageCompleted"
+                StudyBusy: "#/components/schemas/StudyBusy"
+                NotReady: "#/components/schemas/NotReady"
+                InUse: "#/components/schemas/InUse"
+                Cancelled: "#/components/schemas/Cancelled"
                 ValidationFailed: "#/components/schemas/ValidationFailed"
     RevokeInvitationConflict:
       description: |-
@@ -59820,6 +60269,63 @@ components:
                 StageCompleted: "#/components/schemas/StageCompleted"
                 ValidationFailed: "#/components/schemas/ValidationFailed"
                 LockNotHeld: "#/components/schemas/LockNotHeld"
+    WithdrawMemberWorkConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `Locked`: The study is being updated in bulk.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `StageCompleted`: The stage is completed.
+        - `StudyBusy`: Somebody is working on the study.
+        - `NotReady`: The stage has unfinished work.
+        - `InUse`: In use.
+        - `Cancelled`: Cancelled.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+        Preference-Applied:
+          $ref: "#/components/headers/PreferenceApplied"
+        Idempotency-Replayed:
+          $ref: "#/components/headers/IdempotencyReplayed"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Locked"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/StageCompleted"
+              - $ref: "#/components/schemas/StudyBusy"
+              - $ref: "#/components/schemas/NotReady"
+              - $ref: "#/components/schemas/InUse"
+              - $ref: "#/components/schemas/Cancelled"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Locked: "#/components/schemas/Locked"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                StageCompleted: "#/components/schemas/StageCompleted"
+                StudyBusy: "#/components/schemas/StudyBusy"
+                NotReady: "#/components/schemas/NotReady"
+                InUse: "#/components/schemas/InUse"
+                Cancelled: "#/components/schemas/Cancelled"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
     WithdrawVoteConflict:
       description: |-
         - `StaleBase`: The base version has changed.
@@ -59901,7 +60407,7 @@ components:
       schema:
         type: string
     PreferenceApplied:
-      description: The applied `wait=N` or `end-mark`, if the client sent it in `Prefer`.
+      description: The applied `wait=N`, `refusal-as-problem` or `end-mark`, if the client sent it in `Prefer`.
       schema:
         type: string
     ReadConsistency:
@@ -59937,6 +60443,17 @@ components:
         detail: Other reviewers hold all slots on this study.
         instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
         outcome: AtCapacity
+        retryable: false
+        commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    Cancelled:
+      summary: Cancelled
+      value:
+        type: urn:evidenced:problem:cancelled
+        title: Cancelled
+        status: 409
+        detail: The operation was cancelled.
+        instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+        outcome: Cancelled
         retryable: false
         commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
     CommandDigestMismatch:
@@ -60011,6 +60528,17 @@ components:
         outcome: FormVersionNotRenderable
         retryable: false
         commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    InUse:
+      summary: InUse
+      value:
+        type: urn:evidenced:problem:in-use
+        title: In use
+        status: 409
+        detail: It is in use, or holds review work, so it cannot be deleted.
+        instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+        outcome: InUse
+        retryable: false
+        commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
     LockNotHeld:
       summary: LockNotHeld
       value:
@@ -60035,6 +60563,17 @@ components:
         retryable: true
         commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
         since: 2026-03-01T11:58:00.000Z
+    NotReady:
+      summary: NotReady
+      value:
+        type: urn:evidenced:problem:not-ready
+        title: The stage has unfinished work
+        status: 409
+        detail: "The stage has unfinished work: see `operation.result.blockers`."
+        instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+        outcome: NotReady
+        retryable: false
+        commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
     OutcomeUnknown:
       summary: OutcomeUnknown
       value:
@@ -60137,6 +60676,17 @@ components:
         detail: This study has not passed the step this one depends on.
         instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
         outcome: StepLocked
+        retryable: false
+        commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
+    StudyBusy:
+      summary: StudyBusy
+      value:
+        type: urn:evidenced:problem:study-busy
+        title: Somebody is working on the study
+        status: 409
+        detail: The study has a claim, an unsaved draft or a reconciliation in progress.
+        instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
+        outcome: StudyBusy
         retryable: false
         commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
     ValidationFailed:

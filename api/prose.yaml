@@ -55,6 +55,11 @@ description: |
   `error.current` is the current base. Outcomes that a later version adds have the type `OtherProblem`.
   That name is never sent, so handle them in a `default` branch.
 
+  With NSwag, every error is an `ApiException<Problem>`. `Problem` has the members of all outcomes, and an answer's `value` is an `object`.
+
+  `GET /v1/openapi-core.json` is a small description with only publication, claims, drafts, Save, Complete, stage completion and their reads.
+  In both, a shared 409 response is named after the first operation that has it. Those names can change, so refer to an operation's own responses.
+
   ## Conventions
 
   - **Ids** are lower-case UUIDs. Ids the service makes are version 8; an `Idempotency-Key` may be of any other version,
@@ -67,7 +72,9 @@ description: |
   - **Preconditions**: create a draft with `If-None-Match: *` and update it with `If-Match: "<etag>"`, using the last response's
     `ETag`. A mismatch gets 412 and a missing precondition 428. These requests ignore `Idempotency-Key`.
   - **Long-running commands** return 202 with an operation's `Location`. Poll it at the `Retry-After` interval, or send
-    `Prefer: wait=N` to wait up to N seconds for the result. A retry always returns the same `Location`.
+    `Prefer: wait=N` with the command or the poll to wait up to N seconds for the result. A retry always returns the same `Location`.
+    An operation that fails is 200 with `status: refused`. With `Prefer: wait=N, refusal-as-problem` it is a 409 problem instead,
+    such as `NotReady`, which is never retryable and has the operation in `operation`.
   - **Large responses** are streamed. If the transfer fails, discard the partial body and retry.
   - **Files** of references are sent as they are: as `application/octet-stream` or under their own media type.
     The format and the encoding are detected from the content.
@@ -84,6 +91,8 @@ description: |
     In a project with strict blinding, that holds for everybody who could still do the step, until they ask to see the work.
     Administrators and reconcilers see members.
   - Every response carries `X-Request-Id`; it is also in a problem's `instance`. Name it when you report a fault.
+  - **Tracing**: any request may carry a W3C `traceparent` header. Its trace id then becomes the `X-Request-Id`, and the `request_id`
+    in the service's log. An invalid header is ignored. The service exports no spans, and ignores `tracestate`.
 
   ## Units, chosen options, references, series
 
@@ -406,10 +415,11 @@ problemMembers:
   outcome: The error type. Clients should branch on this.
   retryable: Whether the same request may succeed later.
   commandId: The `Idempotency-Key`, where one was sent.
+  operation: "The refused operation, with `Prefer: refusal-as-problem`."
 
 # One entry for each outcome; api/problems/ is made from it. `means` is for the person in front of the screen, `when` and
 # `do` for whoever writes the client. `members` are what the body has beside the common ones, with the needed ones in
-# `required`; `example` are their values in the page's example.
+# `required`; `example` are their values in the page's example. An outcome that no route returns explains that in `unsent`.
 outcomes:
   StaleBase:
     means: Another user or tab changed the data that this request was based on. The change was not applied.
@@ -595,6 +605,7 @@ outcomes:
   StaleProjection:
     means: The study is being re-evaluated under newer definitions.
     when: The study's summary was computed under outdated definitions.
+    unsent: No route of this version returns it, because a command re-evaluates such a study itself.
     do: Wait `Retry-After` seconds and send the same request with the same key.
   ValidationFailed:
     means: Some values are invalid; nothing was saved.
@@ -643,7 +654,8 @@ outcomes:
     do: Correct the client.
   RequestTimeout:
     means: The connection is too slow, or broke.
-    when: The request did not arrive in time (15 s unless configured, plus 1 s per 64 KiB of body). This version closes the connection without an answer.
+    when: The request did not arrive in time (15 s unless configured, plus 1 s per 64 KiB of body).
+    unsent: This version closes the connection without a response, so a client sees a network error.
     do: Send the same request with the same key.
   LengthRequired:
     means: The client has a bug.

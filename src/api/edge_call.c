@@ -238,7 +238,7 @@ static void on_done(struct evd_call *call) {
         evd_edge_precheck_done(request);
     else if (call->command->streamed)
         evd_edge_stream_run_done(request);
-    else if (call->command->commit == EVD_COMMIT_OPERATION && call->outcome.code == EVD_OK)
+    else if (evd_edge_is_about_operation(call))
         evd_edge_operation_done(request);
     else if (call->command->uses_sign_in && evd_uuid_is_nil(call->personal_token))
         evd_edge_leave_with(request, evd_edge_sign_in_reply);

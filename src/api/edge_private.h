@@ -69,7 +69,7 @@ struct evd_edge_request {
     bool is_known;                            /* the caller is */
     struct evd_call call;
 
-    /* Of a call that began an operation whose end it waits for; see edge_wait.c. */
+    /* Of a call that began or read an operation whose end it waits for; see edge_wait.c. */
     int64_t wait_s; /* 0: it does not */
     struct evd_operation_waiter waiter;
     atomic_int waiting; /* enum evd_edge_waiting */
@@ -283,11 +283,14 @@ void evd_edge_endless_pause(struct evd_edge_request *request);
 /** Does the Prefer header list this preference, which takes no value? */
 bool evd_edge_prefers(const struct evd_edge_request *request, struct evd_text name);
 
-/** Note how long the caller prefers to wait for the operation the call begins. Whatever cannot be understood of it is
- * ignored. */
+/** Note how long the caller prefers to wait for the operation that the call begins or reads. Whatever cannot be
+ * understood of it is ignored. */
 void evd_edge_take_wait(struct evd_edge_request *request);
 
-/** A call that begins an operation is done: answer, or wait for the operation and answer then. */
+/** Has this finished call begun an operation, or read one? */
+bool evd_edge_is_about_operation(const struct evd_call *call);
+
+/** Such a call is done: answer, or wait for the operation and answer then. */
 void evd_edge_operation_done(struct evd_edge_request *request);
 
 /** What an answer about the operation that the call began has beside its body. */

@@ -1,6 +1,7 @@
 /*
  * Waiting for an operation, as `Prefer: wait=N` asks: the call is parked, without a worker, until the operation is
- * settled or N seconds passed, and answered with the operation as it stands then.
+ * settled or N seconds passed, and answered with the operation as it stands then. The call either began
+ * the operation or is its view.
  *
  *   done ► wait ► look ─ settled ─────────────────────────► answer
  *                  │ ▲                                        ▲
@@ -15,6 +16,7 @@
  */
 #include "edge_private.h"
 
+#include "evidenced/api/refusal.h"
 #include "evidenced/base/clock.h"
 #include "evidenced/base/limits.h"
 #include "evidenced/runtime/runtime.h"
@@ -56,7 +58,7 @@ bool evd_edge_prefers(const struct evd_edge_request *request, struct evd_text na
 void evd_edge_take_wait(struct evd_edge_request *request) {
     struct evd_text list = evd_http_exchange_header(request->exchange, "Prefer"), value = {NULL, 0};
     uint64_t seconds = 0;
-    if (request->call.command->commit != EVD_COMMIT_OPERATION || request->edge->options.operations == NULL) return;
+    if (request->edge->options.operations == NULL) return;
     while (list.size_bytes > 0 && value.bytes == NULL) /* the first counts, RFC 7240 §2 */
         value = value_of(next_preference(&list), EVD_TEXT("wait"));
     if (value.bytes == NULL || !evd_text_to_u64(value, &seconds)) return;
@@ -65,12 +67,26 @@ void evd_edge_take_wait(struct evd_edge_request *request) {
 
 /* What is answered. */
 
+static bool is_view(const struct evd_edge_request *request) {
+    return request->call.command->commit != EVD_COMMIT_OPERATION;
+}
+
+static evd_uuid operation_of(const struct evd_edge_request *request) {
+    return is_view(request) ? request->call.ids.operation : request->call.made;
+}
+
 static struct evd_text location_of(const struct evd_edge_request *request, char location[LOCATION_BYTES]) {
     char project[EVD_UUID_TEXT_BYTES + 1], operation[EVD_UUID_TEXT_BYTES + 1];
     evd_uuid_format(request->call.ids.project, project);
-    evd_uuid_format(request->call.made, operation);
+    evd_uuid_format(operation_of(request), operation);
     int size = snprintf(location, LOCATION_BYTES, "/v1/projects/%s/operations/%s", project, operation);
     return (struct evd_text){location, (size_t)size};
+}
+
+static void tell_wait(struct evd_edge_request *request, struct evd_edge_reply *reply) {
+    if (request->wait_s == 0) return;
+    evd_edge_reply_header(reply, "Preference-Applied",
+                          evd_text_print(&request->exchange->arena, "wait=%d", (int)request->wait_s));
 }
 
 void evd_edge_operation_headers(struct evd_edge_request *request, struct evd_edge_reply *reply) {
@@ -78,8 +94,18 @@ void evd_edge_operation_headers(struct evd_edge_request *request, struct evd_edg
     char location[LOCATION_BYTES];
     evd_edge_reply_header(reply, "Location", evd_text_copy(arena, location_of(request, location)));
     if (reply->response.status == 202) evd_edge_reply_header(reply, "Retry-After", EVD_TEXT("1"));
-    if (request->wait_s > 0)
-        evd_edge_reply_header(reply, "Preference-Applied", evd_text_print(arena, "wait=%d", (int)request->wait_s));
+    tell_wait(request, reply);
+}
+
+/* NULL unless the operation in `view` is refused, and the caller prefers that as a problem. */
+static struct evd_edge_reply *refusal_reply(struct evd_edge_request *request, struct evd_text view) {
+    if (!evd_edge_prefers(request, EVD_TEXT(EVD_REFUSAL_PREFERENCE))) return NULL;
+    const struct evd_outcome outcome = evd_refusal_outcome(view, &request->exchange->arena);
+    if (outcome.code == EVD_OK) return NULL;
+    struct evd_edge_reply *reply = evd_edge_problem(request, &outcome, 0);
+    evd_edge_reply_header(reply, "Preference-Applied", EVD_TEXT(EVD_REFUSAL_PREFERENCE));
+    if (request->call.replayed) evd_edge_reply_header(reply, "Idempotency-Replayed", EVD_TEXT("true"));
+    return reply;
 }
 
 static bool is_seen(const struct evd_edge_request *request) {
@@ -90,9 +116,25 @@ static bool is_settled(const struct evd_edge_request *request) {
     return is_seen(request) && request->look->progress == EVD_PROGRESS_SETTLED;
 }
 
+/* The newest look replaces what the view saw before it waited. */
+static struct evd_edge_reply *view_reply(struct evd_edge_request *request) {
+    if (is_seen(request)) {
+        request->call.receipt = request->look->receipt;
+        request->call.progress = request->look->progress;
+    }
+    struct evd_edge_reply *reply = refusal_reply(request, request->call.receipt);
+    if (reply != NULL) return reply;
+    reply = evd_edge_call_reply(request);
+    tell_wait(request, reply);
+    return reply;
+}
+
 static struct evd_edge_reply *waited_reply(struct evd_edge_request *request) {
+    if (is_view(request)) return view_reply(request);
     if (!is_seen(request)) return evd_edge_call_reply(request);
-    struct evd_edge_reply *reply = evd_edge_reply_new(request, is_settled(request) ? 200 : 202);
+    struct evd_edge_reply *reply = refusal_reply(request, request->look->receipt);
+    if (reply != NULL) return reply;
+    reply = evd_edge_reply_new(request, is_settled(request) ? 200 : 202);
     evd_edge_reply_header(reply, "Cache-Control", EVD_TEXT("no-store"));
     if (request->call.replayed) evd_edge_reply_header(reply, "Idempotency-Replayed", EVD_TEXT("true"));
     evd_edge_operation_headers(request, reply);
@@ -171,8 +213,18 @@ static void on_over(struct evd_operation_waiter *waiter) {
     if (atomic_exchange(&request->waiting, EVD_EDGE_OVER) == EVD_EDGE_PARKED) look_soon(request);
 }
 
+bool evd_edge_is_about_operation(const struct evd_call *call) {
+    if (call->outcome.code != EVD_OK) return false;
+    return call->command->commit == EVD_COMMIT_OPERATION || call->progress == EVD_PROGRESS_UNDER_WAY ||
+           call->progress == EVD_PROGRESS_SETTLED;
+}
+
 void evd_edge_operation_done(struct evd_edge_request *request) {
     struct evd_edge *edge = request->edge;
+    if (is_view(request) && request->call.progress == EVD_PROGRESS_SETTLED) {
+        evd_edge_leave_with(request, view_reply);
+        return;
+    }
     bool waits = request->wait_s > 0 && evd_edge_within(&request->exchange->arena, make_look, request);
     if (!waits) {
         request->wait_s = 0;
@@ -183,7 +235,7 @@ void evd_edge_operation_done(struct evd_edge_request *request) {
     evd_http_exchange_forget_body(request->exchange);
     request->look_task.run = run_look;
     request->waiter.project = request->call.ids.project;
-    request->waiter.operation = request->call.made;
+    request->waiter.operation = operation_of(request);
     request->waiter.deadline_ms = evd_clock_monotonic_ms(edge->options.clock) + request->wait_s * 1000;
     request->waiter.over = on_over;
     atomic_store(&request->waiting, EVD_EDGE_LOOKING);

@@ -19,6 +19,8 @@ export type OperationResult =
 export type FollowOptions = Patience & {
   /** Called with each state of it that is new. */
   onProgress?: (operation: OperationView) => void;
+  /** End a refused operation with its problem, such as `NotReady`, instead of `Done`. The problem has the `operation`. */
+  refusalAsProblem?: boolean;
 };
 
 export type ImportOptions = FollowOptions & Pick<CommandOptions, 'intent' | 'onId'> & {
@@ -169,8 +171,9 @@ export class Operations {
   /** Until it is settled, however long that takes; until the signal, or nobody answers any more. */
   async follow(project: string, operation: string, options: FollowOptions = {}): Promise<OperationResult> {
     const path = pathOf('/v1/projects/{project}/operations/{operation}', { project, operation });
+    const prefer = options.refusalAsProblem ? { Prefer: 'refusal-as-problem' } : {};
     for (let etag: string | null = null; ;) {
-      const fate = await attempt(this.#wire, { method: 'GET', path, headers: etag === null ? {} : { 'If-None-Match': etag } }, options);
+      const fate = await attempt(this.#wire, { method: 'GET', path, headers: { ...prefer, ...(etag === null ? {} : { 'If-None-Match': etag }) } }, options);
       if (fate.kind === 'unanswered') return { outcome: 'Unanswered', cause: fate.cause };
       if (fate.kind === 'unexpected') return { outcome: 'Unexpected', status: fate.answer.status, text: fate.answer.text };
       if (fate.kind === 'refused') return { ...fate.problem, retryAfterMs: fate.retryAfterMs };
@@ -189,7 +192,8 @@ export class Operations {
   async #toTheEnd(project: string, begun: Result<OperationView>, options: FollowOptions): Promise<OperationResult> {
     if (begun.outcome !== 'Done') return begun;
     options.onProgress?.(begun.receipt);
-    if (begun.receipt.status !== 'running') return { outcome: 'Done', operation: begun.receipt };
+    const wantsProblem = options.refusalAsProblem && begun.receipt.status === 'refused';
+    if (begun.receipt.status !== 'running' && !wantsProblem) return { outcome: 'Done', operation: begun.receipt };
     return this.follow(project, begun.receipt.id, options);
   }
 }

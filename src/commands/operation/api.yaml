@@ -9,6 +9,7 @@ operations:
     summary: Read an operation
     description: |
       Returns progress and results, with `Retry-After` while the operation runs. A dry run's counts are predictions.
+      With `Prefer: wait=N` it waits for the end, and with `Prefer: refusal-as-problem` a refused operation is a 409 problem.
     response: {id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, kind: import, status: running, phase: applying, progress: {done: 1000, total: 1200}, requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, requestedAt: "2026-03-01T09:40:00.000Z", finishedAt: null, dryRun: false, skipRefused: true, source: "Embase, 2026-03-01", counts: {rows: 1200, added: 990, matched: 8, refused: 2, removed: 0, stayed: 0}, undoes: null, undoneBy: null, refusal: null}
   CancelOperation:
     tag: Imports
@@ -21,8 +22,10 @@ operations:
 outcomes:
   NotReady:
     means: The stage stays Active.
-    when: As the `refusal` of a stage completion that found unfinished work.
-    do: Resolve what the operation's `result.blockers` lists, then complete the stage again.
+    when: |
+      A stage completion found unfinished work. By default the response is 200, with `status: refused` and `refusal: NotReady`.
+    do: Resolve what `operation.result.blockers` lists, then complete the stage again with a new `Idempotency-Key`.
+    detail: "The stage has unfinished work: see `operation.result.blockers`."
   PreviewDigestChanged:
     means: Nothing was published.
     when: The draft changed after the preview, or a session was started or changed its state or version.
@@ -33,8 +36,11 @@ outcomes:
     do: Read it again to see the decision.
   Cancelled:
     means: The operation was stopped before it finished.
-    when: As the `refusal` of an operation that was cancelled, or whose fence expired or was released.
-    do: Start it again if it is still wanted.
+    when: |
+      An operation was cancelled, or its fence expired or was released. By default the response is 200, with `status: refused`.
+      As a problem, it also stands for a refusal that would invite a retry with the same key, such as `Locked` or `Fenced`, or that
+      is no 409. `operation.refusal` then names that.
+    do: If the operation is still wanted, start it again with a new `Idempotency-Key`.
 
 types:
   operation_result:

@@ -17,6 +17,7 @@ export type Operation = {
   'x-max-bytes'?: number;
   responses: Record<string, Response>;
   'x-outcomes'?: string[];
+  'x-refusals'?: string[];
 };
 type Document = {
   paths: Record<string, Record<string, Operation>>;
@@ -162,6 +163,15 @@ export function checkAnswer(operation: Operation | undefined, answer: Answer): v
   }
   note(`${operation.operationId} ${answer.status} ${problem?.outcome ?? ''}`.trim());
   checkDescribed(operation, answer);
+  if (problem?.status === 409) checkConflict(operation, answer, problem);
+}
+
+/** A 409 describes both the command's own outcomes and its operation's refusals. Neither may pass for the other. */
+function checkConflict(operation: Operation, answer: Answer, problem: Problem): void {
+  const isRefusal = answer.headers.get('preference-applied') === 'refusal-as-problem';
+  assert.equal('operation' in problem, isRefusal, answer.text);
+  assert.ok(operation[isRefusal ? 'x-refusals' : 'x-outcomes']?.includes(problem.outcome), `${operation.operationId}: ${answer.text}`);
+  if (!isRefusal) assert.ok(!answer.headers.has('preference-applied') && !answer.headers.has('idempotency-replayed'), answer.text);
 }
 
 /** What the schema is of: the body, or, of lines, each. */
