@@ -97,3 +97,19 @@ check-client: $(FRONTEND)/tests/compiled
 # Only those.
 check-frontend: $(FRONTEND)/tests/compiled $(PROGRAMS)
 	@NODE=$(NODE) EVIDENCED_BIN=$(abspath $(O)) tests/http/run $(FRONTEND_TESTS)
+
+# C# clients. Their tools are large, so only this stage fetches them.
+
+NSWAG_TOOLS = $(BUILD)/nswag
+
+.PHONY: check-nswag
+
+$(NSWAG_TOOLS)/made: tools/fetch-conda-program mk/api.mk
+	@rm -rf $(@D)
+	@tools/fetch-conda-program dotnet dotnet=10 $(abspath $(@D)) lib/dotnet
+	@$(NPM) install --prefix $(@D) --no-save --no-audit --ignore-scripts --loglevel=error nswag@14.7.1
+	@touch $@
+
+# check-nswag: do the C# clients that NSwag generates compile, save and read their refusals?
+check-nswag: $(NSWAG_TOOLS)/made $(BUILD)/http/compiled $(PROGRAMS)
+	@NSWAG_TOOLS=$(abspath $(NSWAG_TOOLS)) $(RUN_NODE) $(CLIENT)/nswag

@@ -15,7 +15,7 @@ FULL_STAGES    = check-unit check-client check-console-full check-caddy check-me
                  check-programs@asan check-threads@tsan check-planted-race@tsan check-fuzz@fuzz
 RELEASE_STAGES = lint-cppcheck lint-clang-analyzer lint-analyzer check-mutations check-older-releases check-sim-chain-upgrade \
                  check-sim-more check-sim-workflow-more check-sim-chain-more check-mongodb-7 check-mongodb-bench \
-                 check-replay-mongodb check-load-scripts check-console-firefox check-deploy check-package \
+                 check-replay-mongodb check-load-scripts check-console-firefox check-deploy check-package check-nswag \
                  check-sim@asan check-mongodb-store@asan \
                  programs@release pure-check@release check-unit@release check-background@release
 

@@ -1,0 +1,130 @@
+// /v1/openapi-core.json has enough for data extraction, and nothing that it does not use.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+import { Ajv } from 'ajv';
+import { newKey, type Caller } from './support/caller.js';
+import { Daemon } from './support/daemon.js';
+import { questions, Review } from './support/review.js';
+
+let daemon: Daemon;
+let core: any;
+before(async () => {
+  daemon = await Daemon.start({ console: 'off' });
+  core = await (await fetch(`${daemon.api}/v1/openapi-core.json`)).json();
+});
+after(() => daemon.done());
+
+const operationsOf = (description: any): any[] =>
+  Object.entries<object>(description.paths).flatMap(([path, methods]) =>
+    Object.entries(methods).map(([method, operation]) => ({ ...operation, path, method: method.toUpperCase() })),
+  );
+
+/** A front end that knows only the core description, and the ids that it has been given or has read. */
+class FrontEnd {
+  readonly called = new Set<string>();
+  readonly #ajv = new Ajv({
+    strict: false,
+    validateFormats: false,
+    validateSchema: false,
+    inlineRefs: false,
+  }).addSchema(core, 'core');
+
+  constructor(readonly ids: Record<string, string>) {}
+
+  async call(caller: Caller, id: string, body?: object, headers: Record<string, string> = {}) {
+    const operation = operationsOf(core).find(({ operationId }) => operationId === id);
+    assert.ok(operation, `the core has no ${id}`);
+    const path = operation.path.replace(/\{(\w+)\}/g, (_: string, name: string) => this.ids[name]);
+    const { status, json, text } = await caller.ask(operation.method, path, { body, headers });
+    const own = `#/paths/${operation.path.replaceAll('/', '~1')}/${operation.method.toLowerCase()}/responses/${status}`;
+    const type = status < 400 ? 'json' : 'problem+json';
+    const schema = `core${operation.responses[status].$ref ?? own}/content/application~1${type}/schema`;
+    assert.ok(this.#ajv.validate(schema, json), `${id}: ${this.#ajv.errorsText()} in ${text}`);
+    if (status < 400) this.called.add(id);
+    return json;
+  }
+}
+
+test('its operations are those of the whole description, and each component is used', () => {
+  assert.deepEqual(core, JSON.parse(readFileSync('api/openapi-core.json', 'utf8')));
+  const whole = operationsOf(JSON.parse(readFileSync('api/openapi.json', 'utf8')));
+  for (const operation of operationsOf(core))
+    assert.deepEqual(
+      operation,
+      whole.find(({ operationId }) => operationId === operation.operationId),
+    );
+  const text = JSON.stringify(core);
+  const { securitySchemes: _, ...components } = core.components;
+  for (const [section, entries] of Object.entries<object>(components))
+    for (const name of Object.keys(entries)) assert.ok(text.includes(`"#/components/${section}/${name}"`), name);
+});
+
+test('its operations alone lead from publication to a completed stage', async () => {
+  const review = await Review.create(daemon);
+  const { admin } = review;
+  const ada = await review.member('reviewer');
+  await review.addStudies([{ title: 'A trial' }]);
+  const form = await admin.post(`${review.path}/forms`, { name: 'Data', capacity: { target: 1 }, questions });
+  await admin.post(`${review.path}/stages`, { name: 'Extraction', formId: form.json.id });
+
+  const app = new FrontEnd({ project: review.project });
+  const { ids } = app;
+  const wait = { Prefer: 'wait=30, refusal-as-problem' };
+  const stage = (ids['stage'] = (await app.call(admin, 'listStages')).items[0].id);
+  ids['form'] = (await app.call(admin, 'getStage')).formId;
+  ids['operation'] = (await app.call(admin, 'previewForm')).id;
+  const { baseVersion, previewDigest } = (await app.call(admin, 'getOperation', undefined, wait)).result;
+  await app.call(admin, 'publishForm', { baseVersion, previewDigest });
+  ids['version'] = (await app.call(ada, 'getForm')).publishedVersionId;
+  const question = (await app.call(ada, 'getFormVersion')).questions[0].id;
+
+  const page = { pageId: newKey() };
+  ids['study'] = (await app.call(ada, 'nextStudy', page)).study;
+  assert.equal((await app.call(ada, 'getStudy')).title, 'A trial');
+  await app.call(ada, 'leaveClaim', page);
+  await app.call(ada, 'skipStudy', {});
+  await app.call(ada, 'claimStudy', page);
+  await app.call(ada, 'renewClaim', page);
+
+  const [holder, otherTab] = [newKey(), newKey()];
+  const base = { stage, formVersion: 1, baseVersion: null };
+  const content = (value: boolean) => ({ answers: [{ question, value, baseRevision: null }], withdrawn: [] });
+  const matching = ({ etag }: { etag: number }) => ({ 'If-Match': `"${etag}"` });
+  let draft = await app.call(
+    ada,
+    'putDraft',
+    { ...base, holder, writeSeq: 1, content: content(false) },
+    { 'If-None-Match': '*' },
+  );
+  draft = await app.call(
+    ada,
+    'patchDraft',
+    { baseVersion: null, holder, writeSeq: 2, content: content(false) },
+    matching(draft),
+  );
+  draft = await app.call(ada, 'renewDraftLease', { holder, etag: draft.etag });
+  const typedElsewhere = (writeSeq: number, value: boolean) =>
+    app.call(ada, 'putDraft', { ...base, holder: otherTab, writeSeq, content: content(value) }, matching(draft));
+  assert.equal((await typedElsewhere(1, true)).outcome, 'DraftLeaseHeld');
+  ids['copy'] = (await app.call(ada, 'listDraftCopies')).items[0].id;
+  assert.equal((await app.call(ada, 'getDraftCopy')).content.answers[0].value, true);
+  draft = await app.call(ada, 'takeOverDraft', { holder: otherTab, leaseGeneration: draft.leaseGeneration });
+  await app.call(ada, 'adoptDraftCopy', { holder: otherTab, etag: draft.etag });
+  ids['copy'] = (await app.call(ada, 'listDraftCopies')).items.find(({ id }: any) => id !== ids['copy']).id;
+  await app.call(ada, 'discardDraftCopy');
+  draft = await app.call(ada, 'getDraft');
+  const { answers } = draft.content;
+  await app.call(ada, 'discardDraft', { holder: otherTab, etag: draft.etag });
+
+  await app.call(ada, 'save', { ...base, draft: null, answers });
+  assert.equal((await app.call(ada, 'listWork')).items[0].studyId, ids['study']);
+  assert.equal((await app.call(admin, 'getReadiness')).ready, false);
+  assert.equal((await app.call(admin, 'completeStage', {}, wait)).outcome, 'NotReady');
+  const session = await app.call(ada, 'getSession');
+  assert.equal(session.answers[0].value, true);
+  await app.call(ada, 'complete', { ...base, baseVersion: session.versionId, draft: null, answers: [] });
+  assert.equal((await app.call(admin, 'completeStage', {}, wait)).status, 'succeeded');
+  assert.equal((await app.call(ada, 'getStage')).status, 'Completed');
+  assert.deepEqual(app.called, new Set(operationsOf(core).map(({ operationId }) => operationId)));
+});

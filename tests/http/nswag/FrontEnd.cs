@@ -1,0 +1,52 @@
+// A front end on the client that NSwag generates. It prints what it reads, and nswag.test.ts compares that.
+//
+//   FrontEnd SERVER PROJECT STAGE FORM STUDY, with TOKEN in the environment
+using System;
+using System.Linq;
+using System.Net.Http;
+using System.Threading.Tasks;
+using Evidenced;
+
+var http = new HttpClient();
+http.DefaultRequestHeaders.Authorization = new("Bearer", Environment.GetEnvironmentVariable("TOKEN"));
+var client = new EvidencedClient(http) { BaseUrl = args[0] };
+Guid project = Guid.Parse(args[1]), stage = Guid.Parse(args[2]), form = Guid.Parse(args[3]), study = Guid.Parse(args[4]);
+
+string NewKey() => Guid.NewGuid().ToString();
+
+Task<SessionReceipt> Save(params AnswerChangeInput[] answers) =>
+    client.SaveAsync(project, study, form, NewKey(), new SaveRequest { Stage = stage, FormVersion = 1, Answers = answers });
+
+async Task<Problem> Refusal(Task call)
+{
+    try
+    {
+        await call;
+    }
+    catch (ApiException<Problem> refused)
+    {
+        return refused.Result;
+    }
+    throw new InvalidOperationException("The call was not refused.");
+}
+
+var invalid = await Refusal(Save(new AnswerChangeInput { Question = "participants", Value = "many" }));
+Console.WriteLine($"{invalid.Outcome} {invalid.Errors.Single().Code}");
+
+var saved = await Save(
+    new AnswerChangeInput { Question = "randomised", Value = true },
+    new AnswerChangeInput { Question = "participants", Value = 44 },
+    new AnswerChangeInput { Question = "dose", Value = "1.50" },
+    new AnswerChangeInput { Question = "setting", Value = new[] { "home" } });
+Console.WriteLine($"{saved.State} {saved.VersionId}");
+
+var session = await client.GetSessionAsync(project, study, form);
+var values = session.Answers.OrderBy(answer => answer.Question).Select(answer => answer.Value);
+Console.WriteLine(Newtonsoft.Json.JsonConvert.SerializeObject(values));
+
+var stale = await Refusal(Save(new AnswerChangeInput { Question = "participants", Value = 45 }));
+Console.WriteLine($"{stale.Status} {stale.Outcome} {stale.Retryable} {stale.Base} {stale.Current}");
+
+var unready = await Refusal(
+    client.CompleteStageAsync(project, stage, NewKey(), "wait=30, refusal-as-problem", new CompleteStageRequest()));
+Console.WriteLine($"{unready.Outcome} {unready.Operation.Result.Blockers.Single().Kind}");
