@@ -1,7 +1,7 @@
 // Relative links in Markdown lead to a file and, if they name one, a heading: in the checkout and in the installed documentation.
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import test from 'node:test';
 
 const UNSEARCHED = /^(\.|build$|dist$|node_modules$)/;
@@ -31,3 +31,20 @@ for (const root of ['.', process.env.INSTALLED_DOCS]) {
     assert.deepEqual(links.filter(([page, link]) => !resolves(page, link)), []);
   });
 }
+
+/** Does the file define this C function or test, or have a TypeScript test with this title? */
+function defines(path, text) {
+  const source = readFileSync(path, 'utf8'), name = /^`(\w+)`$/.exec(text)?.[1];
+  if (name === undefined) return text === basename(path) || source.includes(`test('${text}',`);
+  return new RegExp(`^(START_TEST\\(${name}\\)|\\w[^(;\\n]*\\b${name}\\([^;{]*\\) \\{)`, 'm').test(source);
+}
+
+test('each invariant links to code and to a test that exist', () => {
+  const page = prose('docs/dev/invariants.md');
+  const links = [...page.matchAll(/\[([^\]]+)\]\(\.\.\/\.\.\/((?:src|tests)\/[^)]+)\)/g)];
+  assert.deepEqual(links.filter(([, text, path]) => !defines(path, text)).map(([link]) => link), []);
+  const sections = page.split(/^(?=##)/m).filter(section => section.startsWith('### '));
+  const rows = page.match(/^\| (?!Guarantee ).*/gm);
+  assert.equal(sections.filter(section => section.startsWith('### CR-')).length, 12);
+  assert.deepEqual([...sections, ...rows].filter(part => !part.includes('(../../src/') || !part.includes('(../../tests/')), []);
+});

@@ -542,6 +542,16 @@ test('a claim or existing work refuses the whole cutover', async () => {
   assert.deepEqual(await contents(review), original);
 });
 
+test('a claimed study refuses the cutover as Locked, and its problem is Cancelled', async () => {
+  const { review, external, ada, ben } = await setUp();
+  await external.load(['title,dose', 'Study 0,1'], `reviewer=${ada.id}`);
+  await body(ben.post(`${review.path}/stages/${review.stage}/studies/${review.studies[0]}/claim`, {}));
+  const headers = { Prefer: 'wait=30, refusal-as-problem' };
+  const { json } = await review.admin.finish(`${review.path}/stages/${external.stage}/adoption`, { headers });
+  assert.deepEqual([json.outcome, json.operation.refusal], ['Cancelled', 'Locked']);
+  assert.equal(json.operation.result.adoption.problems[0].studyId, review.studies[0]);
+});
+
 test('a forced cutover ends only the claims whose slots it fills, and keeps drafts', async () => {
   const { review, external, ada, ben, members } = await setUp(),
     cy = await review.member('reviewer'),

@@ -282,6 +282,16 @@ test('a requested review admits one more reviewer, and a questioned one becomes 
   await verified(review);
 });
 
+test('a second request for a review replaces the first', async () => {
+  const { review, rita, path } = await team();
+  const [chi, dan] = [await review.member('reviewer'), await review.member('reviewer')];
+  const { generation } = (await start(rita, path)).bases;
+  await body(rita.post(`${path}/task/request-review`, { generation, reviewerId: chi.id }));
+  await body(rita.post(`${path}/task/request-review`, { generation, reviewerId: dan.id }));
+  const requests = async (person: Caller) => (await body(person.get(`${review.path}/requested-reviews`))).items.length;
+  assert.deepEqual([await requests(chi), await requests(dan)], [0, 1]);
+});
+
 test('an accepted query or a later correction reopens the task, and earlier gold stays readable', async () => {
   const { review, ada, ben, rita, path, form } = await team(),
     quinn = await review.member('queryReviewer');
