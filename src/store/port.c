@@ -101,6 +101,11 @@ static bool should_repeat(const struct evd_txn *txn, struct evd_store_result res
     return txn->kind == EVD_READ_LONG && result.status == EVD_STORE_UNAVAILABLE && tries < LONG_READ_TRIES;
 }
 
+static void count_read(const struct evd_txn *txn, size_t records) {
+    txn->store->reads++;
+    txn->store->records_read += records;
+}
+
 struct evd_store_result evd_txn_get(struct evd_txn *txn, const struct evd_key *keys, size_t count,
                                     struct evd_image *ret_images) {
     assert(txn->phase == EVD_TXN_READING && count <= EVD_LIMIT_READ_KEYS);
@@ -110,6 +115,7 @@ struct evd_store_result evd_txn_get(struct evd_txn *txn, const struct evd_key *k
     struct evd_store_result result = txn->store->adapter->txn_get(txn, keys, count, ret_images);
     for (unsigned tries = 1; should_repeat(txn, result, tries); tries++)
         result = txn->store->adapter->txn_get(txn, keys, count, ret_images);
+    count_read(txn, count);
     get_tell(txn->store, keys, count);
     return result;
 }
@@ -126,7 +132,21 @@ struct evd_store_result evd_txn_scan(struct evd_txn *txn, const struct evd_range
     for (unsigned tries = 1; should_repeat(txn, result, tries); tries++)
         result = store->adapter->txn_scan(txn, range, ret_keys, ret_images, &found);
     if (result.status == EVD_STORE_OK) *ret_count = found;
+    count_read(txn, found);
     if (store->observer != NULL) store->observer(store->observer_self, "scan", range->index->on, found);
+    return result;
+}
+
+struct evd_store_result evd_txn_find_projects(struct evd_txn *txn, const struct evd_project_search *search,
+                                              struct evd_project_ids *ret_found) {
+    const struct evd_store *store = txn->store;
+    struct evd_project_ids found = {0};
+    assert(txn->phase == EVD_TXN_READING && search->index->path_count > 0);
+    struct evd_store_result result = store->adapter->txn_find_projects(txn, search, &found);
+    assert(result.status != EVD_STORE_OK || found.is_last || found.count > 0);
+    if (result.status == EVD_STORE_OK) *ret_found = found;
+    count_read(txn, found.count);
+    if (store->observer != NULL) store->observer(store->observer_self, "scan", search->index->on, found.count);
     return result;
 }
 
@@ -216,6 +236,8 @@ void evd_store_observe(struct evd_store *store, evd_store_observer *observer, vo
 
 void evd_store_figures(struct evd_store *store, struct evd_store_figures *ret_figures) {
     store->adapter->figures(store, ret_figures);
+    ret_figures->reads = store->reads;
+    ret_figures->records_read = store->records_read;
 }
 
 int64_t evd_store_lands_within_ms(const struct evd_store *store) {

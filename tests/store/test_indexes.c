@@ -3,6 +3,8 @@
  */
 #include "suite.h"
 
+#include "evidenced/store/projects.h"
+
 enum { MOST = 64 };
 
 static struct evd_key keys[MOST];
@@ -430,7 +432,63 @@ START_TEST(indexes_survive_a_restart) {
 }
 END_TEST
 
-EVD_TEST_MAIN("store: indexes", entries_come_by_value_then_by_id_forwards_and_backwards,
+/* The numbers of the projects on all pages. */
+static const char *projects_found(size_t index, const struct evd_value *least, const struct evd_value *most) {
+    struct evd_project_search search = {.index = &indexes[index], .least = least, .most = most};
+    struct evd_project_ids page = {0};
+    struct evd_text found = EVD_TEXT("");
+    struct evd_txn *txn = begin();
+    while (!page.is_last) {
+        ck_assert_int_eq(evd_txn_find_projects(txn, &search, &page).status, EVD_STORE_OK);
+        for (size_t i = 0; i < page.count; i++) {
+            search.after = page.items[i];
+            found = evd_text_print(&arena, "%s %u", found.bytes, number_of(&(struct evd_key){.id = search.after}));
+        }
+    }
+    evd_txn_close(txn);
+    return found.bytes;
+}
+
+#define RANK(value) (&(struct evd_value){.kind = EVD_VALUE_I64, .i64 = (value)})
+
+START_TEST(a_search_across_projects_finds_each_that_has_an_entry_within_the_bounds) {
+    static const int64_t ranks[][2] = {{-5, 1}, {1, 9}, {0, 0}, {5, 5}, {6, 9}};
+    suite_open();
+    for (unsigned project = 1; project <= 5; project++)
+        for (unsigned i = 0; i < 2; i++)
+            ck_assert_int_eq(WRITE(inserting(key_in(THINGS, project, i), IMAGE(.rank = ranks[project - 1][i]))),
+                             EVD_STORE_OK);
+    ck_assert_int_eq(WRITE(inserting(key_in(THINGS, 6, 1), IMAGE(.name = "n"))), EVD_STORE_OK);
+    ck_assert_str_eq(projects_found(BY_RANK, NULL, NULL), " 1 2 4 5");
+    ck_assert_str_eq(projects_found(BY_RANK, NULL, RANK(5)), " 1 2 4");
+    ck_assert_str_eq(projects_found(BY_RANK, RANK(6), NULL), " 2 5");
+    ck_assert_str_eq(projects_found(BY_RANK, RANK(2), RANK(8)), " 4 5");
+    ck_assert_str_eq(projects_found(BY_RANK, RANK(10), NULL), "");
+    ck_assert_str_eq(projects_found(BY_NAME, NULL, NULL), " 6");
+    ck_assert_str_eq(projects_found(BY_OPEN_RANK, NULL, NULL), "");
+    suite_close();
+}
+END_TEST
+
+START_TEST(a_search_across_projects_continues_past_full_pages) {
+    enum { PROJECTS = EVD_PROJECT_PAGE + 5, WRITES = 2 * PROJECTS };
+    struct evd_write writes[WRITES];
+    struct evd_text expected = EVD_TEXT("");
+    suite_open();
+    for (unsigned i = 0; i < PROJECTS; i++) {
+        writes[i] = inserting(key_in(THINGS, 1, 2 + i), IMAGE(.rank = 1));
+        writes[PROJECTS + i] = inserting(key_in(THINGS, 1 + i, 1), IMAGE(.rank = 1));
+        expected = evd_text_print(&arena, "%s %u", expected.bytes, 1 + i);
+    }
+    ck_assert_int_eq(write_all(writes, WRITES), EVD_STORE_OK);
+    ck_assert_str_eq(projects_found(BY_RANK, NULL, RANK(1)), expected.bytes);
+    suite_close();
+}
+END_TEST
+
+EVD_TEST_MAIN("store: indexes", a_search_across_projects_finds_each_that_has_an_entry_within_the_bounds,
+              a_search_across_projects_continues_past_full_pages,
+              entries_come_by_value_then_by_id_forwards_and_backwards,
               texts_come_in_byte_order_and_a_prefix_before_what_it_begins, a_text_with_zero_bytes_sorts_as_its_bytes_do,
               texts_beyond_the_indexed_length_count_as_equal_and_keep_their_order,
               an_equal_prefix_finds_its_own_and_nobody_elses, a_scan_at_the_last_value_there_is_stays_within_its_index,

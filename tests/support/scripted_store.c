@@ -81,6 +81,13 @@ static struct evd_store_result scripted_scan(struct evd_txn *base, const struct 
     return evd_txn_scan(((struct scripted_txn *)base)->inner, range, ret_keys, ret_images, ret_count);
 }
 
+static struct evd_store_result scripted_find_projects(struct evd_txn *base, const struct evd_project_search *search,
+                                                      struct evd_project_ids *found) {
+    enum evd_store_status status;
+    if (answers(script_of(base->store), SCRIPTED_SCAN, &status)) return result_of(status);
+    return evd_txn_find_projects(((struct scripted_txn *)base)->inner, search, found);
+}
+
 /* Commit. */
 
 static bool writes_study(const struct evd_write *writes, size_t count, evd_uuid study) {
@@ -212,6 +219,7 @@ static const struct evd_store_adapter scripted_adapter = {
     .txn_open = scripted_txn_open,
     .txn_get = scripted_get,
     .txn_scan = scripted_scan,
+    .txn_find_projects = scripted_find_projects,
     .txn_commit = scripted_commit,
     .txn_commit_again = scripted_commit_again,
     .txn_confirm = scripted_confirm,

@@ -301,6 +301,38 @@ static size_t collect(const struct simulated_txn *txn, const struct evd_range *r
     return count;
 }
 
+static int bound_order(const uint8_t *entry, const struct evd_value *bound) {
+    uint8_t bytes[EVD_INDEX_VALUE_BYTES];
+    return bound == NULL ? 0 : memcmp(entry + EVD_INDEX_HEAD_BYTES, bytes, evd_index_value_encode(bound, bytes));
+}
+
+static bool has_entry(const struct version *version, const struct evd_project_search *search) {
+    for (size_t i = 0; version != NULL && i < version->entries.count; i++) {
+        const uint8_t *entry = version->entries.bytes + version->entries.entries[i].offset;
+        if (entry[0] == search->index->number && bound_order(entry, search->least) >= 0 &&
+            bound_order(entry, search->most) <= 0)
+            return true;
+    }
+    return false;
+}
+
+/* One project a page, the least that the contract allows. */
+static struct evd_store_result on_find_projects(struct evd_txn *base, const struct evd_project_search *search,
+                                                struct evd_project_ids *found) {
+    const struct simulated_txn *txn = (struct simulated_txn *)base;
+    if (decide(of(base->store), SIMULATED_SCAN) != SIMULATED_AS_IT_IS) return status(EVD_STORE_UNAVAILABLE);
+    for (const struct record *record = of(base->store)->collections[search->index->on].first; record != NULL;
+         record = record->next_in_collection) {
+        const evd_uuid project = record->key.project;
+        if (evd_uuid_compare(project, search->after) <= 0 || !has_entry(there_at(record, instant_of(txn)), search))
+            continue;
+        if (found->count == 0 || evd_uuid_compare(project, found->items[0]) < 0) found->items[0] = project;
+        found->count = 1;
+    }
+    found->is_last = found->count == 0;
+    return fine;
+}
+
 static struct evd_store_result on_scan(struct evd_txn *base, const struct evd_range *range, struct evd_key *ret_keys,
                                        struct evd_image *ret_images, size_t *ret_count) {
     struct simulated_txn *txn = (struct simulated_txn *)base;
@@ -529,6 +561,7 @@ struct evd_store *simulated_store_new(const struct evd_catalogue *catalogue) {
     static const struct evd_store_adapter adapter = {.txn_open = on_open,
                                                      .txn_get = on_get,
                                                      .txn_scan = on_scan,
+                                                     .txn_find_projects = on_find_projects,
                                                      .txn_commit = on_commit,
                                                      .txn_commit_again = on_commit_again,
                                                      .txn_confirm = on_confirm,

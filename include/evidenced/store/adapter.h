@@ -8,6 +8,7 @@
 #define EVIDENCED_STORE_ADAPTER_H
 
 #include "evidenced/store/audit.h"
+#include "evidenced/store/projects.h"
 #include "evidenced/store/purge.h"
 #include "evidenced/store/store.h"
 
@@ -17,6 +18,9 @@ struct evd_store_adapter {
     struct evd_store_result (*txn_get)(struct evd_txn *, const struct evd_key *, size_t count, struct evd_image *);
     struct evd_store_result (*txn_scan)(struct evd_txn *, const struct evd_range *, struct evd_key *,
                                         struct evd_image *, size_t *ret_count);
+    /* The port zeroes the ids. */
+    struct evd_store_result (*txn_find_projects)(struct evd_txn *, const struct evd_project_search *,
+                                                 struct evd_project_ids *);
     struct evd_store_result (*txn_commit)(struct evd_txn *, const struct evd_write *, size_t count);
     struct evd_store_result (*txn_commit_again)(struct evd_txn *, int64_t deadline_ms);
     struct evd_store_result (*txn_confirm)(struct evd_txn *); /* NULL: what is shown is there for good */
@@ -46,7 +50,8 @@ struct evd_store {
     const struct evd_catalogue *catalogue; /* borrowed for the store's life */
     evd_store_observer *observer;
     void *observer_self;
-    int64_t lands_within_ms; /* see evd_store_lands_within_ms; set by the adapter when it opens */
+    int64_t lands_within_ms;              /* see evd_store_lands_within_ms; set by the adapter when it opens */
+    _Atomic uint64_t reads, records_read; /* counted by the port */
 };
 
 /* What may be called next; kept by the port. */

@@ -224,6 +224,7 @@ void evd_store_observe(struct evd_store *store, evd_store_observer *observer, vo
 
 struct evd_store_figures {
     uint64_t commits, conflicts, unknown, recoveries, free_bytes;
+    uint64_t reads, records_read; /* gets and scans, and the keys that they asked for or the records that they found */
     uint64_t messages, waited_us; /* to a store in other processes, and how long they were waited for in all */
     int64_t clock_skew_ms;        /* this host's clock minus the database server's, as of the last probe */
     int64_t clock_error_ms;       /* the uncertainty of clock_skew_ms; 0: not measured */

@@ -110,6 +110,7 @@ static const struct evd_store_adapter embedded_adapter = {
     .txn_open = embedded_txn_open,
     .txn_get = evd_embedded_get,
     .txn_scan = evd_embedded_scan,
+    .txn_find_projects = evd_embedded_find_projects,
     .txn_audit_indexes = evd_embedded_audit_indexes,
     .txn_commit = evd_embedded_commit,
     .txn_commit_again = evd_embedded_commit_again,

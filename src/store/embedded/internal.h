@@ -8,6 +8,7 @@
  *   recovery.c   the thread that reopens and resolves
  *   session.c    one snapshot with everything RocksDB lends us meanwhile
  *   read.c       get and scan
+ *   projects.c   searches an index across projects
  *   commit.c     staging and committing; swap
  *   conflicts.c  write-write conflict detection
  *   keys.c       bytes of record keys and index values
@@ -388,6 +389,8 @@ struct evd_store_result evd_embedded_get(struct evd_txn *txn, const struct evd_k
                                          struct evd_image *ret_images);
 struct evd_store_result evd_embedded_scan(struct evd_txn *txn, const struct evd_range *range, struct evd_key *ret_keys,
                                           struct evd_image *ret_images, size_t *ret_count);
+struct evd_store_result evd_embedded_find_projects(struct evd_txn *base, const struct evd_project_search *search,
+                                                   struct evd_project_ids *found);
 struct evd_store_result evd_embedded_commit(struct evd_txn *txn, const struct evd_write *writes, size_t count);
 struct evd_store_result evd_embedded_commit_again(struct evd_txn *txn, int64_t deadline_ms);
 int evd_embedded_format_level(struct evd_store *base);

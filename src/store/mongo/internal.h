@@ -176,6 +176,8 @@ bool evd_mongo_read_record(struct evd_mongo_txn *txn, const bson_t *document, st
 
 struct evd_store_result evd_mongo_get(struct evd_txn *txn, const struct evd_key *keys, size_t count,
                                       struct evd_image *ret_images);
+struct evd_store_result evd_mongo_find_projects(struct evd_txn *base, const struct evd_project_search *search,
+                                                struct evd_project_ids *found);
 struct evd_store_result evd_mongo_scan(struct evd_txn *txn, const struct evd_range *range, struct evd_key *ret_keys,
                                        struct evd_image *ret_images, size_t *ret_count);
 

@@ -85,6 +85,7 @@ static const struct evd_store_adapter mongo_adapter = {
     .txn_open = evd_mongo_txn_open,
     .txn_get = evd_mongo_get,
     .txn_scan = evd_mongo_scan,
+    .txn_find_projects = evd_mongo_find_projects,
     .txn_commit = evd_mongo_commit,
     .txn_commit_again = evd_mongo_commit_again,
     .txn_confirm = evd_mongo_confirm,

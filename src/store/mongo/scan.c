@@ -144,3 +144,61 @@ struct evd_store_result evd_mongo_scan(struct evd_txn *base, const struct evd_ra
     if (status == EVD_STORE_OK) *ret_count = found;
     return evd_store_status_result(status);
 }
+
+/* The server derives index bounds from both conditions, and seeks from one project to the next. */
+static void search_append(bson_t *filter, const struct evd_project_search *search) {
+    bool is_bounded = search->least != NULL || search->most != NULL;
+    bson_t condition;
+    bson_append_document_begin(filter, "projectId", -1, &condition);
+    evd_mongo_project_append(&condition, "$gt", search->after);
+    bson_append_document_end(filter, &condition);
+    if (is_bounded) {
+        bson_append_document_begin(filter, search->index->paths[0], -1, &condition);
+        if (search->least != NULL) value_append(&condition, "$gte", search->least);
+        if (search->most != NULL) value_append(&condition, "$lte", search->most);
+        bson_append_document_end(filter, &condition);
+    }
+    for (size_t i = is_bounded; i < search->index->path_count; i++)
+        present_append(filter, search->index->paths[i]);
+}
+
+static bool project_read(const bson_t *document, evd_uuid *ret_project) {
+    bson_iter_t at;
+    bson_subtype_t subtype;
+    uint32_t size_bytes;
+    const uint8_t *bytes;
+    if (!bson_iter_init_find(&at, document, "projectId") || !BSON_ITER_HOLDS_BINARY(&at)) return false;
+    bson_iter_binary(&at, &subtype, &size_bytes, &bytes);
+    if (size_bytes != sizeof ret_project->bytes) return false;
+    memcpy(ret_project->bytes, bytes, size_bytes);
+    return true;
+}
+
+/* The limit counts entries, because `distinct` cannot run in a transaction on a sharded collection. */
+struct evd_store_result evd_mongo_find_projects(struct evd_txn *base, const struct evd_project_search *search,
+                                                struct evd_project_ids *found) {
+    struct evd_mongo_txn *txn = (struct evd_mongo_txn *)base;
+    bson_t filter = BSON_INITIALIZER;
+    /* clang-format off */
+    bson_t *extra = BCON_NEW("sort", "{", "projectId", BCON_INT32(1), "}",
+                             "projection", "{", "projectId", BCON_INT32(1), "_id", BCON_INT32(0), "}",
+                             "hint", BCON_UTF8(search->index->name),
+                             "limit", BCON_INT64(EVD_PROJECT_PAGE), "batchSize", BCON_INT32(EVD_PROJECT_PAGE));
+    /* clang-format on */
+    size_t entries = 0;
+    bool is_ours = true;
+    search_append(&filter, search);
+    evd_mongo_find(txn, search->index->on, &filter, extra);
+    bson_destroy(&filter);
+    bson_destroy(extra);
+    for (const bson_t *document; is_ours && entries < EVD_PROJECT_PAGE && (document = evd_mongo_next(txn)) != NULL;
+         entries++) {
+        evd_uuid project;
+        is_ours = project_read(document, &project);
+        if (is_ours && (found->count == 0 || !evd_uuid_equal(project, found->items[found->count - 1])))
+            found->items[found->count++] = project;
+    }
+    found->is_last = entries < EVD_PROJECT_PAGE;
+    enum evd_store_status status = evd_mongo_found_all(txn);
+    return evd_store_status_result(is_ours ? status : EVD_STORE_CORRUPT);
+}
