@@ -1,6 +1,7 @@
 #include "evidenced/effects/statistics.h"
 
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/job.h"
 #include "evidenced/runtime/reader.h"
 #include "evidenced/runtime/writes.h"
 
@@ -115,5 +116,6 @@ struct evd_stage_totals *evd_statistics_read(struct evd_call *call, const struct
     struct evd_stage_totals *totals = evd_statistics_fold(call, stored, rules, pending);
     if (!pending.more && !evd_totals_are_complete(totals)) evd_statistics_recount(call, totals, rules);
     *ret_is_complete = !pending.more && evd_totals_are_complete(totals);
+    if (!*ret_is_complete) evd_call_wake_jobs(call);
     return totals;
 }

@@ -126,6 +126,8 @@ void evd_driver_inherit(struct evd_driver *driver) {
     lock(driver);
     driver->listing.again = true;
     if (driver->listing.over) list_again_locked(&driver->listing);
+    for (size_t i = 0; i < driver->job_count; i++)
+        driver->jobs[i].catch_up.is_requested = true;
     tell_locked(driver);
     unlock(driver);
 }
@@ -464,7 +466,7 @@ void evd_driver_close(struct evd_driver *driver) {
     (void)pthread_cond_destroy(&driver->changed);
     (void)pthread_mutex_destroy(&driver->mutex);
     for (size_t i = 0; i < driver->job_count; i++)
-        free(driver->jobs[i].backlog);
+        evd_job_done(&driver->jobs[i]);
     free(driver->jobs);
     free(driver);
 }

@@ -1,168 +1,298 @@
 /*
- * One periodic job, one call at a time. A round gives each project one batch. A project that has work left, or failed,
- * joins the backlog, whose entries take turns between the rounds. So no project waits for another to finish.
+ * One job, one call at a time. runtime/job.h describes the three ways in which a project comes to be visited. Each
+ * puts projects into the backlog. Searches go before visits, so that a new project never waits for a long backlog.
  */
 #include "evidenced/base/clock.h"
-#include "evidenced/runtime/activity.h"
+#include "evidenced/runtime/level.h"
 #include "operation/private.h"
 
 #include <assert.h>
 
-enum { MOST_FAILURES = 5 }; /* then a periodic job leaves that project to its next round */
+enum {
+    MOST_FAILURES = 5,        /* in a row; then a periodic job leaves that project alone for a while */
+    LONGEST_REST_MS = 300000, /* of such a project, unless the job's period is longer */
+    IDLE_SEARCH_MS = 10000    /* between searches for due work while this daemon commits nothing */
+};
 
 static int64_t now_ms(const struct evd_scheduled_job *scheduled) {
     return evd_clock_monotonic_ms(scheduled->hand.driver->options.clock);
 }
 
-static void list_read(struct evd_call *call) {
-    evd_projects_read(call, call->request, EVD_CALL_STATE(call, evd_listed_projects));
+static struct evd_runtime *runtime_of(const struct evd_scheduled_job *scheduled) {
+    return scheduled->hand.driver->options.runtime;
 }
 
-static void list_derive(struct evd_call *call) {
-    (void)call; /* settle_listing copies the result, once the runtime has confirmed the snapshot */
+static bool has_due_conditions(const struct evd_job *job) {
+    return job->due[0].when != EVD_DUE_NEVER;
 }
 
-/* Not a view: it must wait until this daemon may write, because until then an older one can still add projects. */
-static const struct evd_command list_projects = {
-    EVD_JOB_COMMAND("ListJobProjects"),
-    .read = list_read,
-    .derive = list_derive,
-};
-
-/* The backlog. */
-
-static void postpone(struct evd_scheduled_job *scheduled, int64_t due_ms) {
-    scheduled->backlog = reallocarray(scheduled->backlog, scheduled->backlog_count + 1, sizeof *scheduled->backlog);
-    if (scheduled->backlog == NULL) abort();
-    scheduled->visit.due_ms = due_ms;
-    scheduled->backlog[scheduled->backlog_count++] = scheduled->visit;
+static bool is_per_project(const struct evd_job *job) {
+    return has_due_conditions(job) || job->follows != EVD_FOLLOWS_NOTHING || job->catches_up;
 }
 
-/* Among equals the first, which has waited longest. NULL if there is none. */
-static struct evd_job_visit *earliest(const struct evd_scheduled_job *scheduled) {
-    struct evd_job_visit *first = NULL;
-    for (size_t i = 0; i < scheduled->backlog_count; i++)
-        if (first == NULL || scheduled->backlog[i].due_ms < first->due_ms) first = &scheduled->backlog[i];
-    return first;
+static int64_t earlier(int64_t a_ms, int64_t b_ms) {
+    return a_ms < b_ms ? a_ms : b_ms;
 }
 
-static void resume_earliest(struct evd_scheduled_job *scheduled) {
-    struct evd_job_visit *first = earliest(scheduled);
-    assert(first != NULL); /* otherwise only a round makes the job due */
-    scheduled->visit = *first;
-    scheduled->backlog_count--;
-    memmove(first, first + 1, (size_t)(scheduled->backlog + scheduled->backlog_count - first) * sizeof *first);
+/* The project's visit, which is added if there is none. */
+static struct evd_job_visit *visit_of(struct evd_scheduled_job *scheduled, evd_uuid project) {
+    struct evd_backlog *backlog = &scheduled->backlog;
+    struct evd_job_visit *visit = evd_backlog_find(backlog, project);
+    if (visit != NULL) return visit;
+    evd_backlog_add(backlog, &(struct evd_job_visit){.project = project, .due_ms = now_ms(scheduled)});
+    return &backlog->items[backlog->count - 1];
 }
 
 /* Rounds. */
 
-static enum evd_activity_scope scope_of(const struct evd_scheduled_job *scheduled) {
-    return scheduled->job->follows_fleet ? EVD_ACTIVITY_FLEET : EVD_ACTIVITY_LOCAL;
-}
-
-static bool is_idle(const struct evd_scheduled_job *scheduled, int64_t last_commit_ms) {
-    unsigned rounds = scheduled->job->idle_rounds;
-    return rounds > 0 && scheduled->round % rounds != 0 && last_commit_ms < scheduled->active_since_ms;
-}
-
-static bool needs_visit(const struct evd_scheduled_job *scheduled, evd_uuid project) {
-    for (size_t i = 0; i < scheduled->backlog_count; i++)
-        if (evd_uuid_equal(scheduled->backlog[i].project, project)) return false;
-    return !is_idle(scheduled,
-                    evd_activity_project_ms(scheduled->hand.driver->options.runtime, scope_of(scheduled), project));
+static bool is_in_round(const struct evd_job_round *round) {
+    return round->next_active < round->active.count || round->is_searching;
 }
 
 static void end_round(struct evd_scheduled_job *scheduled) {
     int64_t period_ms = scheduled->job->period_ms;
-    scheduled->projects = (struct evd_project_batch){0};
-    scheduled->round++;
-    scheduled->active_since_ms = scheduled->last_end_ms;
-    scheduled->last_end_ms = now_ms(scheduled);
-    scheduled->round_due_ms = period_ms == 0 ? INT64_MAX : scheduled->last_end_ms + period_ms;
+    free(scheduled->round.active.items);
+    scheduled->round.active = (struct evd_active_projects){0};
+    scheduled->round.next_active = 0;
+    scheduled->round.due_ms = period_ms == 0 ? INT64_MAX : now_ms(scheduled) + period_ms;
 }
 
-static void reschedule(struct evd_scheduled_job *scheduled) {
-    const struct evd_project_batch *batch = &scheduled->projects;
-    if (batch->is_last && batch->next == batch->count) end_round(scheduled);
-    const struct evd_job_visit *first = earliest(scheduled);
-    scheduled->hand.due_ms = scheduled->round_due_ms;
-    if (first != NULL && first->due_ms < scheduled->round_due_ms) scheduled->hand.due_ms = first->due_ms;
+static void begin_round(struct evd_scheduled_job *scheduled, int64_t at_ms) {
+    const struct evd_job *job = scheduled->job;
+    struct evd_job_round *round = &scheduled->round;
+    if (!is_per_project(job)) (void)visit_of(scheduled, evd_uuid_nil());
+    round->active = evd_activity_take(runtime_of(scheduled), job->follows, &round->position);
+    bool may_have_work = evd_activity_any_ms(runtime_of(scheduled), EVD_ACTIVITY_LOCAL) >= round->searched_ms ||
+                         at_ms - round->searched_ms >= IDLE_SEARCH_MS;
+    round->is_searching = has_due_conditions(job) && may_have_work;
+    round->source = EVD_JOB_SOURCE_DUE;
+    round->after = evd_uuid_nil();
+    if (round->is_searching) round->searched_ms = at_ms;
+    if (!is_in_round(round)) end_round(scheduled);
+}
+
+/* What is next. */
+
+/* The next page of a catch-up waits until each project of the last one has had a turn, which bounds the backlog. */
+static bool has_catch_up_visit(const struct evd_backlog *backlog, bool only_new) {
+    for (const struct evd_job_visit *visit = backlog->items; visit != backlog->items + backlog->count; visit++)
+        if (visit->is_of_catch_up && !(only_new && visit->was_tried)) return true;
+    return false;
+}
+
+static enum evd_job_action next_search(const struct evd_scheduled_job *scheduled, int64_t at_ms) {
+    const struct evd_catch_up *catch_up = &scheduled->catch_up;
+    if (scheduled->round.next_active < scheduled->round.active.count) return EVD_JOB_CHECK_ACTIVE;
+    if (scheduled->round.is_searching) return EVD_JOB_FIND_DUE;
+    if (catch_up->is_searching)
+        return has_catch_up_visit(&scheduled->backlog, true) ? EVD_JOB_VISIT : EVD_JOB_FIND_CHANGED;
+    if (scheduled->job->catches_up && catch_up->due_ms <= at_ms) return EVD_JOB_PLAN_CATCH_UP;
+    bool may_store = catch_up->is_unstored && evd_runtime_level(runtime_of(scheduled)) >= EVD_LEVEL_DUE_WORK;
+    return may_store && !has_catch_up_visit(&scheduled->backlog, false) ? EVD_JOB_STORE_CHECKPOINT : EVD_JOB_VISIT;
+}
+
+static void take_requests(struct evd_scheduled_job *scheduled) {
+    struct evd_catch_up *catch_up = &scheduled->catch_up;
+    uint64_t global_changes = evd_activity_global_changes(runtime_of(scheduled));
+    bool has_new_input = scheduled->job->generation != NULL && global_changes != catch_up->global_changes;
+    if (catch_up->is_requested || has_new_input) catch_up->due_ms = 0;
+    catch_up->is_requested = false;
+    catch_up->global_changes = global_changes;
 }
 
 bool evd_job_is_due(struct evd_scheduled_job *scheduled, int64_t at_ms) {
-    struct evd_project_batch *batch = &scheduled->projects;
-    if (scheduled->round_due_ms <= at_ms && batch->next == batch->count) {
-        if (scheduled->job->per_project) {
-            batch->is_last =
-                is_idle(scheduled, evd_activity_any_ms(scheduled->hand.driver->options.runtime, scope_of(scheduled)));
-        } else {
-            *batch = (struct evd_project_batch){.count = needs_visit(scheduled, evd_uuid_nil()), .is_last = true};
-        }
-        reschedule(scheduled);
-    }
-    scheduled->is_in_round = scheduled->round_due_ms <= at_ms;
-    return scheduled->hand.due_ms <= at_ms;
+    const struct evd_catch_up *catch_up = &scheduled->catch_up;
+    take_requests(scheduled);
+    if (scheduled->round.due_ms <= at_ms && !is_in_round(&scheduled->round)) begin_round(scheduled, at_ms);
+    enum evd_job_action search = next_search(scheduled, at_ms);
+    int64_t due_ms = evd_backlog_due_ms(&scheduled->backlog, at_ms);
+    if (search != EVD_JOB_VISIT) due_ms = earlier(due_ms, scheduled->search_due_ms);
+    if (!is_in_round(&scheduled->round)) due_ms = earlier(due_ms, scheduled->round.due_ms);
+    if (scheduled->job->catches_up && catch_up->due_ms > at_ms) due_ms = earlier(due_ms, catch_up->due_ms);
+    scheduled->action = scheduled->search_due_ms <= at_ms ? search : EVD_JOB_VISIT;
+    scheduled->hand.due_ms = due_ms;
+    return due_ms <= at_ms;
+}
+
+/* Calls. */
+
+static void run(struct evd_scheduled_job *scheduled, const struct evd_command *command, evd_uuid project,
+                void *request) {
+    evd_hand_run(&scheduled->hand, command, (struct evd_ids){.project = project}, evd_uuid_nil(), evd_uuid_nil(),
+                 request);
+}
+
+static void find(struct evd_scheduled_job *scheduled, enum evd_job_source source, evd_uuid after) {
+    const struct evd_job_round *round = &scheduled->round;
+    struct evd_job_search *search = &scheduled->search;
+    *search = (struct evd_job_search){
+        .job = scheduled->job, .source = source, .since_ms = scheduled->catch_up.plan.since_ms, .after = after};
+    for (size_t i = round->next_active; i < round->active.count && search->given.count < EVD_PROJECT_PAGE; i++)
+        search->given.items[search->given.count++] = round->active.items[i].id;
+    run(scheduled, &evd_find_job_projects, evd_uuid_nil(), search);
+}
+
+static void begin_visit(struct evd_scheduled_job *scheduled) {
+    scheduled->visit = evd_backlog_take(&scheduled->backlog, now_ms(scheduled));
+    scheduled->visit.was_tried = scheduled->visit.has_begun = true;
+    scheduled->visit.run.again = false;
+    run(scheduled, scheduled->job->command, scheduled->visit.project, &scheduled->visit.run);
 }
 
 void evd_job_begin(struct evd_scheduled_job *scheduled) {
-    struct evd_project_batch *batch = &scheduled->projects;
-    struct evd_ids ids = {.project = evd_uuid_nil()};
+    struct evd_catch_up *catch_up = &scheduled->catch_up;
     scheduled->hand.uses_worker = scheduled->job->uses_worker && scheduled->hand.driver->options.has_thread;
-    if (!scheduled->is_in_round) {
-        resume_earliest(scheduled);
-    } else if (batch->next < batch->count) {
-        scheduled->visit = (struct evd_job_visit){.project = batch->ids[batch->next++]};
-    } else {
-        evd_hand_run(&scheduled->hand, &list_projects, ids, evd_uuid_nil(), evd_uuid_nil(), &batch->cursor);
+    catch_up->history.job = scheduled->job;
+    switch (scheduled->action) {
+    case EVD_JOB_VISIT: begin_visit(scheduled); return;
+    case EVD_JOB_CHECK_ACTIVE: find(scheduled, EVD_JOB_SOURCE_GIVEN, evd_uuid_nil()); return;
+    case EVD_JOB_FIND_DUE: find(scheduled, scheduled->round.source, scheduled->round.after); return;
+    case EVD_JOB_FIND_CHANGED: find(scheduled, catch_up->source, catch_up->after); return;
+    case EVD_JOB_PLAN_CATCH_UP: run(scheduled, &evd_plan_catch_up, evd_uuid_nil(), &catch_up->history); return;
+    case EVD_JOB_STORE_CHECKPOINT:
+        run(scheduled, &evd_store_job_checkpoint, evd_uuid_nil(), &catch_up->history);
         return;
     }
-    ids.project = scheduled->visit.project;
-    scheduled->visit.run.again = false;
-    evd_hand_run(&scheduled->hand, scheduled->job->command, ids, evd_uuid_nil(), evd_uuid_nil(), &scheduled->visit.run);
 }
 
-static void settle_listing(struct evd_scheduled_job *scheduled) {
-    if (scheduled->hand.call.outcome.code != EVD_OK) {
-        scheduled->round_due_ms = now_ms(scheduled) + evd_backoff_ms(scheduled->hand.pauses++);
-        return;
+/* Results of searches. */
+
+/* A visit that has begun may already have passed the change. */
+static struct evd_job_visit *visit_after_change(struct evd_scheduled_job *scheduled, evd_uuid project) {
+    struct evd_job_visit *visit = visit_of(scheduled, project);
+    visit->run.comes_back |= visit->has_begun;
+    return visit;
+}
+
+static void settle_active(struct evd_scheduled_job *scheduled, const struct evd_job_projects *found) {
+    struct evd_job_round *round = &scheduled->round;
+    for (size_t i = 0; i < found->candidates.count; i++) {
+        const struct evd_active_project *active = &round->active.items[round->next_active++];
+        if (!found->exists[i]) continue;
+        struct evd_job_visit *visit = visit_after_change(scheduled, active->id);
+        visit->is_awaited |= active->is_awaited;
+        if (!visit->has_begun) visit->due_ms = earlier(visit->due_ms, now_ms(scheduled));
     }
-    const struct evd_listed_projects *page = scheduled->hand.call.state;
-    struct evd_project_batch *batch = &scheduled->projects;
-    scheduled->hand.pauses = 0;
-    *batch = (struct evd_project_batch){.cursor = page->next, .is_last = page->count < EVD_PROJECT_PAGE};
-    for (size_t i = 0; i < page->count; i++)
-        if (needs_visit(scheduled, page->items[i]->project)) batch->ids[batch->count++] = page->items[i]->project;
+    if (!is_in_round(round)) end_round(scheduled);
+}
+
+static void settle_due(struct evd_scheduled_job *scheduled, const struct evd_job_projects *found) {
+    for (size_t i = 0; i < found->candidates.count; i++) {
+        scheduled->round.after = found->candidates.items[i];
+        if (found->exists[i]) (void)visit_of(scheduled, found->candidates.items[i]);
+    }
+    scheduled->round.is_searching = !found->candidates.is_last;
+    if (!is_in_round(&scheduled->round)) end_round(scheduled);
+}
+
+static void settle_plan(struct evd_scheduled_job *scheduled, const struct evd_catch_up_plan *plan) {
+    struct evd_catch_up *catch_up = &scheduled->catch_up;
+    catch_up->plan = *plan;
+    catch_up->is_searching = plan->is_needed;
+    catch_up->source = plan->since_ms == 0 ? EVD_JOB_SOURCE_ALL : EVD_JOB_SOURCE_CHANGED;
+    catch_up->after = evd_uuid_nil();
+    catch_up->due_ms = now_ms(scheduled) + EVD_CATCH_UP_MS;
+}
+
+/* While nothing changes, the stored checkpoint is as good as a newer one. */
+static void settle_changed(struct evd_scheduled_job *scheduled, const struct evd_job_projects *found) {
+    struct evd_catch_up *catch_up = &scheduled->catch_up;
+    for (size_t i = 0; i < found->candidates.count; i++) {
+        catch_up->after = found->candidates.items[i];
+        if (found->exists[i]) visit_after_change(scheduled, catch_up->after)->is_of_catch_up = true;
+        catch_up->is_unstored = true;
+    }
+    catch_up->is_searching = !found->candidates.is_last;
+    if (!catch_up->is_searching) catch_up->history.known = catch_up->plan.next;
+}
+
+/* Results of visits. */
+
+static void postpone(struct evd_scheduled_job *scheduled, int64_t pause_ms) {
+    scheduled->visit.due_ms = now_ms(scheduled) + pause_ms;
+    evd_backlog_add(&scheduled->backlog, &scheduled->visit);
+}
+
+/* Starts the visit afresh after a period, doubled for each time in a row that it has failed. */
+static void come_back(struct evd_scheduled_job *scheduled, unsigned rests) {
+    const struct evd_job_visit *visit = &scheduled->visit;
+    int64_t period_ms = scheduled->job->period_ms == 0 ? EVD_CATCH_UP_MS : scheduled->job->period_ms;
+    int64_t pause_ms = period_ms;
+    for (unsigned i = 1; i < rests && pause_ms < LONGEST_REST_MS; i++)
+        pause_ms = earlier(2 * pause_ms, LONGEST_REST_MS);
+    scheduled->visit = (struct evd_job_visit){
+        .project = visit->project, .rests = rests, .was_tried = true, .is_of_catch_up = visit->is_of_catch_up};
+    postpone(scheduled, pause_ms);
 }
 
 static bool must_retry(const struct evd_scheduled_job *scheduled) {
     const struct evd_outcome *outcome = &scheduled->hand.call.outcome;
-    if (outcome->code == EVD_OK) return false;
     if (outcome->for_now) return true;
     return evd_outcome_entry_of(outcome->code)->retryable &&
            (scheduled->job->period_ms == 0 || scheduled->visit.failures < MOST_FAILURES);
+}
+
+static void settle_failed_visit(struct evd_scheduled_job *scheduled) {
+    const struct evd_driver_observer *observer = &scheduled->hand.driver->options.observer;
+    const struct evd_call *call = &scheduled->hand.call;
+    struct evd_job_visit *visit = &scheduled->visit;
+    if (must_retry(scheduled)) {
+        postpone(scheduled, evd_backoff_ms(visit->failures++));
+        return;
+    }
+    bool is_of_project = !evd_uuid_is_nil(visit->project);
+    if (is_of_project && call->outcome.code == EVD_NOT_FOUND) return; /* it was deleted */
+    visit->failures = 0;
+    if (visit->run.skipped == 0 && observer->job_failed != NULL) observer->job_failed(observer->self, call);
+    if (evd_job_run_skip(&visit->run, call->outcome.code))
+        postpone(scheduled, 0);
+    else if (is_of_project)
+        come_back(scheduled, visit->rests + 1);
 }
 
 static void settle_visit(struct evd_scheduled_job *scheduled) {
     const struct evd_driver_observer *observer = &scheduled->hand.driver->options.observer;
     const struct evd_call *call = &scheduled->hand.call;
     struct evd_job_visit *visit = &scheduled->visit;
-    if (must_retry(scheduled)) {
-        postpone(scheduled, now_ms(scheduled) + evd_backoff_ms(visit->failures++));
-        return;
-    }
-    bool failed = call->outcome.code != EVD_OK;
-    visit->failures = 0;
-    if (!failed) evd_job_run_settle(&visit->run, &call->cut);
-    if (!failed && observer->job_succeeded != NULL) observer->job_succeeded(observer->self, call);
-    if (failed && visit->run.skipped == 0 && observer->job_failed != NULL) observer->job_failed(observer->self, call);
-    if (failed ? evd_job_run_skip(&visit->run, call->outcome.code) : visit->run.again)
-        postpone(scheduled, now_ms(scheduled));
+    visit->failures = visit->rests = 0;
+    evd_job_run_settle(&visit->run, &call->cut);
+    if (observer->job_succeeded != NULL) observer->job_succeeded(observer->self, call);
+    if (visit->run.again)
+        postpone(scheduled, 0);
+    else if (visit->run.comes_back)
+        come_back(scheduled, 0);
+}
+
+/* Damage in one project's index entries must not hide the projects behind it, so that search lists them all. */
+static void settle_failed_search(struct evd_scheduled_job *scheduled) {
+    const struct evd_driver_observer *observer = &scheduled->hand.driver->options.observer;
+    const struct evd_call *call = &scheduled->hand.call;
+    scheduled->search_due_ms = now_ms(scheduled) + evd_backoff_ms(scheduled->hand.pauses++);
+    if (call->outcome.code != EVD_STORE_IS_CORRUPT) return;
+    if (observer->job_failed != NULL) observer->job_failed(observer->self, call);
+    if (scheduled->action == EVD_JOB_FIND_DUE) scheduled->round.source = EVD_JOB_SOURCE_ALL;
+    if (scheduled->action == EVD_JOB_FIND_CHANGED) scheduled->catch_up.source = EVD_JOB_SOURCE_ALL;
 }
 
 void evd_job_settle(struct evd_scheduled_job *scheduled) {
-    if (scheduled->hand.call.command == &list_projects)
-        settle_listing(scheduled);
-    else
-        settle_visit(scheduled);
-    reschedule(scheduled);
+    const struct evd_call *call = &scheduled->hand.call;
+    if (call->outcome.code != EVD_OK) {
+        (scheduled->action == EVD_JOB_VISIT ? settle_failed_visit : settle_failed_search)(scheduled);
+        return;
+    }
+    if (scheduled->action != EVD_JOB_VISIT) scheduled->hand.pauses = 0;
+    switch (scheduled->action) {
+    case EVD_JOB_VISIT: settle_visit(scheduled); return;
+    case EVD_JOB_CHECK_ACTIVE: settle_active(scheduled, call->state); return;
+    case EVD_JOB_FIND_DUE: settle_due(scheduled, call->state); return;
+    case EVD_JOB_PLAN_CATCH_UP: settle_plan(scheduled, call->state); return;
+    case EVD_JOB_FIND_CHANGED: settle_changed(scheduled, call->state); return;
+    case EVD_JOB_STORE_CHECKPOINT: scheduled->catch_up.is_unstored = false; return;
+    }
+}
+
+void evd_job_done(struct evd_scheduled_job *scheduled) {
+    assert(!scheduled->hand.busy);
+    free(scheduled->backlog.items);
+    free(scheduled->round.active.items);
 }

@@ -3,6 +3,7 @@
 #define EVIDENCED_SRC_OPERATION_PRIVATE_H
 
 #include "evidenced/operation/driver.h"
+#include "evidenced/runtime/job_search.h"
 #include "evidenced/runtime/memory.h"
 
 #include <pthread.h>
@@ -65,27 +66,75 @@ struct evd_running {
 struct evd_job_visit {
     evd_uuid project;
     struct evd_job_run run;
-    unsigned failures; /* in a row */
+    unsigned failures;   /* in a row */
+    unsigned rests;      /* how often in a row the job has given up on it for a while */
+    bool has_begun;      /* with this `run` */
+    bool was_tried;      /* with any */
+    bool is_awaited;     /* by a search, so it goes first */
+    bool is_of_catch_up; /* the checkpoint waits for it */
     int64_t due_ms;
+};
+
+struct evd_backlog {
+    struct evd_job_visit *items; /* owned; at most one for each project */
+    size_t count, capacity;
+};
+
+/** Copies the visit. */
+void evd_backlog_add(struct evd_backlog *backlog, const struct evd_job_visit *visit);
+
+/** NULL if the project has none. Valid until the backlog changes. */
+struct evd_job_visit *evd_backlog_find(const struct evd_backlog *backlog, evd_uuid project);
+
+/** Of any visit that is due, or else of the earliest; INT64_MAX if there is none. */
+int64_t evd_backlog_due_ms(const struct evd_backlog *backlog, int64_t now_ms);
+
+/** Removes the due visit that is awaited, or else has waited longest. There must be one. */
+struct evd_job_visit evd_backlog_take(struct evd_backlog *backlog, int64_t now_ms);
+
+enum evd_job_action {
+    EVD_JOB_VISIT,
+    EVD_JOB_CHECK_ACTIVE,
+    EVD_JOB_FIND_DUE,
+    EVD_JOB_PLAN_CATCH_UP,
+    EVD_JOB_FIND_CHANGED,
+    EVD_JOB_STORE_CHECKPOINT
+};
+
+struct evd_job_round {
+    int64_t due_ms;
+    uint64_t position;                 /* in the feed that the job follows */
+    struct evd_active_projects active; /* owned */
+    size_t next_active;
+    bool is_searching; /* for due work, beyond `after` */
+    enum evd_job_source source;
+    evd_uuid after;
+    int64_t searched_ms;
+};
+
+struct evd_catch_up {
+    int64_t due_ms;
+    bool is_requested; /* under the driver's mutex */
+    uint64_t global_changes;
+    struct evd_catch_up_plan plan;
+    bool is_searching; /* for changed projects, beyond `after` */
+    enum evd_job_source source;
+    evd_uuid after;
+    struct evd_job_history history; /* of the last complete search, whose visits may still be in the backlog */
+    bool is_unstored;
 };
 
 /* One job in the driver's schedule. */
 struct evd_scheduled_job {
     struct evd_hand hand;
     const struct evd_job *job;
-    struct evd_job_visit visit;    /* of the call in flight */
-    struct evd_job_visit *backlog; /* owned; at most one for each project */
-    size_t backlog_count;
-    bool is_in_round;
-    int64_t round_due_ms;
-    uint64_t round;
-    int64_t last_end_ms, active_since_ms; /* the ends of the last round and of the one before it */
-    struct evd_project_batch {
-        evd_uuid ids[EVD_PROJECT_PAGE];
-        size_t count, next;
-        bool is_last;
-        struct evd_project_cursor cursor;
-    } projects;
+    enum evd_job_action action; /* this and the next two: of the call in flight */
+    struct evd_job_visit visit;
+    struct evd_job_search search;
+    int64_t search_due_ms; /* after a failure of anything but a visit */
+    struct evd_backlog backlog;
+    struct evd_job_round round;
+    struct evd_catch_up catch_up;
 };
 
 struct evd_driver {
@@ -135,6 +184,8 @@ bool evd_job_is_due(struct evd_scheduled_job *scheduled, int64_t at_ms);
 /** Make that call, and take up its result. */
 void evd_job_begin(struct evd_scheduled_job *scheduled);
 void evd_job_settle(struct evd_scheduled_job *scheduled);
+
+void evd_job_done(struct evd_scheduled_job *scheduled);
 
 /** The `next` of every phased plan. */
 void evd_phase_next(struct evd_driven *driven, struct evd_step *ret_step);

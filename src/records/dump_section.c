@@ -9,7 +9,8 @@
      (in) == EVD_IN_LOCK_HOMES || (in) == EVD_IN_ACCOUNT || (in) == EVD_IN_ADDRESS_OWNER ||                            \
      (in) == EVD_IN_NAME_OWNER || (in) == EVD_IN_GUESS_COUNTER || (in) == EVD_IN_SIGN_IN_KEY ||                        \
      (in) == EVD_IN_STORE_ORIGIN || (in) == EVD_IN_CHANGE_MARKER || (in) == EVD_IN_PENDING_LINK ||                     \
-     (in) == EVD_IN_RETRACTION_LIST || (in) == EVD_IN_RETRACTION_SHARD || (in) == EVD_IN_ACCESS_CHECK)
+     (in) == EVD_IN_RETRACTION_LIST || (in) == EVD_IN_RETRACTION_SHARD || (in) == EVD_IN_ACCESS_CHECK ||               \
+     (in) == EVD_IN_JOB_CHECKPOINT)
 
 #define EVD_COLLECTION(type, COLLECTION, number, name)                                                                 \
     _Static_assert((number) < EVD_COLLECTION_OUTSIDE || TRAVELS(number) || STAYS(number), "does a dump hold " name "?");

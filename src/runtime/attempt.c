@@ -12,7 +12,6 @@
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/access_log.h"
-#include "evidenced/runtime/job.h"
 #include "runtime/private.h"
 
 #include <assert.h>
@@ -259,7 +258,7 @@ static enum evd_store_status commit(struct evd_call *call) {
     if (result.status == EVD_STORE_OK) EVD_CALL_CRASH_POINT(call, COMMIT_KNOWN);
     if (result.status == EVD_STORE_OK && growth_bytes > 0) call->runtime->file_bytes_stored += (uint64_t)growth_bytes;
     if (result.status == EVD_STORE_OK && growth_bytes < 0) call->runtime->file_bytes_freed += (uint64_t)-growth_bytes;
-    evd_call_wake_jobs(call);
+    evd_activity_note_commit(call);
     return result.status;
 }
 

@@ -35,11 +35,8 @@ struct evd_runtime {
     struct evd_share long_reads, read_steps;
     _Atomic bool is_gate_lifted, may_hold_access, stops_long_reads;
     _Atomic evd_stamp watermark;
+    struct evd_activity *activity;
     _Atomic int level;
-    struct evd_activity {
-        _Atomic int64_t project_ms[EVD_ACTIVITY_BUCKETS]; /* by a hash of the project */
-        _Atomic int64_t any_ms;
-    } activity[EVD_ACTIVITY_SCOPES];
     _Atomic uint64_t file_bytes_stored, file_bytes_freed, cache_hits;
 
     pthread_mutex_t mutex; /* of all below */
@@ -110,7 +107,17 @@ struct evd_writes {
     bool copies; /* records of a dump, which may refer to those of a later block */
     bool erases; /* a deleted project, append-only records included */
     bool raises_revision;
+    bool wakes_jobs_everywhere;
 };
+
+struct evd_activity *evd_activity_new(void);
+void evd_activity_free(struct evd_activity *activity);
+
+/** After the call's commit, whatever its fate. */
+void evd_activity_note_commit(struct evd_call *call);
+
+/** No commit that the call's snapshot lacks has a stamp at or below this one. */
+evd_stamp evd_watermark_final_by_age(const struct evd_call *call);
 
 /** Begin reading through txn; leaves by jumping to escape. */
 void evd_reads_begin(struct evd_call *call, struct evd_txn *txn, jmp_buf *escape);

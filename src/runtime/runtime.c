@@ -486,6 +486,7 @@ struct evd_runtime *evd_runtime_open(const struct evd_runtime_options *options) 
     runtime->level = options->level == 0 ? EVD_RECORDS_LEVEL : options->level;
     runtime->queue.most = options->queue;
     runtime->queue.few = options->workers / 2 + 1; /* the others are for what goes on */
+    runtime->activity = evd_activity_new();
     runtime->lanes = evd_lanes_new();
     runtime->locks = evd_locks_new(options->clock);
     runtime->in_flight = evd_inflight_new();
@@ -551,6 +552,7 @@ void evd_runtime_close(struct evd_runtime *runtime) {
     evd_share_done(&runtime->long_reads);
     evd_share_done(&runtime->read_steps);
     evd_inflight_free(runtime->in_flight);
+    evd_activity_free(runtime->activity);
     evd_lanes_free(runtime->lanes);
     evd_locks_free(runtime->locks);
     (void)pthread_cond_destroy(&runtime->timer);

@@ -29,7 +29,7 @@ void evd_watermark_raise(struct evd_runtime *runtime, evd_stamp stamp, int64_t n
         if (atomic_compare_exchange_weak(&runtime->watermark, &known, stamp)) return;
 }
 
-static evd_stamp final_by_age(const struct evd_call *call) {
+evd_stamp evd_watermark_final_by_age(const struct evd_call *call) {
     int64_t final_ms = call->now_ms - LAG_MS - evd_store_lands_within_ms(call->runtime->options.store) - 1;
     return final_ms > 0 ? evd_as_of_time(final_ms) : 0;
 }
@@ -44,7 +44,7 @@ static evd_stamp stored_seal(const struct evd_service *service, const struct evd
 evd_stamp evd_call_sealed(const struct evd_call *call, const struct evd_service *service,
                           const struct evd_known_project *project) {
     if (call->runtime->options.fleet == NULL) return 0;
-    evd_stamp stored = stored_seal(service, project, call->now_ms), aged = final_by_age(call);
+    evd_stamp stored = stored_seal(service, project, call->now_ms), aged = evd_watermark_final_by_age(call);
     return stored > aged ? stored : aged;
 }
 
@@ -177,7 +177,7 @@ bool evd_watermark_finish(struct evd_call *call) {
     struct evd_call_cut *cut = &call->cut;
     if (!cut->is_requested) return false;
     cut->is_requested = false;
-    cut->is_sealed = cut->stamp <= final_by_age(call);
+    cut->is_sealed = cut->stamp <= evd_watermark_final_by_age(call);
     if (cut->is_sealed) return call->runtime->options.fleet == NULL; /* an embedded commit has no time limit */
     struct swap swap = swap_of(call, write_watermark);
     cut->is_sealed = is_plausible(cut->stamp, call->now_ms) && store(&swap);

@@ -2,7 +2,7 @@
 
 #include "evidenced/domain/results/as_of.h"
 #include "evidenced/domain/search/words.h"
-#include "evidenced/runtime/job.h"
+#include "evidenced/runtime/activity.h"
 #include "evidenced/runtime/watermark.h"
 #include "evidenced/workflow/discontinuity.h"
 
@@ -95,7 +95,7 @@ static void read_recent(struct evd_study_finder *finder, struct evd_call *call) 
     add_recent(finder, call, finder->workflow == NULL ? EVD_FEED_STUDIES : EVD_FEED_STAGES);
     if (finder->by_tag) add_recent(finder, call, EVD_FEED_TAGS);
     if (finder->by_import) add_recent(finder, call, EVD_FEED_CITATIONS);
-    if (finder->recent.count > 0) evd_call_wake_jobs(call); /* in case it missed a heartbeat */
+    evd_activity_note_search(call, finder->recent.count > 0);
 }
 
 struct evd_index_result evd_study_finder_find(struct evd_study_finder *finder, struct evd_call *call,

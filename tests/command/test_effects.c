@@ -439,7 +439,7 @@ static unsigned visits_in(struct evd_driver *driver, unsigned rounds) {
     return visits;
 }
 
-START_TEST(the_fold_rarely_visits_an_idle_project_and_returns_after_a_commit) {
+START_TEST(the_fold_skips_an_idle_project_and_returns_after_a_commit) {
     struct evd_job job = evd_job_fold_statistics;
     struct evd_command counted = *job.command;
     const struct evd_job *const jobs[] = {&job, NULL};
@@ -449,7 +449,7 @@ START_TEST(the_fold_rarely_visits_an_idle_project_and_returns_after_a_commit) {
     struct evd_driver *driver =
         evd_driver_open(&(struct evd_driver_options){.runtime = house.runtime, .clock = house.time, .jobs = jobs});
     ck_assert_uint_gt(visits_in(driver, 3), 0);
-    ck_assert_uint_eq(visits_in(driver, job.idle_rounds), 1);
+    ck_assert_uint_eq(visits_in(driver, 150), 0);
     (void)review_complete(&house, 1, house.study, "[{'question':'q1','value':'a'}]");
     ck_assert_uint_eq(visits_in(driver, 1), 1);
     ck_assert_uint_eq(behind_count(&house, EVD_INDEX_pending_progress, NULL, 0), 0);
@@ -522,5 +522,5 @@ EVD_TEST_MAIN("commands: effects", with_the_fold_off_nothing_is_pending_and_prog
               failing_mail_backs_off_is_abandoned_and_then_expires, rejected_mail_is_not_retried,
               queued_mail_is_dropped_after_opting_out_or_leaving_the_project,
               progress_is_exact_through_racing_folds_and_a_recount_repairs_damage,
-              an_import_notifies_its_requester_once, the_fold_rarely_visits_an_idle_project_and_returns_after_a_commit,
+              an_import_notifies_its_requester_once, the_fold_skips_an_idle_project_and_returns_after_a_commit,
               a_fold_of_more_stages_than_one_read_holds_is_refused)

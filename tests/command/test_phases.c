@@ -58,8 +58,11 @@ static void job_derive(struct evd_call *call) {
     evd_job_run_of(call)->again = ++job_runs == 1;
 }
 
+#define EVERY_PROJECT                                                                                                  \
+    { .when = EVD_DUE_WITH_ENTRY, .index = EVD_INDEX_memberships }
+
 static const struct evd_command job_command = {EVD_JOB_COMMAND("Count"), .derive = job_derive};
-static const struct evd_job job = {.command = &job_command, .period_ms = 1000, .per_project = true};
+static const struct evd_job job = {.command = &job_command, .period_ms = 1000, .due = {EVERY_PROJECT}};
 
 static struct evd_driver_options begin(void) {
     static const struct evd_operation_plan *const plans[] = {&plan, &evd_plan_import};
@@ -175,7 +178,7 @@ START_TEST(an_operation_that_nobody_drives_is_taken_over_when_its_lease_expires)
 }
 END_TEST
 
-START_TEST(a_job_visits_every_project_once_per_period) {
+START_TEST(a_job_visits_each_due_project_once_per_period) {
     (void)begin();
     for (unsigned i = 1; i < 120; i++) {
         struct reply reply = ask_ok(&house, &evd_command_create_project, (struct evd_ids){0}, house.admin,
@@ -211,7 +214,7 @@ START_TEST(a_project_that_is_busy_or_fails_does_not_delay_the_others) {
     static const enum evd_outcome_code troubles[] = {EVD_OK, EVD_FENCED, EVD_STORE_IS_CORRUPT};
     const struct evd_command command = {EVD_JOB_COMMAND("Troubled"), .outcomes = EVD_OUTCOMES(EVD_FENCED),
                                         .refuse = troubled_refuse, .derive = troubled_derive};
-    const struct evd_job troubled = {.command = &command, .period_ms = 1000, .per_project = true},
+    const struct evd_job troubled = {.command = &command, .period_ms = 10000, .due = {EVERY_PROJECT}},
                          *jobs[] = {&troubled, NULL};
     struct evd_driver_options options = begin();
     struct reply reply = ask_ok(&house, &evd_command_create_project, (struct evd_ids){0}, house.admin, command_id(100),
@@ -228,7 +231,7 @@ START_TEST(a_project_that_is_busy_or_fails_does_not_delay_the_others) {
             ck_assert_uint_eq(job_runs, round);
             evd_test_clock_advance(&house.clock, troubled.period_ms);
         }
-        ck_assert(trouble == EVD_OK ? troubled_runs > 20 : troubled_runs == 3);
+        ck_assert(trouble == EVD_OK ? troubled_runs > 20 : troubled_runs == (trouble == EVD_FENCED ? 3 : 2));
         evd_driver_close(driver);
     }
     end();
@@ -272,5 +275,5 @@ EVD_TEST_MAIN("operation: phases and jobs", a_sweep_resumes_at_its_cursor_under_
               deferred_items_stall_an_operation_until_they_are_free, cancel_runs_the_rollback_with_the_stored_state,
               a_phased_operation_runs_beside_an_import_and_a_cancelled_import_is_undone,
               an_operation_that_nobody_drives_is_taken_over_when_its_lease_expires,
-              a_job_visits_every_project_once_per_period, a_project_that_is_busy_or_fails_does_not_delay_the_others,
+              a_job_visits_each_due_project_once_per_period, a_project_that_is_busy_or_fails_does_not_delay_the_others,
               a_retry_that_falls_due_between_two_clock_readings_is_run)

@@ -87,7 +87,10 @@ void house_open_scripted(struct house *house, unsigned workers) {
 
 void house_restart(struct house *house) {
     evd_runtime_close(house->runtime);
-    start(house, evd_store_fixture_reopen(house->store, evd_catalogue_stored()), house->script != NULL);
+    if (house->is_beside)
+        start_runtime(house);
+    else
+        start(house, evd_store_fixture_reopen(house->store, evd_catalogue_stored()), house->script != NULL);
 }
 
 void house_restart_at_level(struct house *house, int level) {

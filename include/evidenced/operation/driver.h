@@ -63,7 +63,7 @@ void evd_driver_poke(struct evd_driver *driver, evd_uuid project, evd_uuid opera
 void evd_driver_expect(struct evd_driver *driver, evd_uuid project, evd_uuid operation, int64_t lands_within_ms);
 
 /** Whoever drove operations beside this one may be gone: take over every operation that is still running, as at the
- * start. One that somebody drives all the same changes hands, and loses nothing by it. */
+ * start. One that somebody drives all the same changes hands, and loses nothing by it. Jobs catch up too. */
 void evd_driver_inherit(struct evd_driver *driver);
 
 /** Do the next thing that can be done now: take up an answer, or run a step. False when there is none: all is done, or

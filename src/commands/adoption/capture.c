@@ -5,7 +5,7 @@
 #include "evidenced/runtime/job.h"
 #include "evidenced/workflow/bulk_locking.h"
 
-enum { PERIOD_MS = 10000, IDLE_ROUNDS = 30, BATCH = 25 }; /* a study with external answers can be large */
+enum { PERIOD_MS = 10000, BATCH = 25 }; /* a study with external answers can be large */
 
 struct due {
     const struct evd_study *const *studies;
@@ -52,4 +52,4 @@ static void move_derive(struct evd_call *call) {
 static const struct evd_command move = {EVD_JOB_COMMAND("MoveCaptureLogs"), .read = move_read, .derive = move_derive};
 
 const struct evd_job evd_job_move_capture_logs = {
-    .command = &move, .period_ms = PERIOD_MS, .per_project = true, .idle_rounds = IDLE_ROUNDS};
+    .command = &move, .period_ms = PERIOD_MS, .due = {{.when = EVD_DUE_WITH_ENTRY, .index = EVD_INDEX_capture_logs}}};

@@ -66,4 +66,6 @@ static const struct evd_command purge_command = {EVD_JOB_COMMAND("PurgeBulkUpdat
                                                  .derive = purge_derive};
 
 const struct evd_job evd_job_purge_bulk_updates = {
-    .command = &purge_command, .period_ms = PERIOD_MS, .per_project = true};
+    .command = &purge_command,
+    .period_ms = PERIOD_MS,
+    .due = {{.when = EVD_DUE_AT_TIME, .index = EVD_INDEX_bulk_retention}}};

@@ -147,5 +147,6 @@ static void expire_derive(struct evd_call *call) {
 static const struct evd_command expire_claims = {EVD_JOB_COMMAND("ExpireClaims"), .read = expire_read,
                                                  .derive = expire_derive};
 
-const struct evd_job evd_job_expire_claims = {
-    .command = &expire_claims, .period_ms = EVD_MINUTE_MS, .per_project = true};
+const struct evd_job evd_job_expire_claims = {.command = &expire_claims,
+                                              .period_ms = EVD_MINUTE_MS,
+                                              .due = {{.when = EVD_DUE_AT_TIME, .index = EVD_INDEX_claim_expiries}}};

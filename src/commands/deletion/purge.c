@@ -7,7 +7,7 @@
 #include "evidenced/runtime/job.h"
 #include "evidenced/runtime/study_index.h"
 
-enum { PERIOD_MS = 60000, KEYS_PER_FETCH = 100 };
+enum { PERIOD_MS = 60000, RECENT_MS = 2 * PERIOD_MS, KEYS_PER_FETCH = 100 };
 
 struct sweep {
     evd_uuid *projects;
@@ -17,18 +17,37 @@ struct sweep {
     bool has_stale_file;
 };
 
-static void sweep_read(struct evd_call *call) {
+static struct sweep *list_files(struct evd_call *call) {
     struct sweep *sweep = EVD_CALL_STATE(call, sweep);
     struct evd_study_index *index = evd_call_index(call).index;
     size_t most = evd_study_index_list(index, 0, NULL);
     sweep->projects = EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, most);
-    sweep->known = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_known_project *, most);
     size_t count = evd_study_index_list(index, most, sweep->projects);
     sweep->count = count < most ? count : most;
+    return sweep;
+}
+
+static void want_projects(struct evd_call *call, struct sweep *sweep) {
+    sweep->known = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_known_project *, sweep->count);
     for (size_t i = 0; i < sweep->count; i++) {
         EVD_WANT(call, KNOWN_PROJECT, sweep->projects[i], &sweep->known[i]);
         if ((i + 1) % KEYS_PER_FETCH == 0) evd_reader_fetch(call);
     }
+}
+
+static void read_all_files(struct evd_call *call) {
+    want_projects(call, list_files(call));
+}
+
+/* A deletion shows as activity, also in heartbeats. In case those were missed, the other files take turns. */
+static void read_some_files(struct evd_call *call) {
+    struct sweep *sweep = list_files(call);
+    size_t pages = sweep->count / KEYS_PER_FETCH + 1, page = (size_t)(call->now_ms / PERIOD_MS) % pages, kept = 0;
+    for (size_t i = 0; i < sweep->count; i++)
+        if (i / KEYS_PER_FETCH == page || evd_activity_is_recent(call, sweep->projects[i], RECENT_MS))
+            sweep->projects[kept++] = sweep->projects[i];
+    sweep->count = kept;
+    want_projects(call, sweep);
 }
 
 static void remove_stale_files(struct evd_call *call) {
@@ -49,10 +68,19 @@ static void sweep_derive(struct evd_call *call) {
 static const struct evd_command sweep_index_files = {.name = "SweepIndexFiles",
                                                      .commit = EVD_COMMIT_READ,
                                                      .of_service = true,
-                                                     .read = sweep_read,
+                                                     .read = read_some_files,
                                                      .derive = sweep_derive};
 
 const struct evd_job evd_job_sweep_index_files = {.command = &sweep_index_files, .period_ms = PERIOD_MS};
+
+static const struct evd_command check_index_files = {.name = "CheckIndexFiles",
+                                                     .commit = EVD_COMMIT_READ,
+                                                     .of_service = true,
+                                                     .read = read_all_files,
+                                                     .derive = sweep_derive};
+
+/* For the projects that were deleted while this daemon was down. */
+const struct evd_job evd_job_check_index_files = {.command = &check_index_files};
 
 /* The operator's requests. */
 
@@ -62,7 +90,7 @@ static struct evd_outcome purge_parse(struct evd_call *call) {
 
 static void purge_read(struct evd_call *call) {
     const struct evd_project_deletion *const *deletions;
-    sweep_read(call);
+    read_all_files(call);
     evd_reader_fetch(call);
     struct sweep *sweep = call->state;
     const struct evd_scan scan = {.all_of = EVD_IN_PROJECT_DELETION, .limit = KEYS_PER_FETCH};

@@ -4,7 +4,7 @@
 #include "evidenced/runtime/job.h"
 #include "evidenced/workflow/study_update.h"
 
-enum { FOLD_RECORDS = 1000, FOLD_PERIOD_MS = 2000, FOLD_IDLE_ROUNDS = 150 };
+enum { FOLD_RECORDS = 1000, FOLD_PERIOD_MS = 2000 };
 _Static_assert(EVD_LIMIT_READ_KEYS + FOLD_RECORDS <= EVD_LIMIT_WRITES, "a fold fits one commit");
 
 struct fold {
@@ -60,8 +60,13 @@ static const struct evd_command fold_statistics = {EVD_JOB_COMMAND("FoldStatisti
                                                    .refuse = fold_refuse,
                                                    .derive = fold_derive};
 
+/* A change of settings needs a recount, and leaves no pending record. */
 const struct evd_job evd_job_fold_statistics = {
-    .command = &fold_statistics, .period_ms = FOLD_PERIOD_MS, .per_project = true, .idle_rounds = FOLD_IDLE_ROUNDS};
+    .command = &fold_statistics,
+    .period_ms = FOLD_PERIOD_MS,
+    .due = {{.when = EVD_DUE_WITH_ENTRY, .index = EVD_INDEX_pending_progress}},
+    .follows = EVD_FOLLOWS_COMMITS,
+    .catches_up = true};
 
 struct rebuild {
     const struct evd_stage *stage;

@@ -5,7 +5,7 @@
 #include "commands/support.h"
 #include "evidenced/domain/studies/file.h"
 
-enum { FOLD_CONTENTS = 64, SWEEP_CHUNKS = 16, SWEEP_PERIOD_MS = 2000, SWEEP_IDLE_ROUNDS = 300, DUE_SOON_MS = 30000 };
+enum { FOLD_CONTENTS = 64, SWEEP_CHUNKS = 16, SWEEP_PERIOD_MS = 2000 };
 
 struct sweep {
     const struct evd_file_content *const *changed;
@@ -29,12 +29,7 @@ static void sweep_read(struct evd_call *call) {
         return;
     }
     evd_reader_scan(call, &(struct evd_scan){.index = EVD_INDEX_unused_file_contents, .limit = 1}, &due, &count);
-    if (count == 0 || due[0]->file_count > 0) return;
-    if (due[0]->sweep_at > call->now_ms) {
-        /* An idle project is not visited for minutes. */
-        if (due[0]->sweep_at - call->now_ms < DUE_SOON_MS) evd_call_wake_jobs(call);
-        return;
-    }
+    if (count == 0 || due[0]->file_count > 0 || due[0]->sweep_at > call->now_ms) return;
     state->content = due[0];
     for (; state->count < SWEEP_CHUNKS && state->count < due[0]->chunk_count; state->count++)
         EVD_WANT(call, FILE_CHUNK, evd_file_chunk_id(due[0], due[0]->chunk_count - 1 - state->count),
@@ -73,4 +68,7 @@ static const struct evd_command sweep_command = {EVD_JOB_COMMAND("SweepFiles"), 
                                                  .read = sweep_read, .derive = sweep_derive};
 
 const struct evd_job evd_job_sweep_files = {
-    .command = &sweep_command, .period_ms = SWEEP_PERIOD_MS, .per_project = true, .idle_rounds = SWEEP_IDLE_ROUNDS};
+    .command = &sweep_command,
+    .period_ms = SWEEP_PERIOD_MS,
+    .due = {{.when = EVD_DUE_WITH_ENTRY, .index = EVD_INDEX_file_usage_changes},
+            {.when = EVD_DUE_AT_TIME, .index = EVD_INDEX_unused_file_contents}}};

@@ -45,7 +45,7 @@ static void backfill_derive(struct evd_call *call) {
 
 static const struct evd_command backfill_tasks = {EVD_JOB_COMMAND("BackfillTasks"), .read = backfill_read,
                                                   .derive = backfill_derive};
-const struct evd_job evd_job_backfill_tasks = {.command = &backfill_tasks, .per_project = true};
+const struct evd_job evd_job_backfill_tasks = {.command = &backfill_tasks, .catches_up = true};
 
 /* Assignments: one warning, then expiry. The Study write makes both conflict with a start. */
 
@@ -162,5 +162,11 @@ static void due_derive(struct evd_call *call) {
 
 static const struct evd_command expire_assignments = {EVD_JOB_COMMAND("ExpireAssignments"), .read = due_read,
                                                       .derive = due_derive};
+
+/* No index shows that an owner has lost the role. */
 const struct evd_job evd_job_expire_assignments = {
-    .command = &expire_assignments, .period_ms = EVD_MINUTE_MS, .per_project = true};
+    .command = &expire_assignments,
+    .period_ms = EVD_MINUTE_MS,
+    .due = {{.when = EVD_DUE_AT_TIME, .index = EVD_INDEX_due_assignments}},
+    .follows = EVD_FOLLOWS_COMMITS,
+    .catches_up = true};

@@ -95,4 +95,6 @@ static const struct evd_command expire_command = {
 };
 
 const struct evd_job evd_job_expire_uploads = {
-    .command = &expire_command, .period_ms = EVD_STAGING_ABANDONED_MS, .per_project = true};
+    .command = &expire_command,
+    .period_ms = EVD_STAGING_ABANDONED_MS,
+    .due = {{.when = EVD_DUE_AT_TIME, .index = EVD_INDEX_staged_uploads, .delay_ms = EVD_STAGING_ABANDONED_MS}}};

@@ -43,7 +43,14 @@ static void expire_derive(struct evd_call *call) {
 
 static const struct evd_command expire = {EVD_JOB_COMMAND("ExpireFences"), .read = fenced_read,
                                           .derive = expire_derive};
-const struct evd_job evd_job_expire_fences = {.command = &expire, .period_ms = EXPIRY_PERIOD_MS, .per_project = true};
+
+/* A project's own fence has no index, but does not outlast its operation. */
+const struct evd_job evd_job_expire_fences = {.command = &expire,
+                                              .period_ms = EXPIRY_PERIOD_MS,
+                                              .due = {{.when = EVD_DUE_AT_TIME, .index = EVD_INDEX_fenced_forms},
+                                                      {.when = EVD_DUE_AT_TIME, .index = EVD_INDEX_fenced_profiles},
+                                                      {.when = EVD_DUE_AT_TIME, .index = EVD_INDEX_fenced_stages},
+                                                      {.when = EVD_DUE_DURING_OPERATION}}};
 
 static void list_derive(struct evd_call *call) {
     const struct fenced *fenced = call->state;

@@ -9,7 +9,7 @@
 
 #include <assert.h>
 
-enum { FIND_PERIOD_MS = 1000, FIND_IDLE_ROUNDS = 300 };
+enum { FIND_PERIOD_MS = 1000 };
 
 static void derive_nothing(struct evd_call *call) {
     (void)call; /* read has filled in the result */
@@ -31,10 +31,12 @@ const struct evd_command evd_list_ranked_stages = {.name = "ListRankedStages",
                                                    .of_service = true,
                                                    .read = list_read,
                                                    .derive = derive_nothing};
-const struct evd_job evd_job_find_ranked_stages = {.command = &evd_list_ranked_stages,
-                                                   .period_ms = FIND_PERIOD_MS,
-                                                   .per_project = true,
-                                                   .idle_rounds = FIND_IDLE_ROUNDS};
+const struct evd_job evd_job_find_ranked_stages = {
+    .command = &evd_list_ranked_stages,
+    .period_ms = FIND_PERIOD_MS,
+    .due = {{.when = EVD_DUE_WITH_ENTRY, .index = EVD_INDEX_ranking_changes}},
+    .follows = EVD_FOLLOWS_COMMITS,
+    .catches_up = true};
 
 static void read_changes(struct evd_call *call, struct evd_ranking_page *page) {
     page->count = evd_ranking_changes_read(call, page->stage, EVD_RANKING_PAGE, &page->changes);

@@ -19,7 +19,7 @@
 #include "evidenced/workflow/notice_marks.h"
 #include "evidenced/workflow/study_feed.h"
 
-enum { PERIOD_MS = 2000, IDLE_ROUNDS = 150, BATCH = 100, DOI = 1, PMID = 2 };
+enum { PERIOD_MS = 2000, BATCH = 100, DOI = 1, PMID = 2 };
 
 /* One identifier of one study. */
 struct lookup {
@@ -155,7 +155,7 @@ static void advance(struct evd_call *call, struct marking *state) {
     if (!state->is_page_full) return;
     evd_stamp now = evd_as_of_time(call->now_ms);
     if (passed < state->page.count && state->page.records[passed]->stamp > now) {
-        evd_call_wake_jobs(call); /* another daemon's clock is ahead: come back in the next round */
+        evd_job_run_of(call)->comes_back = true; /* another daemon's clock is ahead */
         return;
     }
     if (passed < state->page.count) evd_call_seal(call, now);
@@ -166,7 +166,7 @@ static void mark_derive(struct evd_call *call) {
     struct marking *state = call->state;
     if (!has_list(state)) return;
     if (state->is_blocked) {
-        evd_call_wake_jobs(call);
+        evd_job_run_of(call)->comes_back = true;
         return;
     }
     for (const struct evd_named_study *named = state->marks.studies; named != NULL; named = named->next)
@@ -179,5 +179,15 @@ static void mark_derive(struct evd_call *call) {
 static const struct evd_command mark_retractions = {EVD_JOB_COMMAND("MarkRetractions"), .read = mark_read,
                                                     .derive = mark_derive};
 
-const struct evd_job evd_job_mark_retractions = {
-    .command = &mark_retractions, .period_ms = PERIOD_MS, .per_project = true, .idle_rounds = IDLE_ROUNDS};
+static evd_uuid read_generation(struct evd_call *call) {
+    const struct evd_retraction_list *list;
+    EVD_WANT(call, RETRACTION_LIST, evd_retraction_list_id(), &list);
+    evd_reader_fetch(call);
+    return list == NULL ? evd_uuid_nil() : list->generation;
+}
+
+const struct evd_job evd_job_mark_retractions = {.command = &mark_retractions,
+                                                 .period_ms = PERIOD_MS,
+                                                 .follows = EVD_FOLLOWS_COMMITS,
+                                                 .catches_up = true,
+                                                 .generation = read_generation};

@@ -5,7 +5,7 @@
 #include "evidenced/runtime/job.h"
 #include "evidenced/workflow/study_update.h"
 
-enum { PAGE_STUDIES = 50, IDLE_ROUNDS = 60 };
+enum { PAGE_STUDIES = 50 };
 
 struct backfill {
     const struct evd_outcome_backfill *progress;
@@ -82,4 +82,4 @@ static const struct evd_command backfill_command = {EVD_JOB_COMMAND("BackfillOut
                                                     .derive = backfill_derive};
 
 const struct evd_job evd_job_backfill_outcomes = {
-    .command = &backfill_command, .period_ms = EVD_MINUTE_MS, .per_project = true, .idle_rounds = IDLE_ROUNDS};
+    .command = &backfill_command, .period_ms = EVD_MINUTE_MS, .follows = EVD_FOLLOWS_COMMITS, .catches_up = true};

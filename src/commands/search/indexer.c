@@ -11,7 +11,7 @@
 #include "evidenced/workflow/study_feed.h"
 #include "evidenced/workflow/study_update.h"
 
-enum { PERIOD_MS = 1000, IDLE_ROUNDS = 300, BATCH = 200, PACED_BATCH = 16 };
+enum { PERIOD_MS = 1000, BATCH = 200, PACED_BATCH = 16 };
 
 struct indexing {
     struct evd_index_changes changes;
@@ -44,7 +44,7 @@ static evd_stamp stamp_to_seal(struct evd_call *call, const struct evd_feed_prog
         evd_stamp first = page.records[0]->stamp;
         /* Come back if another daemon is silent, or its clock is ahead. */
         if (!evd_call_is_alone(call) && evd_stamp_ms(first) - call->now_ms < EVD_LIMIT_CLOCK_AHEAD_MS)
-            evd_call_wake_jobs(call);
+            evd_job_run_of(call)->comes_back = true;
         if (first > now) continue;
         evd_stamp stamp = evd_feed_read(call, feed, NULL, 1).records[0]->stamp;
         if (stamp > newest) newest = stamp;
@@ -98,15 +98,12 @@ static void index_derive(struct evd_call *call) {
     if (!run->again) evd_call_check_index(call, evd_study_index_commit(evd_call_index(call)));
     if (state->changes.count == 0) return;
     evd_call_check_index(call, evd_study_index_update(evd_call_index(call), &state->changes, &state->progress));
-    evd_call_wake_jobs(call); /* for what was committed after the seal */
+    evd_job_run_of(call)->comes_back = true; /* for what was committed after the seal */
 }
 
 static const struct evd_command index_studies = {
     .name = "IndexStudies", .commit = EVD_COMMIT_READ, .of_service = true, .read = index_read, .derive = index_derive};
 
-const struct evd_job evd_job_index_studies = {.command = &index_studies,
-                                              .period_ms = PERIOD_MS,
-                                              .per_project = true,
-                                              .idle_rounds = IDLE_ROUNDS,
-                                              .follows_fleet = true,
-                                              .uses_worker = true};
+/* It does not catch up: a query reads what the index lacks, and wakes it. */
+const struct evd_job evd_job_index_studies = {
+    .command = &index_studies, .period_ms = PERIOD_MS, .follows = EVD_FOLLOWS_USE, .uses_worker = true};

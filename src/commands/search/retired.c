@@ -1,4 +1,4 @@
-/* Deletes the search and listing records of earlier releases, in one round after each start. */
+/* Deletes the search and listing records of earlier releases. */
 #include "commands/support.h"
 #include "evidenced/runtime/job.h"
 #include "evidenced/runtime/pacing.h"
@@ -33,4 +33,4 @@ static void retired_derive(struct evd_call *call) {
 static const struct evd_command delete_retired = {EVD_JOB_COMMAND("DeleteRetiredRecords"), .uses_reserve = true,
                                                   .read = retired_read, .derive = retired_derive};
 
-const struct evd_job evd_job_delete_retired = {.command = &delete_retired, .per_project = true};
+const struct evd_job evd_job_delete_retired = {.command = &delete_retired, .catches_up = true};

@@ -96,4 +96,4 @@ static void backfill_derive(struct evd_call *call) {
 static const struct evd_command backfill_command = {EVD_JOB_COMMAND("BackfillCitations"), .read = backfill_read,
                                                     .derive = backfill_derive};
 
-const struct evd_job evd_job_backfill_citations = {.command = &backfill_command, .per_project = true};
+const struct evd_job evd_job_backfill_citations = {.command = &backfill_command, .catches_up = true};

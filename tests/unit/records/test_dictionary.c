@@ -134,6 +134,7 @@ static const struct {
     {185, "projectCheck"},
     {186, "storeOrigin"},
     {187, "accessCheck"},
+    {188, "jobCheckpoint"},
 };
 
 /* The same of indexes. */
