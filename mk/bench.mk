@@ -25,6 +25,7 @@ BENCH_QUESTIONS ?= 200
 BENCH_SUITES = bench-commands \
     $(if $(call bench-selects,checks-scale-memory paper-scale-memory manuscript-scale-memory changes-scale-memory dump-scale-memory crowd-memory project-import analysis),bench-reports) \
     $(if $(call bench-selects,report-again $(addprefix trips-,idle save vote next checks paper)),bench-trips) \
+    $(if $(call bench-selects,idle-projects),bench-idle) \
     $(if $(call bench-selects,searchable-shared query verify),bench-search) \
     $(if $(call bench-selects,peer-save-many peer-save-one peer-save-mongodb release-complete $(BESIDE_0.5.0)),bench-peers)
 
@@ -48,7 +49,8 @@ REPORTS_BENCH = $(BUILD)/bench/reports
 .PHONY: reports-bench-programs bench-reports bench-trips review-dump
 
 reports-bench-programs: $(PROGRAMS) $(NPM_PACKAGES)
-	@$(ESBUILD) --platform=node --packages=external --outdir=$(REPORTS_BENCH) tests/load/reports/bench.ts tests/load/reports/generate.ts
+	@$(ESBUILD) --platform=node --packages=external --outdir=$(REPORTS_BENCH) tests/load/reports/bench.ts tests/load/reports/generate.ts \
+	    tests/load/reports/idle.ts
 
 bench-trips: mongodb-tool
 bench-trips: REPORTS_STORE = mongodb
@@ -58,6 +60,16 @@ bench-trips: REPORTS_STORE = mongodb
 bench-reports bench-trips: reports-bench-programs
 	@EVIDENCED_BIN=$(abspath $(O)) $(bench-on-$(REPORTS_STORE)) \
 	    $(NODE) $(REPORTS_BENCH)/bench.js $(BUILD)/bench $(REVIEW_SCALE) '$(BENCH_ONLY)'
+
+IDLE_PROJECTS ?= 2000
+IDLE_SECONDS  ?= 60
+
+.PHONY: bench-idle
+
+# bench-idle: store calls beside dormant projects, against 10; IDLE_PROJECTS='2000 20000' IDLE_SECONDS=60 STORE=mongodb
+bench-idle: reports-bench-programs $(if $(filter mongodb,$(STORE)),mongodb-tool)
+	@EVIDENCED_BIN=$(abspath $(O)) $(bench-on-$(STORE)) \
+	    $(NODE) $(REPORTS_BENCH)/idle.js $(BUILD)/bench $(IDLE_SECONDS) $(IDLE_PROJECTS)
 
 # review-dump: write a generated review to build/bench/review.evdump, for profiling; REVIEW_SCALE=1
 review-dump: reports-bench-programs

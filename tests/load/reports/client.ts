@@ -16,8 +16,9 @@ export class Client {
   constructor(
     readonly daemon: Daemon,
     readonly id: string = randomUUID(),
+    issuer: Daemon = daemon,
   ) {
-    this.token = daemon.token(id, 'evidenced:create-project');
+    this.token = issuer.token(id, 'evidenced:create-project');
   }
 
   get(path: string): Promise<Buffer> {
