@@ -17,6 +17,7 @@ enum { ROUND_MS = 60000, RETRY_MS = 1000, START_WAIT_MS = 5000, PROGRESS_MS = 10
 struct evd_checker {
     const struct evd_daemon *daemon;
     struct evd_check_schedule schedule;
+    int64_t listed_ms, pages; /* of the last round that found nothing to watch; 0 pages otherwise */
     pthread_t thread;
     pthread_mutex_t mutex;
     pthread_cond_t changed;
@@ -102,8 +103,10 @@ static enum round run_round(struct evd_checker *checker, struct evd_check_schedu
     struct evd_check_page page = {0};
     int64_t projects[EVD_INTEGRITY_STATES] = {0};
     bool any_due = false, any_failed = false;
+    int64_t pages = checker->pages = 0;
     measure_retraction_list(daemon);
     do {
+        pages++;
         if (evd_daemon_call(daemon->runtime, &evd_list_checks, evd_uuid_nil(), &page) != EVD_OK)
             return ROUND_INCOMPLETE;
         for (size_t i = 0; i < page.count; i++) {
@@ -121,7 +124,18 @@ static enum round run_round(struct evd_checker *checker, struct evd_check_schedu
     for (size_t state = 0; state < EVD_INTEGRITY_STATES; state++)
         evd_figures_integrity(daemon->figures)->projects[state] = projects[state];
     if (any_failed) return ROUND_INCOMPLETE;
+    if (projects[EVD_INTEGRITY_OVERDUE] + projects[EVD_INTEGRITY_FAILED] + projects[EVD_INTEGRITY_READ_ONLY] == 0)
+        checker->pages = pages;
+    checker->listed_ms = evd_clock_monotonic_ms(daemon->clock);
     return any_due ? ROUND_CHECKED : ROUND_IDLE;
+}
+
+/* While all projects are sound, a round is due after a pause for each page of them. So its cost per minute is constant.
+ */
+static bool may_skip_round(const struct evd_checker *checker, int64_t pause_ms) {
+    int64_t since_ms = evd_clock_monotonic_ms(checker->daemon->clock) - checker->listed_ms;
+    int64_t interval_ms = checker->schedule.interval_ms;
+    return since_ms < (checker->pages - 1) * pause_ms && (interval_ms == 0 || since_ms < interval_ms / 10);
 }
 
 static void *run_thread(void *self) {
@@ -134,7 +148,11 @@ static void *run_thread(void *self) {
         if (last == ROUND_CHECKED) last = run_round(checker, restores); /* publishes the new results */
         set_flag(checker, &checker->has_started);
         await_flag(checker, &checker->stopping, last == ROUND_IDLE ? pause_ms : RETRY_MS);
-        if (!checker->stopping) last = run_round(checker, last == ROUND_IDLE ? checker->schedule : restores);
+        if (checker->stopping) break;
+        if (last == ROUND_IDLE && may_skip_round(checker, pause_ms))
+            measure_retraction_list(checker->daemon);
+        else
+            last = run_round(checker, last == ROUND_IDLE ? checker->schedule : restores);
     }
     return NULL;
 }
