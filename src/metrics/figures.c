@@ -63,6 +63,8 @@
     X(CONFLICTS, "evidenced_store_conflicts_total", "Commits rejected by a write conflict.")                           \
     X(UNKNOWN, "evidenced_store_unknown_total", "Commits whose result was unknown at the deadline.")                   \
     X(RECOVERIES, "evidenced_store_recoveries_total", "Times the store was reopened after a failure.")                 \
+    X(READS, "evidenced_store_reads_total", "Gets and scans.")                                                         \
+    X(RECORDS_READ, "evidenced_store_records_read_total", "Keys that gets asked for, and records that scans found.")   \
     X(MESSAGES, "evidenced_store_messages_total", "Completed round trips to a remote store.")                          \
     X(WAITED, "evidenced_store_waited_seconds_total", "Total time of round trips to a remote store.")                  \
     X(STEPS, "evidenced_operation_steps_total", "Committed operation steps.")                                          \
@@ -160,6 +162,8 @@ static double read_store(struct evd_store *store, enum source source) {
     if (source == SOURCE_STORE_FREE) return (double)now.free_bytes;
     if (source == SOURCE_COMMITS) return (double)now.commits;
     if (source == SOURCE_CONFLICTS) return (double)now.conflicts;
+    if (source == SOURCE_READS) return (double)now.reads;
+    if (source == SOURCE_RECORDS_READ) return (double)now.records_read;
     if (source == SOURCE_MESSAGES) return (double)now.messages;
     if (source == SOURCE_CLOCK_SKEW) return (double)now.clock_skew_ms / 1e3;
     if (source == SOURCE_WAITED) return (double)now.waited_us / 1e6;
@@ -240,6 +244,8 @@ static double read_source(const struct evd_figures *figures, enum source source)
     case SOURCE_CONFLICTS:
     case SOURCE_UNKNOWN:
     case SOURCE_RECOVERIES:
+    case SOURCE_READS:
+    case SOURCE_RECORDS_READ:
     case SOURCE_MESSAGES:
     case SOURCE_CLOCK_SKEW:
     case SOURCE_WAITED: return read_store(atomic_load(&figures->store), source);
