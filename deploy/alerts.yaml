@@ -103,6 +103,13 @@ groups:
           summary: "{{ $value }} projects of {{ $labels.job }} are read-only after a restore"
           description: The log's integrity-checked events name them. Run evidencectl verify on each.
 
+      - alert: EvidencedRestoreUnconfirmed
+        expr: max by (namespace, job, access) (evidenced_restore_unconfirmed) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: "Nobody has confirmed who may use {{ $labels.job }} after its restore, and access is {{ $labels.access }}"
+          description: Repeat the changes of access that were made after the backup. Then run evidencectl access confirm.
+
       - alert: EvidencedWorkOverdue
         expr: max by (namespace, job) (evidenced_integrity_projects{state="overdue"}) > 0
         labels: { severity: warning }

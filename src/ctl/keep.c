@@ -78,17 +78,19 @@ static enum evd_ctl_exit become_daemon(struct evd_ctl *ctl, const char *const *a
                         strerrordesc_np(errno));
 }
 
-/* The daemon's last argument, or NULL. */
-static const char *passwords_flag(const struct evd_ctl *ctl) {
-    return evd_ctl_has(ctl, EVD_CTL_OPTION_CLEAR_PASSWORDS) ? "--restored-passwords=clear" : NULL;
+enum { RESTORE_FLAGS = 3 };
+
+/* Appends up to RESTORE_FLAGS arguments for the daemon. */
+static void add_restore_flags(const struct evd_ctl *ctl, const char **next) {
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_REDATE)) *next++ = "--restored-future=redate";
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_CLEAR_PASSWORDS)) *next++ = "--restored-passwords=clear";
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_HOLD_ACCESS)) *next = "--restored-access=hold";
 }
 
 static enum evd_ctl_exit restore(struct evd_ctl *ctl) {
-    const char *arguments[8] = {"evidenced", "--restore", ctl->operands[0], "--data",
-                                evd_ctl_value(ctl, EVD_CTL_OPTION_DATA)};
-    size_t count = 5;
-    if (evd_ctl_has(ctl, EVD_CTL_OPTION_REDATE)) arguments[count++] = "--restored-future=redate";
-    arguments[count] = passwords_flag(ctl);
+    const char *arguments[5 + RESTORE_FLAGS + 1] = {"evidenced", "--restore", ctl->operands[0], "--data",
+                                                    evd_ctl_value(ctl, EVD_CTL_OPTION_DATA)};
+    add_restore_flags(ctl, &arguments[5]);
     return become_daemon(ctl, arguments);
 }
 
@@ -98,12 +100,12 @@ const struct evd_ctl_verb evd_ctl_verb_restore = {
     .operand = EVD_CTL_OPERAND_DIRECTORY,
     .least = 1,
     .most = 1,
-    .takes = EVD_CTL_TAKES(DATA) | EVD_CTL_TAKES(CLEAR_PASSWORDS) | EVD_CTL_TAKES(REDATE),
+    .takes = EVD_CTL_TAKES(DATA) | EVD_CTL_TAKES(CLEAR_PASSWORDS) | EVD_CTL_TAKES(HOLD_ACCESS) | EVD_CTL_TAKES(REDATE),
     .needs = EVD_CTL_TAKES(DATA),
     .summary = "Restore a backup into a data directory that has no store, and check that it opens.",
     .details = "Runs evidenced --restore BACKUP --data DIRECTORY. The daemon then verifies each project before it "
                "allows writes.",
-    .example = "evidencectl restore /backup/evidenced-2026-03-01 --data ./data",
+    .example = "evidencectl restore /backup/evidenced-2026-03-01 --data ./data --hold-access",
     .run = restore,
 };
 
@@ -117,9 +119,9 @@ const struct evd_ctl_verb evd_ctl_verb_access_confirm = {
     .name = "access confirm",
     .operands = "",
     .takes = EVD_CTL_READING,
-    .summary = "Let people in again after a restore that could not tell who had lost access.",
+    .summary = "End the hold and the alert after a restore that could not tell who had lost access.",
     .details = "First repeat what was changed after the backup, with `person disable`, `person erase`, `person revoke` "
-               "and the `member` commands. It does no harm when access is not held.",
+               "and the `member` commands. It does no harm when there is nothing to confirm.",
     .run = access_confirm,
 };
 
@@ -164,14 +166,14 @@ static enum evd_ctl_exit run_on_store(struct evd_ctl *ctl, const char *mode, con
     const char *const flags[][2] = {{"--store", store},
                                     {"--data", evd_ctl_value(ctl, EVD_CTL_OPTION_DATA)},
                                     {"--config", evd_ctl_value(ctl, EVD_CTL_OPTION_CONFIG)}};
-    const char *arguments[4 + sizeof flags / sizeof **flags] = {"evidenced", mode};
+    const char *arguments[2 + sizeof flags / sizeof **flags + RESTORE_FLAGS + 1] = {"evidenced", mode};
     size_t count = 2;
     for (size_t i = 0; i < sizeof flags / sizeof *flags; i++) {
         if (flags[i][1] == NULL) continue;
         arguments[count++] = flags[i][0];
         arguments[count++] = flags[i][1];
     }
-    arguments[count] = passwords_flag(ctl);
+    add_restore_flags(ctl, &arguments[count]);
     return become_daemon(ctl, arguments);
 }
 
@@ -182,11 +184,11 @@ static enum evd_ctl_exit store_restored(struct evd_ctl *ctl) {
 const struct evd_ctl_verb evd_ctl_verb_store_restored = {
     .name = "store restored",
     .operands = "",
-    .takes = EVD_CTL_TAKES(DATA) | EVD_CTL_TAKES(CONFIG) | EVD_CTL_TAKES(CLEAR_PASSWORDS),
+    .takes = EVD_CTL_TAKES(DATA) | EVD_CTL_TAKES(CONFIG) | EVD_CTL_TAKES(CLEAR_PASSWORDS) | EVD_CTL_TAKES(HOLD_ACCESS),
     .summary = "Record that the store was restored from a disk snapshot or by another tool.",
     .details = "Runs evidenced --record-restore. Run it before starting any daemon on the restored store. Each project "
-               "is then read-only until it passes the integrity check, and people wait for `access confirm`.",
-    .example = "evidencectl store restored --config /etc/evidenced/evidenced.conf",
+               "is then read-only until it passes the integrity check. Afterwards, run `access confirm`.",
+    .example = "evidencectl store restored --config /etc/evidenced/evidenced.conf --hold-access",
     .run = store_restored,
 };
 

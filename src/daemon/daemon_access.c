@@ -1,7 +1,7 @@
 /*
  * A backup gives back access that was taken away after it. The access log shows whose. Those people are disabled, and
- * the operator is told, who repeats the change and enables them. Where no log is known to have every loss, everybody's
- * access is held until the operator confirms.
+ * the operator is told, who repeats the change and enables them. Where no log is known to have every loss, the operator
+ * must confirm, and chooses whether everybody's access is held until then.
  *
  * The store remembers how much of a log it was compared with, so a start reads only the lines since the last one.
  */
@@ -16,11 +16,15 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #define CHANGES "disabled and erased people, revoked rights, removed members, changed roles and account links"
-#define HOLD_ADVICE                                                                                                    \
-    "Only the operator is served until you confirm. With the daemon running, repeat the changes that were made after " \
-    "the backup: " CHANGES ". Then run `evidencectl access confirm`."
+#define UNKNOWN "It is not known who else lost access after the backup. "
+#define REMEDY                                                                                                         \
+    "With the daemon running, repeat the changes that were made after the backup: " CHANGES                            \
+    ". Then run `evidencectl access confirm`."
+#define HOLD_ADVICE "Only the operator is served until you confirm. " REMEDY
+#define OPEN_ADVICE "Everybody whom the backup admits can get in, and an alert is on until you confirm. " REMEDY
 
 enum { LINE_BYTES = 256 };
 
@@ -145,38 +149,55 @@ static void print_result(const struct comparison *comparison, FILE *out) {
             out, "Passwords that were changed since, and are now cleared: %zu. Those people need a sign-in link.\n",
             comparison->cleared_count);
     if (comparison->state.is_held)
-        (void)fputs("It is not known who else lost access after the backup. " HOLD_ADVICE "\n", out);
-    else if (!comparison->state.is_tracked)
-        (void)fputs("This backup is from before 0.6.0, so it is not known who lost access after it. Before people sign "
-                    "in, repeat these changes: " CHANGES ".\n",
+        (void)fputs(UNKNOWN HOLD_ADVICE "\n", out);
+    else if (comparison->state.is_open_unconfirmed)
+        (void)fputs("Warning: " UNKNOWN OPEN_ADVICE " To keep people out until then, run `evidencectl store restored "
+                                                    "--hold-access` before you start the daemon.\n",
                     out);
     else if (comparison->disabled_count + comparison->cleared_count == 0)
         (void)fputs("The store has every loss of access that " EVD_ACCESS_LOG " records.\n", out);
 }
 
-/* A snapshot takes the log back with the store, and on MongoDB each daemon has only its own losses. A store of an
- * earlier release is not held, because the scripts that restore it know no confirmation. */
-static bool hold_if_unknown(struct comparison *comparison, const struct evd_config *config, const char *backup,
-                            struct evd_restore *restore) {
-    if (!select_restore_log(comparison, evd_config_text(config, EVD_CONFIG_DATA).bytes, backup)) return false;
-    if (comparison->state.is_tracked && (backup == NULL || !comparison->state.is_complete)) {
-        if (!run(comparison, &evd_hold_access, evd_uuid_nil(), restore, NULL)) return false;
-        comparison->state.is_held = true;
-    }
-    restore->is_untracked = !comparison->state.is_tracked;
-    return true;
+/* A job in the background would be stopped by reading the terminal. */
+static bool has_terminal(FILE *out) {
+    return isatty(fileno(out)) == 1 && tcgetpgrp(STDIN_FILENO) == getpgrp();
 }
 
-bool evd_daemon_hold_access(struct evd_runtime *runtime, const struct evd_config *config, struct evd_restore *restore,
-                            char ret_error[EVD_DAEMON_ERROR_BYTES]) {
+static bool ask_for_hold(FILE *out) {
+    char reply[LINE_BYTES];
+    (void)fputs(UNKNOWN "Keep everybody out until you have checked that and run `evidencectl access confirm`? [Y/n] ",
+                out);
+    (void)fflush(out);
+    return fgets(reply, sizeof reply, stdin) != NULL && strchr("nN", reply[strspn(reply, " \t")]) == NULL;
+}
+
+static bool is_access_option(const struct evd_config *config, const char *value) {
+    return evd_text_equal(evd_config_text(config, EVD_CONFIG_RESTORED_ACCESS), evd_text_from(value));
+}
+
+static bool require_confirmation(struct comparison *comparison, struct evd_restore *restore) {
+    return run(comparison, &evd_require_access_confirmation, evd_uuid_nil(), restore, NULL) &&
+           run(comparison, &evd_get_access_check, evd_uuid_nil(), &comparison->state, NULL);
+}
+
+bool evd_daemon_require_confirmation(struct evd_runtime *runtime, const struct evd_config *config,
+                                     struct evd_restore *restore, char ret_error[EVD_DAEMON_ERROR_BYTES]) {
     struct comparison comparison = {.runtime = runtime, .error = ret_error};
-    return hold_if_unknown(&comparison, config, NULL, restore);
+    restore->holds_access = is_access_option(config, "hold");
+    return require_confirmation(&comparison, restore);
 }
 
 bool evd_daemon_restore_access(struct evd_runtime *runtime, const struct evd_config *config, const char *backup,
                                struct evd_restore *restore, FILE *out, char ret_error[EVD_DAEMON_ERROR_BYTES]) {
     struct comparison comparison = {.runtime = runtime, .report = print_loss, .self = out, .error = ret_error};
-    if (!hold_if_unknown(&comparison, config, backup, restore) || !disable_undone(&comparison)) return false;
+    if (!select_restore_log(&comparison, evd_config_text(config, EVD_CONFIG_DATA).bytes, backup)) return false;
+    /* A snapshot takes the log back with the store, and on MongoDB each daemon has only its own losses. */
+    if (backup == NULL || !comparison.state.is_complete) {
+        bool asks = is_access_option(config, "ask") && !comparison.state.is_held && has_terminal(out);
+        restore->holds_access = asks ? ask_for_hold(out) : is_access_option(config, "hold");
+        if (!require_confirmation(&comparison, restore)) return false;
+    }
+    if (!disable_undone(&comparison)) return false;
     print_result(&comparison, out);
     return true;
 }
@@ -202,7 +223,8 @@ static bool check_at_start(struct comparison *comparison, const char *data) {
 }
 
 bool evd_daemon_check_access(struct evd_daemon *daemon, char ret_error[EVD_DAEMON_ERROR_BYTES]) {
-    const struct evd_log_field advice = EVD_LOG_FIELD_TEXT("detail", EVD_TEXT(HOLD_ADVICE));
+    const struct evd_log_field held = EVD_LOG_FIELD_TEXT("detail", EVD_TEXT(HOLD_ADVICE)),
+                               open = EVD_LOG_FIELD_TEXT("detail", EVD_TEXT(OPEN_ADVICE));
     struct comparison comparison = {.runtime = evd_daemon_open_lone_runtime(daemon->store),
                                     .report = log_loss,
                                     .self = daemon->log,
@@ -210,6 +232,8 @@ bool evd_daemon_check_access(struct evd_daemon *daemon, char ret_error[EVD_DAEMO
     bool is_done = check_at_start(&comparison, evd_config_text(daemon->config, EVD_CONFIG_DATA).bytes);
     evd_runtime_close(comparison.runtime);
     daemon->is_access_held = comparison.state.is_held;
-    if (daemon->is_access_held) evd_log_event(daemon->log, EVD_LOG_ERROR, "access-held-after-restore", &advice, 1);
+    if (daemon->is_access_held) evd_log_event(daemon->log, EVD_LOG_ERROR, "access-held-after-restore", &held, 1);
+    if (comparison.state.is_open_unconfirmed)
+        evd_log_event(daemon->log, EVD_LOG_ERROR, "access-unknown-after-restore", &open, 1);
     return is_done;
 }

@@ -96,6 +96,14 @@ static void measure_retraction_list(const struct evd_daemon *daemon) {
     evd_figures_retractions(daemon->figures)->loaded_at_ms = list.loaded_at;
 }
 
+/* Any daemon may have taken the confirmation. */
+static void measure_access(const struct evd_daemon *daemon) {
+    struct evd_access_log_state state = {0};
+    if (evd_daemon_call(daemon->runtime, &evd_get_access_check, evd_uuid_nil(), &state) != EVD_OK) return;
+    evd_figures_integrity(daemon->figures)->is_access_held = state.is_held;
+    evd_figures_integrity(daemon->figures)->is_access_open_unconfirmed = state.is_open_unconfirmed;
+}
+
 enum round { ROUND_IDLE, ROUND_CHECKED, ROUND_INCOMPLETE };
 
 static enum round run_round(struct evd_checker *checker, struct evd_check_schedule schedule) {
@@ -105,6 +113,7 @@ static enum round run_round(struct evd_checker *checker, struct evd_check_schedu
     bool any_due = false, any_failed = false;
     int64_t pages = checker->pages = 0;
     measure_retraction_list(daemon);
+    measure_access(daemon);
     do {
         pages++;
         if (evd_daemon_call(daemon->runtime, &evd_list_checks, evd_uuid_nil(), &page) != EVD_OK)

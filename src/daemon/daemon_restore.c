@@ -104,7 +104,7 @@ static bool update_origin(struct evd_runtime *runtime, const struct evd_config *
     if (is_restored) {
         if (!record_restore(runtime, restore, ret_error)) return false;
         bool is_done = is_declared ? evd_daemon_restore_access(runtime, config, NULL, restore, stderr, ret_error)
-                                   : evd_daemon_hold_access(runtime, config, restore, ret_error);
+                                   : evd_daemon_require_confirmation(runtime, config, restore, ret_error);
         if (!is_done) return false;
     }
     return run(runtime, &evd_set_origin, evd_uuid_nil(), &origin, ret_error);
@@ -232,9 +232,6 @@ static bool detect_restore(const struct evd_daemon *daemon, char *ret_error) {
     append_password_note(&detected, note);
     const struct evd_log_field field = EVD_LOG_FIELD_TEXT("detail", evd_text_from(note));
     if (detected.has_accounts) evd_log_event(daemon->log, EVD_LOG_WARN, "accounts-restored", &field, 1);
-    const struct evd_log_field advice = EVD_LOG_FIELD_TEXT(
-        "detail", EVD_TEXT("This backup is from before 0.6.0. Repeat every change of access that was made after it."));
-    if (detected.is_untracked) evd_log_event(daemon->log, EVD_LOG_ERROR, "access-unknown-after-restore", &advice, 1);
     return true;
 }
 

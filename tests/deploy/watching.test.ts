@@ -91,6 +91,7 @@ const stories: { when: string; series: Record<string, string>; fire: string[] }[
   { when: 'backups have stopped', series: { 'evidenced_backup_last_success_timestamp_seconds': '-200000x120' }, fire: ['EvidencedBackupOld'] },
   { when: 'an erasure is not purged', series: { 'evidenced_store_purge_oldest_seconds': '0+60x120' }, fire: ['EvidencedPurgeOverdue'] },
   { when: 'a restored project stays read-only', series: { 'evidenced_integrity_projects{state="read_only"}': '1x120' }, fire: ['EvidencedReadOnly'] },
+  { when: 'access is not confirmed after a restore', series: { 'evidenced_restore_unconfirmed{access="open"}': '1x120' }, fire: ['EvidencedRestoreUnconfirmed'] },
   { when: 'background work is late', series: { 'evidenced_integrity_projects{state="overdue"}': '1x120' }, fire: ['EvidencedWorkOverdue'] },
   { when: 'the disk fills', series: { 'evidenced_store_free_bytes': '84000000000-100000000x120' }, fire: ['EvidencedDiskFills'] },
   { when: 'an operation is stuck', series: { 'evidenced_operations_stuck': '1x120' }, fire: ['EvidencedOperationStuck'] },

@@ -1,11 +1,13 @@
 // A backup must not give back access that was taken away after it.
 import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
 import { appendFileSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { test, type TestContext } from 'node:test';
+import { until } from './locks/cluster.js';
 import { Browser, operatorLink } from './support/browser.js';
 import { asOperator, type Caller } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
-import { confirmAccess, ctl, dataOf, restore } from './support/integrity.js';
+import { confirmAccess, ctl, dataOf, evidencectl, restore } from './support/integrity.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
 import { refused, startTeam } from './support/sign_in.js';
@@ -14,11 +16,18 @@ import { onMongoDB, stop } from './support/upgrade.js';
 const embedded = { skip: onMongoDB && 'backups are of the embedded store' };
 const control = (daemon: Daemon, ...words: string[]) => ctl([...words, '--control', daemon.control]);
 const backUp = (daemon: Daemon) => control(daemon, 'backup', `${dataOf(daemon)}/backup`);
-const recordRestore = (daemon: Daemon) =>
-  ctl(['store', 'restored', '--data', dataOf(daemon)], 0, { EVIDENCED_STORE: daemon.store });
+const recordRestore = (daemon: Daemon, ...flags: string[]) =>
+  ctl(['store', 'restored', '--data', dataOf(daemon), ...flags], 0, { EVIDENCED_STORE: daemon.store });
 const HELD = /Only the operator is served until you confirm/,
   CONFIRMATION = '/v1/operator/access-confirmation',
   NIL = '00000000-0000-0000-0000-000000000000';
+
+const unconfirmedIs = (daemon: Daemon, { held, open }) =>
+  until('the metric of the confirmation', async () =>
+    (await (await fetch(`${daemon.admin}/metrics`)).text()).includes(
+      `evidenced_restore_unconfirmed{access="held"} ${held}\nevidenced_restore_unconfirmed{access="open"} ${open}\n`,
+    ),
+  );
 
 /** Puts another file in its place. */
 function replace(path: string, content: string): void {
@@ -136,20 +145,65 @@ for (const [situation, replaceLog] of [
     await stop(daemon);
 
     replaceLog(`${dataOf(daemon)}/access-losses`);
-    assert.match(restore(daemon, 'backup'), HELD);
+    assert.match(restore(daemon, 'backup', '--hold-access'), HELD);
     await daemon.restart();
     await stop(daemon);
     await daemon.restart();
     assert.deepEqual(await statuses(review.admin, kept, gone), [503, 503, 503]);
+    await unconfirmedIs(daemon, { held: 1, open: 0 });
     assert.match((await gone.get('/v1/projects')).problem.detail, /restored from a backup.*access confirm/);
     assert.equal((await review.admin.ask('POST', CONFIRMATION)).status, 404);
 
     control(daemon, 'person', 'disable', gone.id);
-    assert.deepEqual(await body(asOperator(daemon, 'POST', CONFIRMATION)), { wasHeld: true });
+    assert.deepEqual(await body(asOperator(daemon, 'POST', CONFIRMATION)), { wasHeld: true, wasUnconfirmed: true });
     assert.deepEqual(await statuses(kept, gone), [200, 401]);
     await stop(daemon);
     await daemon.restart();
     assert.deepEqual(await statuses(kept, gone), [200, 401]);
+  });
+
+test('a script that asks for no hold gets a warning, a serving daemon and a metric', async (context) => {
+  const { daemon, review, statuses } = await startReview(context);
+  const member = await review.member('reviewer');
+  await unconfirmedIs(daemon, { held: 0, open: 0 });
+  await stop(daemon);
+
+  assert.match(recordRestore(daemon), /Warning: It is not known who else lost access.*access confirm.*--hold-access/);
+  await daemon.restart();
+  await stop(daemon);
+  await daemon.restart({ EVIDENCED_VERIFY_INTERVAL_SECONDS: '1' });
+  assert.deepEqual(await statuses(member), [200]);
+  await unconfirmedIs(daemon, { held: 0, open: 1 });
+
+  assert.deepEqual(await body(asOperator(daemon, 'POST', CONFIRMATION)), { wasHeld: false, wasUnconfirmed: true });
+  await unconfirmedIs(daemon, { held: 0, open: 0 });
+  assert.deepEqual(await body(asOperator(daemon, 'POST', CONFIRMATION)), { wasHeld: false, wasUnconfirmed: false });
+});
+
+test('a later restore without the option does not end a hold', async (context) => {
+  const { daemon, review, statuses } = await startReview(context);
+  await stop(daemon);
+  recordRestore(daemon, '--hold-access');
+
+  assert.match(recordRestore(daemon), HELD);
+  await daemon.restart();
+  assert.deepEqual(await statuses(review.admin), [503]);
+});
+
+for (const [reply, status] of [
+  ['\n', 503],
+  ['no\n', 200],
+] as const)
+  test(`a terminal offers the hold, and ${JSON.stringify(reply)} gives members ${status}`, async (context) => {
+    const { daemon, review, statuses } = await startReview(context);
+    await stop(daemon);
+
+    const command = `${evidencectl} store restored --data ${dataOf(daemon)}`;
+    const env = { EVIDENCED_STORE: daemon.store, PATH: process.env['PATH'] };
+    const { stdout } = spawnSync('script', ['-qec', command, '/dev/null'], { input: reply, encoding: 'utf8', env });
+    assert.match(stdout, /Keep everybody out .*\? \[Y\/n\]/);
+    await daemon.restart();
+    assert.deepEqual(await statuses(review.admin), [status]);
   });
 
 test('a hold stops passwords too, but not the operator from making a link', async (context) => {
@@ -159,7 +213,7 @@ test('a hold stops passwords too, but not the operator from making a link', asyn
   await body(signUp(new Browser(daemon), await invite(), { name: 'Bob', ...login }));
   await stop(daemon);
 
-  assert.match(recordRestore(daemon), HELD);
+  assert.match(recordRestore(daemon, '--hold-access'), HELD);
   await daemon.restart();
   assert.equal((await signIn()).status, 503);
   const link = await operatorLink(daemon);
@@ -191,7 +245,10 @@ test('a restore into another directory finds the log above its backup', embedded
   await setRoles(removed, []);
   await stop(daemon);
 
-  assert.doesNotMatch(ctl(['restore', `${dataOf(daemon)}/backup`, '--data', data]), HELD);
+  assert.doesNotMatch(
+    ctl(['restore', `${dataOf(daemon)}/backup`, '--data', data, '--hold-access']),
+    /until you confirm/,
+  );
   await daemon.restart({}, { data });
   assert.deepEqual(await statuses(kept, removed), [200, 401]);
 });

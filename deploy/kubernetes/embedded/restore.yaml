@@ -43,7 +43,7 @@ spec:
               fi
               mkdir -p /data/restored
               [ ! -e /data/access-losses ] || ln -sf /data/access-losses /data/restored/
-              evidenced --restore "$BACKUP" --data /data/restored
+              evidenced --restore "$BACKUP" --data /data/restored --restored-access hold
               rm -f /data/restored/access-losses
               mv /data/store "/data/store-before-$(date -u +%Y%m%dT%H%M%SZ)"
               mv /data/restored/store /data/store

@@ -38,7 +38,7 @@ struct evd_restore {
     enum evd_restore_reason reason;
     bool clears_passwords;
     bool has_accounts; /* set by evd_replace_sign_in_key */
-    bool is_untracked; /* found to be of a release that recorded no losses of access */
+    bool holds_access; /* for evd_require_access_confirmation */
 };
 
 /** Writes an evd_restore into a project's history and makes the project read-only. A repetition does nothing. */
@@ -55,8 +55,7 @@ struct evd_access_log_state {
     struct evd_access_log_mark log; /* given: the file and its size; nil if there is none */
     int64_t resume_bytes;           /* this and the rest are set by evd_get_access_check */
     bool is_complete;
-    bool is_tracked; /* a daemon that has an access log has served the store */
-    bool is_held;
+    bool is_held, is_open_unconfirmed; /* at most one */
 };
 
 /** Fills in an evd_access_log_state. */
@@ -65,8 +64,11 @@ extern const struct evd_command evd_get_access_check;
 /** Stores that the store has been compared with the whole log of an evd_access_log_state. */
 extern const struct evd_command evd_mark_access_log;
 
-/** Holds everybody's access because of an evd_restore. A repetition does nothing, also after a confirmation. */
-extern const struct evd_command evd_hold_access;
+/**
+ * Makes a confirmation due because of an evd_restore, and holds everybody's access if that says so. An earlier hold
+ * stays. A repetition does nothing, also after a confirmation.
+ */
+extern const struct evd_command evd_require_access_confirmation;
 
 /** Sets an evd_retraction_list's `rows` and `loaded_at` from the store, if it has a list. */
 extern const struct evd_command evd_measure_retraction_list;

@@ -9,6 +9,7 @@ struct evd_metrics;
 
 struct evd_integrity_metrics {
     _Atomic int64_t projects[EVD_INTEGRITY_STATES];
+    _Atomic bool is_access_held, is_access_open_unconfirmed;
 };
 
 /** Borrows `values` for the life of `metrics`. */

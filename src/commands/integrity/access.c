@@ -78,8 +78,8 @@ static void get_derive(struct evd_call *call) {
     const struct evd_access_check *check = call->state;
     state->resume_bytes = evd_access_log_resume_bytes(check, state->log);
     state->is_complete = evd_access_log_is_complete(check, state->log);
-    state->is_tracked = check->base.version > 0;
     state->is_held = check->is_held;
+    state->is_open_unconfirmed = check->is_open_unconfirmed && !check->is_held; /* 0.6.0 sets only the hold */
 }
 
 const struct evd_command evd_get_access_check = {
@@ -98,16 +98,18 @@ static void mark_derive(struct evd_call *call) {
 const struct evd_command evd_mark_access_log = {CHECK_COMMAND("MarkAccessLog"), .of_service = true,
                                                 .derive = mark_derive};
 
-static void hold_all_derive(struct evd_call *call) {
+static void require_derive(struct evd_call *call) {
     const struct evd_restore *restore = call->request;
     struct evd_access_check *check = call->state;
     if (evd_uuid_equal(check->held_by, restore->id)) return;
     check->held_by = restore->id;
-    check->is_held = true;
+    check->is_held |= restore->holds_access;
+    check->is_open_unconfirmed = !check->is_held;
     EVD_PUT_RECORD(call, access_check, check);
 }
 
-const struct evd_command evd_hold_access = {CHECK_COMMAND("HoldAccess"), .of_service = true, .derive = hold_all_derive};
+const struct evd_command evd_require_access_confirmation = {CHECK_COMMAND("RequireAccessConfirmation"),
+                                                            .of_service = true, .derive = require_derive};
 
 static struct evd_outcome confirm_parse(struct evd_call *call) {
     return evd_outcome_of(call->is_operator ? EVD_OK : EVD_NOT_FOUND);
@@ -115,9 +117,10 @@ static struct evd_outcome confirm_parse(struct evd_call *call) {
 
 static void confirm_derive(struct evd_call *call) {
     struct evd_access_check *check = call->state;
-    const struct evd_access_confirmation receipt = {.was_held = check->is_held};
-    check->is_held = false;
-    if (receipt.was_held) EVD_PUT_RECORD(call, access_check, check);
+    const struct evd_access_confirmation receipt = {.was_held = check->is_held,
+                                                    .was_unconfirmed = check->is_held || check->is_open_unconfirmed};
+    check->is_held = check->is_open_unconfirmed = false;
+    if (receipt.was_unconfirmed) EVD_PUT_RECORD(call, access_check, check);
     evd_call_receipt(call, &evd_type_access_confirmation, &receipt);
 }
 

@@ -17,16 +17,17 @@ operations:
     response: {commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d, stamp: "117203451199488002", id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, version: 4}
   ConfirmAccess:
     tag: Server
-    summary: Let people in again after a restore
+    summary: Confirm access after a restore
     description: |
-      Only over the control socket. A restore that cannot tell who lost access after the backup gives everybody but the operator
-      `StoreUnavailable`. First repeat those changes. This call then ends the hold on every daemon.
-    response: {wasHeld: true}
+      Only over the control socket. A restore that cannot tell who lost access after the backup raises an alert. With
+      `--hold-access`, it also gives everybody but the operator `StoreUnavailable`. First repeat those changes. This call then ends the
+      alert and the hold on every daemon.
+    response: {wasHeld: true, wasUnconfirmed: true}
 
 types:
   access_confirmation:
-    description: The end of a hold on access.
-    members: {wasHeld: False if people could get in already.}
+    description: What a confirmation of access has ended.
+    members: {wasHeld: False if people could get in already., wasUnconfirmed: False if no restore needed a confirmation.}
   reopen_project_request:
     description: Why the findings are accepted.
     members: {reason: Recorded in the audit log.}

@@ -21,10 +21,10 @@ export function ctl(words: string[], expected = 0, env: Record<string, string> =
 }
 
 /** Renames a stopped daemon's store to `before`, and restores the directory of this name beside it. */
-export function restore(daemon: Daemon, backup: string): string {
+export function restore(daemon: Daemon, backup: string, ...flags: string[]): string {
   const data = dataOf(daemon);
   renameSync(`${data}/store`, `${data}/before`);
-  return ctl(['restore', `${data}/${backup}`, '--data', data]);
+  return ctl(['restore', `${data}/${backup}`, '--data', data, ...flags]);
 }
 
 /** Ends the hold that a restore may have put on everybody's access. */
