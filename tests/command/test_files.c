@@ -4,6 +4,7 @@
 
 #include "evidenced/commands/plans.h"
 #include "evidenced/domain/studies/file.h"
+#include "evidenced/records/level.h"
 
 enum { CHUNKS = 20, SIZE_BYTES = CHUNKS * EVD_LIMIT_FILE_CHUNK_BYTES - 7, HOUR_MS = 3600 * 1000, REFUSED_MS = 5000 };
 
@@ -186,6 +187,82 @@ START_TEST(simultaneous_uploads_stay_within_the_limit) {
 }
 END_TEST
 
+static int64_t stored_total(void) {
+    const struct evd_file_usage *usage = BEHIND_READ(&house, file_usage, house.project, &arena);
+    return usage->size_bytes;
+}
+
+static unsigned attaching_commits;
+
+static void count_attaching(void *self, const struct evd_write *writes, size_t count) {
+    (void)self;
+    for (size_t i = 0; i < count; i++) {
+        attaching_commits += writes[i].key.in == EVD_IN_STUDY_FILE;
+        ck_assert_int_ne(writes[i].key.in, EVD_IN_FILE_USAGE);
+    }
+}
+
+static void rival_uploads_once(void *body, const struct evd_write *writes, size_t count) {
+    count_attaching(NULL, writes, count);
+    if (attaching_commits == 0) return;
+    scripted_before_commit(house.script, count_attaching, NULL);
+    ck_assert_int_eq(upload_small(house.other_study, body), EVD_OK);
+}
+
+START_TEST(simultaneous_uploads_that_all_fit_do_not_conflict) {
+    begin();
+    attaching_commits = 0;
+    scripted_before_commit(house.script, rival_uploads_once, (char[]){"abcde"});
+    ck_assert_int_eq(upload_small(house.study, "fghij"), EVD_OK);
+    ck_assert_uint_eq(attaching_commits, 2);
+    ck_assert_int_eq(upload_small(house.study, "k"), EVD_SIZE_LIMIT_EXCEEDED);
+    expect_finding(NULL);
+
+    scripted_before_commit(house.script, NULL, NULL);
+    sweep(3);
+    ck_assert_int_eq(stored_total(), 10);
+    expect_finding(NULL);
+    end();
+}
+END_TEST
+
+START_TEST(before_the_activation_every_upload_writes_the_total) {
+    begin();
+    house.level = EVD_RECORDS_FLOOR;
+    house_restart(&house);
+    ck_assert_int_eq(upload_small(house.study, "ab"), EVD_OK);
+    ck_assert_int_eq(stored_total(), 2);
+    end();
+}
+END_TEST
+
+static void upload_and_delete(const char *body) {
+    const evd_uuid id = evd_file_content_id(house.project, evd_sha256_text(evd_sha256_of(body, strlen(body)), &arena));
+    const struct evd_ids ids = {.project = house.project, .file = evd_study_file_id(house.study, id)};
+    ck_assert_int_eq(upload_small(house.study, body), EVD_OK);
+    struct reply reply = ask_ok(&house, &evd_command_delete_file, ids, person(1), command_id(7000 + keys++), NULL);
+    reply_done(&reply);
+}
+
+/* Bytes that wait for the sweep are attached in one commit, so no rival has seen them announced. */
+START_TEST(an_upload_of_deleted_bytes_and_a_rival_stay_within_the_limit) {
+    static char bodies[][7] = {"abcdef", "ghijkl"};
+    begin();
+    upload_and_delete(bodies[0]);
+    scripted_before_commit(house.script, rival_uploads, bodies[0]);
+    ck_assert_int_eq(upload_small(house.study, bodies[1]), EVD_SIZE_LIMIT_EXCEEDED);
+    expect_finding(NULL);
+    end();
+
+    begin();
+    upload_and_delete(bodies[0]);
+    scripted_before_commit(house.script, rival_uploads, bodies[1]);
+    ck_assert_int_eq(upload_small(house.study, bodies[0]), EVD_SIZE_LIMIT_EXCEEDED);
+    expect_finding(NULL);
+    end();
+}
+END_TEST
+
 /* Leaves the one chunk of "ijkl", beside the attached one of "abcdefgh". */
 static void refuse_stored_upload(void) {
     scripted_before_commit(house.script, rival_uploads, (char[]){"abcdefgh"});
@@ -260,6 +337,7 @@ START_TEST(verify_finds_changed_bytes_wrong_counts_and_lost_records) {
     begin();
     (void)upload(house.study, 0);
     scripted_before_commit(house.script, NULL, NULL);
+    sweep(1);
     struct evd_file_usage *usage = BEHIND_READ(&house, file_usage, house.project, &arena);
     usage->size_bytes++;
     BEHIND_REPLACE(&house, file_usage, usage);
@@ -288,7 +366,9 @@ END_TEST
 EVD_TEST_MAIN("commands: files", an_interrupted_upload_is_invisible_and_any_upload_of_its_bytes_continues_it,
               an_abandoned_upload_is_swept_after_an_hour,
               bytes_are_freed_with_their_last_file_and_a_half_swept_content_can_be_uploaded_again,
-              simultaneous_uploads_stay_within_the_limit, a_refused_upload_is_swept_within_seconds,
+              simultaneous_uploads_stay_within_the_limit, simultaneous_uploads_that_all_fit_do_not_conflict,
+              before_the_activation_every_upload_writes_the_total,
+              an_upload_of_deleted_bytes_and_a_rival_stay_within_the_limit, a_refused_upload_is_swept_within_seconds,
               the_sweep_spares_refused_bytes_that_another_upload_attaches,
               an_upload_that_the_sweep_overtakes_stores_its_bytes_again,
               a_refusal_leaves_the_chunks_of_another_upload_alone,

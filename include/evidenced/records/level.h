@@ -14,7 +14,8 @@ enum {
     EVD_RECORDS_LEVEL_FIRST = 1, /* a store that says nothing */
     /* 1 ignores claims and pools, 2 a study's position, 3 usageChange, 4 stored analyses, 5 strict blinding and the
      * newer settings of an analysis. */
-    EVD_LEVEL_DUE_WORK = 7, /* jobs store their checkpoints, a collection that level 6 does not know */
+    EVD_LEVEL_DUE_WORK = 7,         /* jobs store their checkpoints, a collection that level 6 does not know */
+    EVD_LEVEL_PARALLEL_UPLOADS = 7, /* an upload near the limit conflicts with those that do not write the total */
 
     EVD_RECORDS_LEVEL = 7, /* of this version */
     EVD_RECORDS_FLOOR = 6  /* the lowest level at which this version writes; never above the last release's level */

@@ -1,5 +1,5 @@
 /*
- * The job that subtracts deleted files from a project's use of space, and then frees the contents without
+ * The job that folds uploaded and deleted files into a project's use of space, and then frees the contents without
  * a file: those of deleted files and of abandoned or refused uploads.
  */
 #include "commands/support.h"

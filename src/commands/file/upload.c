@@ -3,11 +3,11 @@
  * attaches the content to the study. Until then nobody sees it, and any upload of the same bytes continues it.
  * Chunks that were stored before the call are compared with the body, and replaced if they are damaged.
  */
+#include "commands/file/usage.h"
 #include "commands/support.h"
 #include "evidenced/domain/studies/file.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/runtime/body.h"
-#include "evidenced/workflow/file.h"
 #include "evidenced/workflow/study_event.h"
 #include "evidenced/workflow/study_update.h"
 
@@ -32,8 +32,7 @@ struct part {
     const struct evd_study *study;
     const struct evd_study_file *attached; /* with the same bytes */
     const struct evd_file_content *content;
-    int64_t used_bytes;                 /* read for the first and the last part */
-    const struct evd_file_usage *usage; /* likewise; NULL: the project has none yet */
+    struct evd_upload_usage usage; /* read for the first and the last part */
     bool is_comparing, is_damaged;
     const struct evd_file_chunk *damaged;  /* NULL: it is missing */
     const struct evd_study_update *update; /* NULL until all chunks are stored and sound */
@@ -105,7 +104,8 @@ static void upload_read(struct evd_call *call) {
     if (has_content && call->precheck_bytes == 0) compare_chunks(call, upload, part);
     bool is_stored =
         has_content && !part->is_comparing && part->content->chunk_count == evd_file_chunk_total(part->content);
-    if (is_stored || call->parts.committed == 0) part->used_bytes = evd_file_usage_read(call, &part->usage);
+    if (is_stored || call->parts.committed == 0)
+        part->usage = evd_upload_usage_read(call, is_stored && part->content->file_count == 0);
     if (is_stored && evd_study_is_there(part->study))
         part->update = evd_study_updates_read(call, evd_workflow_read(call), &part->study, 1);
 }
@@ -117,7 +117,7 @@ static struct evd_outcome refuse_content(struct evd_call *call, enum evd_error_c
 }
 
 static struct evd_outcome refuse_size(struct evd_call *call, const struct part *part, int64_t size_bytes) {
-    int64_t used_bytes = part->used_bytes;
+    int64_t used_bytes = part->usage.used_bytes;
     bool is_counted = part->content != NULL && part->content->file_count > 0;
     if (is_counted || used_bytes + size_bytes <= call->file_limits.project_bytes) return evd_ok();
     return (struct evd_outcome){.code = EVD_SIZE_LIMIT_EXCEEDED,
@@ -159,6 +159,7 @@ static void upload_keep(struct evd_call *call) {
     if (call->parts.committed == 0 || part->content == NULL || part->content->file_count > 0) return;
     struct evd_file_content content = *part->content;
     content.sweep_at = call->now_ms + REFUSED_MS;
+    content.is_uploading = false;
     EVD_REPLACE_RECORD(call, file_content, &content);
 }
 
@@ -172,6 +173,7 @@ static void store_chunk(struct evd_call *call, const struct part *part, const st
     int64_t number = content.chunk_count++;
     struct evd_file_chunk chunk = evd_file_chunk_of(&content, number, body_chunk(call, &content, number));
     content.sweep_at = call->now_ms + ABANDONED_MS;
+    content.is_uploading = true;
     EVD_INSERT_RECORD(call, file_chunk, &chunk);
     EVD_PUT_RECORD(call, file_content, &content);
 }
@@ -184,17 +186,11 @@ static void repair_chunk(struct evd_call *call, const struct part *part, int64_t
     EVD_REPLACE_RECORD(call, file_content, &content);
 }
 
-/* Reads never conflict. Writing the total makes an upload that missed another one's commit check the limit again. */
-static void add_usage(struct evd_call *call, const struct part *part, int64_t size_bytes) {
-    struct evd_file_usage usage = {.base.id = call->ids.project};
-    if (part->usage != NULL) usage = *part->usage;
-    usage.size_bytes += size_bytes;
-    EVD_PUT_RECORD(call, file_usage, &usage);
-}
-
 static void add_file(struct evd_call *call, const struct part *part, struct evd_study_file *file) {
     struct evd_file_content content = *part->content;
-    if (content.file_count++ == 0) add_usage(call, part, content.size_bytes);
+    if (content.file_count == 0) evd_upload_usage_add(call, &part->usage, &content);
+    content.file_count++;
+    content.is_uploading = false;
     content.sweep_at = 0;
     file->uploaded_at = call->now_ms;
     part->update->study->file_count++;

@@ -53,6 +53,18 @@ static bool begins_with_markup(struct evd_text head) {
     return at < head.size_bytes && head.bytes[at] == '<';
 }
 
+bool evd_file_limit_has_room_for(int64_t limit_bytes, int64_t used_bytes,
+                                 const struct evd_file_content *const *unattached, size_t count) {
+    int64_t room_bytes = limit_bytes - used_bytes;
+    for (size_t i = 0; i < count && room_bytes >= 0; i++)
+        room_bytes -= unattached[i]->size_bytes;
+    return room_bytes >= 0;
+}
+
+bool evd_file_content_is_announced(const struct evd_file_content *content) {
+    return content->is_uploading && content->file_count == 0 && content->chunk_count == evd_file_chunk_total(content);
+}
+
 enum evd_file_format evd_file_format_of(struct evd_text bytes) {
     const struct evd_text head = {bytes.bytes, bytes.size_bytes < HEAD_BYTES ? bytes.size_bytes : HEAD_BYTES};
     for (size_t at = 0; at < head.size_bytes; at++)

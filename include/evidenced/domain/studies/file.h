@@ -22,6 +22,13 @@ int64_t evd_file_chunk_total(const struct evd_file_content *content);
 /** The size that a chunk must have. */
 size_t evd_file_chunk_bytes(const struct evd_file_content *content, int64_t number);
 
+/** Would the project stay within its limit even if all these contents, which have no file yet, were attached? */
+bool evd_file_limit_has_room_for(int64_t limit_bytes, int64_t used_bytes,
+                                 const struct evd_file_content *const *unattached, size_t count);
+
+/** May an upload attach this content without writing the project's total, if the limit has room? */
+bool evd_file_content_is_announced(const struct evd_file_content *content);
+
 enum evd_file_format { EVD_FILE_FORMAT_OTHER, EVD_FILE_FORMAT_PDF, EVD_FILE_FORMAT_WEB_PAGE };
 
 /** By the first KiB, anywhere in which PDF readers accept the header. */

@@ -139,6 +139,27 @@ START_TEST(the_names_that_publishers_give_tell_a_supplement_from_the_paper) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: files", the_names_that_publishers_give_tell_a_supplement_from_the_paper,
+START_TEST(the_limit_has_room_only_if_every_unattached_content_fits) {
+    const struct evd_file_content three = {.size_bytes = 3}, four = {.size_bytes = 4}, *both[] = {&three, &four};
+    ck_assert(evd_file_limit_has_room_for(10, 3, both, 2));
+    ck_assert(!evd_file_limit_has_room_for(10, 4, both, 2));
+    ck_assert(evd_file_limit_has_room_for(10, 4, both, 1));
+    ck_assert(!evd_file_limit_has_room_for(10, 11, NULL, 0));
+}
+END_TEST
+
+START_TEST(a_content_is_announced_once_an_upload_has_stored_all_of_it) {
+    struct evd_file_content content = {.size_bytes = 3, .chunk_bytes = 2, .chunk_count = 1, .is_uploading = true};
+    ck_assert(!evd_file_content_is_announced(&content));
+    content.chunk_count = 2;
+    ck_assert(evd_file_content_is_announced(&content));
+    content.is_uploading = false;
+    ck_assert(!evd_file_content_is_announced(&content));
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: files", the_limit_has_room_only_if_every_unattached_content_fits,
+              a_content_is_announced_once_an_upload_has_stored_all_of_it,
+              the_names_that_publishers_give_tell_a_supplement_from_the_paper,
               a_range_selects_bytes_and_an_invalid_one_the_whole_file, the_first_bytes_tell_a_pdf_from_a_web_page,
               a_file_matches_by_its_strongest_evidence_and_never_by_a_guess)
