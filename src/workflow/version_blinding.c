@@ -14,12 +14,41 @@ struct step {
     evd_uuid study, profile;
 };
 
-static void add_steps(struct evd_call *call, const struct evd_workflow *workflow, const struct evd_study *study,
+struct past_settings {
+    const struct evd_settings_version **items;
+    size_t count;
+};
+
+/* A stage with work cannot be deleted, so those of the cut are enough. */
+static struct past_settings read_past_settings(struct evd_call *call, evd_stamp cut) {
+    const struct evd_workflow *workflow = evd_workflow_at(call, cut);
+    size_t total = 0;
+    for (size_t i = 0; i < workflow->count; i++)
+        total += (size_t)workflow->stages[i].settings->seq;
+    struct past_settings past = {.items =
+                                     EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_settings_version *, total)};
+    size_t wanted = 0;
+    for (size_t i = 0; i < workflow->count; i++) {
+        const struct evd_settings_version *latest = workflow->stages[i].settings;
+        for (int64_t seq = 1; seq <= latest->seq; seq++) {
+            EVD_WANT(call, SETTINGS_VERSION, evd_settings_version_id(call->ids.project, latest->stage, seq),
+                     &past.items[wanted]);
+            if (++wanted % EVD_LIMIT_PAGE == 0) evd_reader_fetch(call);
+        }
+    }
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < total; i++)
+        if (past.items[i] != NULL) past.items[past.count++] = past.items[i];
+    return past;
+}
+
+static void add_steps(struct evd_call *call, struct past_settings settings, const struct evd_study *study,
                       evd_stamp cut, struct evd_buffer *steps) {
     const struct evd_canonical_summary *summary = evd_summary_of(study);
     for (size_t i = 0; i < summary->profiles.count; i++) {
         const struct step step = {.study = study->base.id, .profile = summary->profiles.items[i].profile};
-        if (evd_manuscript_reveals_votes(workflow, step.profile, evd_outcome_at(call, study, step.profile, cut)))
+        if (evd_manuscript_reveals_votes(settings.items, settings.count, step.profile,
+                                         evd_outcome_at(call, study, step.profile, cut)))
             evd_buffer_add(steps, &step, sizeof step);
     }
 }
@@ -32,10 +61,10 @@ static struct evd_text find_steps(struct evd_call *call, evd_stamp cut) {
     evd_arena_init_child(kept, attempt, EVD_LIMIT_CALL_ARENA_BYTES);
     struct evd_buffer steps;
     evd_buffer_init(&steps, kept, EVD_KIB);
-    const struct evd_workflow *workflow = evd_workflow_at(call, cut);
+    const struct past_settings settings = read_past_settings(call, cut);
     for (struct evd_batch batch = evd_batch_of(EVD_INDEX_all_studies); evd_batch_next(call, &batch);)
         for (size_t i = 0; i < batch.count; i++)
-            add_steps(call, workflow, batch.records[i], cut, &steps);
+            add_steps(call, settings, batch.records[i], cut, &steps);
     return evd_buffer_text(&steps);
 }
 

@@ -48,6 +48,19 @@ test('a version is hidden until the reader has voted, and her vote is independen
   assert.doesNotMatch((await get(ada, 'exports/decisions.csv?exposure=true')).text, /informed|unknown/);
 });
 
+test('a version stays hidden if the stage has lost its form since the vote', async () => {
+  for (const verdict of ['include', 'exclude'] as const) {
+    const { review, screening, ada, get, post } = await hiddenVote(daemon, verdict);
+    const { version } = await read(review, `/stages/${screening.stage}`);
+    await body(
+      review.admin.finish(`${screening.path}/settings`, { body: { baseVersion: version, clear: ['formId'] } }),
+    );
+    await settled(review);
+    const { id } = await post('versions', { name: 'Without the form' });
+    assert.equal((await get(ada, `versions/${id}/content`)).json?.reason, 'blinded');
+  }
+});
+
 test('asking for the study shows the version, and later votes do not hide it again', async () => {
   const { review, screening, study, ada, ben, version, get } = await hiddenVote(daemon, 'include');
   await body(ada.post(`${review.path}/disclosures`, { stage: screening.stage, study }));

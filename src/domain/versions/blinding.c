@@ -5,12 +5,12 @@ bool evd_version_may_be_hidden(const struct evd_membership *viewer, evd_uuid aut
            !evd_uuid_equal(viewer->investigator, author);
 }
 
-bool evd_manuscript_reveals_votes(const struct evd_workflow *workflow, evd_uuid profile,
+bool evd_manuscript_reveals_votes(const struct evd_settings_version *const *settings, size_t count, evd_uuid profile,
                                   const struct evd_screening_outcome *outcome) {
     if (outcome == NULL || outcome->final.value != EVD_SCREENING_PENDING) return false;
     if (outcome->inputs.count > 1) return true;
-    for (size_t i = 0; i < workflow->count; i++) {
-        const struct evd_settings_version *stage = workflow->stages[i].settings;
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_settings_version *stage = settings[i];
         bool has_priority = stage->order.value == EVD_ORDER_PRIORITY || stage->closure != NULL;
         if (evd_uuid_equal(stage->profile, profile) && (!evd_uuid_is_nil(stage->form) || has_priority)) return true;
     }

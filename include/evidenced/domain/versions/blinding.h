@@ -18,10 +18,12 @@ bool evd_version_may_be_hidden(const struct evd_membership *viewer, evd_uuid aut
  *
  *   the manuscript's     depends on them if
  *   agreement            the study has several votes
- *   amendments           a stage has both the profile and a form, whose first Save follows an Include
- *   priority screening   a stage of the profile is ordered by priority, or was closed
+ *   amendments           a stage has had both the profile and a form, whose first Save follows an Include
+ *   priority screening   a stage of the profile has been ordered by priority, or closed
+ *
+ * `settings` are all versions of all stages' settings up to the manuscript, because work outlasts a setting.
  */
-bool evd_manuscript_reveals_votes(const struct evd_workflow *workflow, evd_uuid profile,
+bool evd_manuscript_reveals_votes(const struct evd_settings_version *const *settings, size_t count, evd_uuid profile,
                                   const struct evd_screening_outcome *outcome);
 
 /** Refused, with the reason of evd_blinded. */

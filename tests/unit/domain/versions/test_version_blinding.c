@@ -33,13 +33,12 @@ START_TEST(a_manuscript_reveals_pending_votes_by_agreement_amendments_or_priorit
         {.stage = {.profile = profile, .closure = &closure}, .votes = 1, .reveals = true},
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        struct evd_stage_rules stage = {.settings = &rows[i].stage};
-        const struct evd_workflow workflow = {.stages = &stage, .count = 1};
+        const struct evd_settings_version later = {.profile = profile}, *settings[] = {&later, &rows[i].stage};
         struct evd_screening_outcome outcome = {.final.value = EVD_SCREENING_PENDING, .inputs.count = rows[i].votes};
-        ck_assert_msg(evd_manuscript_reveals_votes(&workflow, profile, &outcome) == rows[i].reveals, "row %zu", i);
+        ck_assert_msg(evd_manuscript_reveals_votes(settings, 2, profile, &outcome) == rows[i].reveals, "row %zu", i);
         outcome.final.value = EVD_SCREENING_CONFLICT;
-        ck_assert(!evd_manuscript_reveals_votes(&workflow, profile, &outcome));
-        ck_assert(!evd_manuscript_reveals_votes(&workflow, profile, NULL));
+        ck_assert(!evd_manuscript_reveals_votes(settings, 2, profile, &outcome));
+        ck_assert(!evd_manuscript_reveals_votes(settings, 2, profile, NULL));
     }
 }
 END_TEST
