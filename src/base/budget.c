@@ -9,8 +9,13 @@ static bool is_unlimited(const struct evd_budget_account *account) {
     return account == NULL || account->budget == NULL;
 }
 
+static size_t small_part(const struct evd_budget_account *account, size_t own_bytes) {
+    const size_t most_bytes = account->budget->limit_bytes / SMALL_DIVISOR;
+    return own_bytes < most_bytes ? own_bytes : most_bytes;
+}
+
 static bool is_large(const struct evd_budget_account *account, size_t own_bytes) {
-    return !account->is_urgent && own_bytes > account->budget->limit_bytes / SMALL_DIVISOR;
+    return !account->is_urgent && !account->is_never_large && own_bytes > small_part(account, own_bytes);
 }
 
 /* May the account hold own_bytes while the other accounts hold other_bytes? */
@@ -23,19 +28,30 @@ static bool fits(const struct evd_budget_account *account, size_t own_bytes, siz
 }
 
 static bool exceeds_share_of_person(const struct evd_budget_account *account, size_t own_bytes) {
-    if (account->person_bytes == NULL || account->is_admitted || !is_large(account, own_bytes)) return false;
-    return *account->person_bytes - account->held_bytes >= account->budget->limit_bytes / 4;
+    const struct evd_budget_person *person = account->person;
+    const size_t limit_bytes = account->budget->limit_bytes;
+    if (person == NULL || account->is_admitted || account->is_urgent || own_bytes <= EVD_BUDGET_GRANTED_BYTES)
+        return false;
+    if (person->small_bytes - small_part(account, account->held_bytes) >= limit_bytes / 8) return true;
+    return is_large(account, own_bytes) && person->held_bytes - account->held_bytes >= limit_bytes / 4;
+}
+
+/* Unsigned differences wrap, so this also subtracts. */
+static void charge_person(const struct evd_budget_account *account, size_t before_bytes) {
+    if (account->person == NULL) return;
+    account->person->held_bytes += account->held_bytes - before_bytes;
+    account->person->small_bytes += small_part(account, account->held_bytes) - small_part(account, before_bytes);
 }
 
 static void add_to_account(struct evd_budget_account *account, size_t size_bytes) {
     account->held_bytes += size_bytes;
-    if (account->person_bytes != NULL) *account->person_bytes += size_bytes;
+    charge_person(account, account->held_bytes - size_bytes);
 }
 
 void evd_budget_assign(struct evd_budget_account *account, size_t person_hash) {
-    if (is_unlimited(account) || account->person_bytes != NULL) return;
-    account->person_bytes = &account->budget->person_bytes[person_hash % EVD_BUDGET_PEOPLE];
-    *account->person_bytes += account->held_bytes;
+    if (is_unlimited(account) || account->person != NULL) return;
+    account->person = &account->budget->people[person_hash % EVD_BUDGET_PEOPLE];
+    charge_person(account, 0);
 }
 
 bool evd_budget_is_ample(const struct evd_budget_account *account) {
@@ -69,6 +85,6 @@ void evd_budget_release(struct evd_budget_account *account, size_t size_bytes) {
     assert(size_bytes <= account->held_bytes);
     account->budget->held_bytes -= size_bytes;
     account->held_bytes -= size_bytes;
-    if (account->person_bytes != NULL) *account->person_bytes -= size_bytes;
+    charge_person(account, account->held_bytes + size_bytes);
     if (account->held_bytes == 0) account->is_admitted = false;
 }

@@ -36,11 +36,15 @@ static struct evd_guard_refusal grow_in_spool(struct evd_http_body *body, size_t
 /* No limit per caller applies to a body that is still arriving, so such bodies must not fill the budget. */
 static struct evd_guard_refusal grow(struct evd_http_body *body, size_t capacity_bytes) {
     const size_t size_bytes = capacity_bytes - 1;
-    if (body->spool == NULL || size_bytes <= EVD_BUDGET_GRANTED_BYTES) return grow_on_heap(body, capacity_bytes);
+    if (body->spool == NULL) return grow_on_heap(body, capacity_bytes);
     if (size_bytes > EVD_HTTP_SPOOL_ABOVE_BYTES || body->spooled.bytes != NULL)
         return grow_in_spool(body, capacity_bytes);
-    if (!evd_budget_is_ample(body->account) && grow_in_spool(body, capacity_bytes).status == 0) return EVD_GUARD_PASS;
-    return grow_on_heap(body, capacity_bytes);
+    bool prefers_heap = size_bytes <= EVD_BUDGET_GRANTED_BYTES || evd_budget_is_ample(body->account);
+    if (!prefers_heap && grow_in_spool(body, capacity_bytes).status == 0) return EVD_GUARD_PASS;
+    const struct evd_guard_refusal refusal = grow_on_heap(body, capacity_bytes);
+    /* It may be a Save's, which is not known to be urgent yet. */
+    if (refusal.status != 0 && prefers_heap && grow_in_spool(body, capacity_bytes).status == 0) return EVD_GUARD_PASS;
+    return refusal;
 }
 
 struct evd_guard_refusal evd_http_body_reserve(struct evd_http_body *body, size_t size_bytes) {

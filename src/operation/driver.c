@@ -430,7 +430,7 @@ void evd_driver_figures(struct evd_driver *driver, struct evd_driver_figures *re
     lock(driver);
     for (const struct evd_running *each = driver->first; each != NULL; each = each->next) {
         figures.open++;
-        figures.stuck += each->is_stuck;
+        figures.stuck += each->is_stuck || each->lacks_memory;
         figures.stalled += each->is_stalled;
         figures.quarantined += each->is_quarantined;
     }

@@ -50,6 +50,7 @@ struct evd_running {
     struct evd_driven driven;
     enum evd_running_need need;
     unsigned memory_pauses; /* unlike the hand's, not reset by the steps that it repeats after one */
+    bool lacks_memory;      /* its step would not fit even alone */
     bool is_known;          /* its record was seen, so `driven.stand` says something */
     bool was_taken_over, is_stuck, is_stalled;
     bool is_quarantined;

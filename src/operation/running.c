@@ -112,10 +112,14 @@ static const struct evd_operation_plan *plan_of(const struct evd_driver *driver,
     return NULL;
 }
 
-static bool get_stuck(struct evd_running *running, enum evd_outcome_code code) {
+static void report_stuck(const struct evd_running *running, enum evd_outcome_code code) {
     const struct evd_driver_observer *observer = &running->hand.driver->options.observer;
-    running->is_stuck = true;
     if (observer->stuck != NULL) observer->stuck(observer->self, &running->driven, running->step.command, code);
+}
+
+static bool get_stuck(struct evd_running *running, enum evd_outcome_code code) {
+    running->is_stuck = true;
+    report_stuck(running, code);
     return false;
 }
 
@@ -133,6 +137,8 @@ static bool take_note(struct evd_running *running) {
     running->hand.is_background = seen->requested_at == 0;
     running->driven.plan = plan_of(running->hand.driver, seen->kind);
     if (running->driven.plan == NULL) return get_stuck(running, EVD_OK);
+    /* A phase may hold a fence or locks, so it must not wait behind downloads. */
+    running->hand.account.is_never_large = running->driven.plan->phases != NULL;
     if (running->need == EVD_RUNNING_NEEDS_TAKE_OVER && !running->hand.is_background) EVD_CRASH_POINT(TAKEN_OVER);
     running->was_taken_over = running->need == EVD_RUNNING_NEEDS_TAKE_OVER;
     if (is_new && observer->begun != NULL) observer->begun(observer->self, &running->driven, running->was_taken_over);
@@ -146,6 +152,7 @@ static bool go_on(struct evd_running *running) {
     if (running->need != EVD_RUNNING_NEEDS_STEP) return take_note(running);
     if (!running->hand.is_background) EVD_CRASH_POINT(STEP_ANSWERED);
     running->driven.stopped_by = EVD_OK;
+    running->lacks_memory = false;
     if (running->hand.call.replayed) /* it took effect before, so what it left is in the record only */
         running->need = EVD_RUNNING_NEEDS_LOOK;
     else
@@ -173,12 +180,23 @@ static bool is_missing(struct evd_running *running) {
     return false;
 }
 
+/* An import ends. A phase may be past its point of no return, so it is reported, and keeps trying to see a cancel. */
+static void note_lack_of_memory(struct evd_running *running) {
+    const struct evd_command *command = running->step.command; /* NULL: there was no memory to choose it */
+    if (running->need == EVD_RUNNING_NEEDS_STEP && (command == NULL || !command->of_service)) {
+        running->driven.stopped_by = EVD_OUT_OF_MEMORY;
+    } else if (!running->lacks_memory) {
+        running->lacks_memory = true;
+        report_stuck(running, EVD_OUT_OF_MEMORY);
+    }
+}
+
 /* What it kept may be half built, and operations that all kept theirs would wait for each other. A plan builds it
  * again, as it does after a takeover. */
 static bool wait_for_memory(struct evd_running *running) {
     running->driven.memory = NULL;
     evd_arena_done(&running->driven.arena);
-    if (running->hand.account.refusal == EVD_BUDGET_TOO_SMALL) return get_stuck(running, EVD_OUT_OF_MEMORY);
+    if (running->hand.account.refusal == EVD_BUDGET_TOO_SMALL) note_lack_of_memory(running);
     running->hand.due_ms = now_ms(running->hand.driver) + evd_backoff_ms(running->memory_pauses++);
     return false;
 }

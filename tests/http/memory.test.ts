@@ -6,7 +6,8 @@ import { buffer } from 'node:stream/consumers';
 import { test } from 'node:test';
 import { Caller, newKey } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
-import { Review } from './support/review.js';
+import { edit, settled } from './support/publishing.js';
+import { questions, Review } from './support/review.js';
 import { body } from './support/screening.js';
 
 const MIB = 1 << 20;
@@ -48,6 +49,12 @@ function beginUpload(review: Review, bytes: number, open: ClientRequest[]): Prom
   );
 }
 
+/** Small bodies stay in memory. */
+async function fill(review: Review, bytes: number, open: ClientRequest[]): Promise<void> {
+  while ((await metric(review.daemon, 'used_bytes')) < bytes)
+    for (let i = 0; i < 10; i++) assert.equal(await beginUpload(review, MIB / 16, open), undefined);
+}
+
 test(
   "an unfinished download holds only its page, and counts against its caller's limit",
   { timeout: 120_000 },
@@ -83,18 +90,20 @@ test('a full budget refuses large work until there is room, and takes Saves', { 
   const reviewer = await review.member('reviewer');
   const zip = `${review.path}/exports/review.zip`;
   const open: ClientRequest[] = [];
-  let refusal: IncomingMessage | undefined;
   assert.equal(await metric(daemon, 'budget_bytes'), 32 * MIB);
 
   for (let i = 0; i < 40; i++) assert.equal(await beginUpload(review, MIB, open), undefined);
   assert.equal((await review.admin.get(zip)).status, 200, 'large bodies wait on disk');
 
-  while (refusal === undefined && open.length < 500) refusal = await beginUpload(review, MIB / 16, open);
-  assert.equal(refusal?.statusCode, 429);
+  await fill(review, 28 * MIB, open);
   const { status, headers, problem } = await review.admin.get(zip);
   assert.deepEqual([status, headers.get('retry-after'), problem.retryable], [429, '1', true]);
   assert.match(problem.detail, /memory is taken by other large requests/);
   assert.equal((await reviewer.post(`${review.session()}/save`, review.body({ participants: 44 }))).status, 200);
+  const padded = JSON.stringify(review.body({ participants: 45 })).padEnd(60_000);
+  const second = await review.member('reviewer');
+  const save = { text: padded, headers: { 'Content-Type': 'application/json' } };
+  assert.equal((await second.ask('POST', `${review.session()}/save`, save)).status, 200);
   assert.ok((await metric(daemon, 'refusals_total')) >= 2);
 
   for (const upload of open) upload.destroy();
@@ -112,4 +121,36 @@ test('work that would not fit alone names the option', async (t) => {
   while (reply.status === 429); // a job held the last few bytes
   assert.equal(reply.problem.outcome, 'OutOfMemory');
   assert.match(reply.problem.detail, /raise memory-mib/);
+});
+
+test('an import that would not fit alone is refused, and the next one runs', async (t) => {
+  const daemon = await Daemon.start({ 'memory-mib': '128' });
+  t.after(() => daemon.done());
+  const review = await Review.create(daemon);
+  const importRows = async (rows: string[]) => {
+    const file = { text: ['title,doi,pmid', ...rows].join('\n'), headers: { 'Content-Type': 'text/csv' } };
+    const { id } = await body(review.admin.ask('POST', `${review.path}/imports`, file));
+    await settled(review);
+    return body(review.admin.get(`${review.path}/operations/${id}`));
+  };
+  const large = await importRows(Array.from({ length: 60_000 }, (_, i) => `Trial ${i},10.1000/${i},${i + 1}`));
+  assert.deepEqual([large.status, large.refusal], ['refused', 'OutOfMemory']);
+  assert.equal((await importRows(['A small one,,'])).status, 'succeeded');
+});
+
+test('a publication ends while large work must wait', { timeout: 120_000 }, async (t) => {
+  const daemon = await Daemon.start({ ...PATIENT, 'memory-mib': '128' });
+  t.after(() => daemon.done());
+  const review = await Review.ready(daemon, 120);
+  const reviewer = await review.member('reviewer');
+  for (const study of review.studies)
+    await body(reviewer.post(`${review.session(study)}/save`, review.body({ randomised: true, participants: 4 })));
+  const baseVersion = await edit(review, [...questions, { id: 'funding', label: 'Funding', kind: 'text' }]);
+  const open: ClientRequest[] = [];
+  await fill(review, 17 * MIB, open);
+
+  const { id } = await body(review.admin.post(`${review.path}/forms/${review.form}/publications`, { baseVersion }));
+  await settled(review);
+  assert.equal((await body(review.admin.get(`${review.path}/operations/${id}`))).status, 'succeeded');
+  for (const upload of open) upload.destroy();
 });

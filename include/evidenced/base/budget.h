@@ -5,10 +5,11 @@
  *
  *   1/2   for work that becomes large, which is more than 1/128 of the budget
  *   3/4   for large work that was admitted
- *   7/8   for small work
+ *   7/8   for small work, and for the steps of operations that reviewers may be waiting for
  *   all   for urgent work, such as a Save
  *
- * A person who holds 1/4 can start no more large work, which leaves room for other people's.
+ * A person who holds 1/4 can start no more large work. One who holds 1/8 in small amounts can start no more small
+ * work either, unless it is urgent. That leaves room for other people's.
  *
  * The budget is thread-safe. An account belongs to one thread at a time. Nothing here waits.
  */
@@ -26,10 +27,15 @@ enum { EVD_BUDGET_GRANTED_BYTES = 64 * 1024 };
 
 enum { EVD_BUDGET_PEOPLE = 1024 };
 
+struct evd_budget_person {
+    _Atomic size_t held_bytes;
+    _Atomic size_t small_bytes; /* of each account, as much as small work may hold */
+};
+
 struct evd_budget {
     size_t limit_bytes;
     _Atomic size_t held_bytes;
-    _Atomic size_t person_bytes[EVD_BUDGET_PEOPLE]; /* by a hash: two people rarely share a quarter */
+    struct evd_budget_person people[EVD_BUDGET_PEOPLE]; /* by a hash: two people rarely share a quarter */
     _Atomic uint64_t refusals;
 };
 
@@ -42,8 +48,9 @@ enum evd_budget_refusal {
 struct evd_budget_account {
     struct evd_budget *budget; /* borrowed; NULL: there is no limit. All other members start as zero */
     size_t held_bytes;
-    _Atomic size_t *person_bytes; /* NULL: it is nobody's */
+    struct evd_budget_person *person; /* NULL: it is nobody's */
     bool is_urgent;
+    bool is_never_large;             /* it has the ceiling of small work */
     bool is_admitted;                /* as large work, until it holds nothing */
     enum evd_budget_refusal refusal; /* the latest; its reader clears it */
 };

@@ -66,6 +66,7 @@ export async function crowd(review: Review, importedStudies: number): Promise<nu
   ]).finally(() => (isOver = true));
   const [[downloads], timesMs] = await Promise.all([work, saveUntil(review, study, () => isOver)]);
   const pages = downloads.filter(({ statusCode }) => statusCode === 200);
+  assert.ok(pages.length >= IMPORTS, `only ${pages.length} downloads began`);
   console.log(`crowd: ${pages.length} pages of ${pages[0]?.headers['content-length']} bytes, ${timesMs.length} Saves`);
   for (const download of downloads) download.destroy();
   return timesMs;

@@ -63,6 +63,27 @@ START_TEST(a_person_who_holds_a_quarter_leaves_large_work_to_others) {
 }
 END_TEST
 
+START_TEST(a_person_who_holds_an_eighth_in_small_amounts_gets_only_urgent_work) {
+    struct evd_budget budget = {.limit_bytes = 1024 * EVD_MIB};
+    struct evd_budget_account unread[128], next = {.budget = &budget}, colleague = next;
+    for (size_t i = 0; i < 128; i++) {
+        unread[i] = next;
+        evd_budget_assign(&unread[i], 1);
+        ck_assert(evd_budget_take(&unread[i], EVD_MIB));
+    }
+    evd_budget_assign(&next, 1);
+    evd_budget_assign(&colleague, 2);
+    ck_assert(!evd_budget_take(&next, EVD_MIB));
+    ck_assert_int_eq(next.refusal, EVD_BUDGET_BUSY);
+    ck_assert(evd_budget_take(&colleague, 100 * EVD_MIB));
+    next.is_urgent = true;
+    ck_assert(evd_budget_take(&next, EVD_MIB));
+    next.is_urgent = false;
+    evd_budget_release(&unread[0], EVD_MIB);
+    ck_assert(evd_budget_take(&next, EVD_MIB));
+}
+END_TEST
+
 START_TEST(a_full_budget_leaves_enough_to_refuse_a_request) {
     struct evd_budget budget = {.limit_bytes = EVD_MIB, .held_bytes = EVD_MIB};
     struct evd_budget_account account = {.budget = &budget};
@@ -94,6 +115,6 @@ START_TEST(a_child_arena_uses_the_account_and_the_escape_of_its_owner) {
 END_TEST
 
 EVD_TEST_MAIN("base: budget", a_person_who_holds_a_quarter_leaves_large_work_to_others,
-              each_kind_of_work_has_its_ceiling, large_work_stays_admitted_until_it_holds_nothing,
-              a_full_budget_leaves_enough_to_refuse_a_request,
+              a_person_who_holds_an_eighth_in_small_amounts_gets_only_urgent_work, each_kind_of_work_has_its_ceiling,
+              large_work_stays_admitted_until_it_holds_nothing, a_full_budget_leaves_enough_to_refuse_a_request,
               a_child_arena_uses_the_account_and_the_escape_of_its_owner)
