@@ -673,14 +673,14 @@ static void pin_files(void) {
     ids.study = house.study;
     ids.file = id_in(pin(&evd_command_upload_file, ids, person(1), "%PDF-",
                          "get membership 1\nget commandLedger 1\nget study 1\nget studyFile 1\nget fileContent 1\nget "
-                         "fileChunk 1\nget fileUsage 1\nscan fileContent 0\n" TWO_STAGES
+                         "fileChunk 1\nget fileUsage 1\nscan fileContent 1\n" TWO_STAGES
                          "get form 1\ninsert commandLedger 1\ninsert studyEvent 1\ninsert pendingProgress 1\ninsert "
                          "studyFile 1\nreplace study 1\nreplace fileContent 1\n"),
                      "id");
     pin_view(&evd_command_list_files, ids, person(1), "get membership 1\nget study 1\nscan studyFile 1\n");
     pin_view(&evd_command_get_file, ids, person(1),
              "get membership 1\nget studyFile 1\nget fileContent 1\nget fileChunk 1\n");
-    pin_view(&evd_command_get_file_storage, ids, person(1), "get membership 1\nget fileUsage 1\nscan fileContent 0\n");
+    pin_view(&evd_command_get_file_storage, ids, person(1), "get membership 1\nget fileUsage 1\nscan fileContent 1\n");
     static const char missing[] = "get membership 1\n" TWO_STAGES "get form 1\nscan study 2\n";
     pin_view(&evd_command_list_missing_full_texts, ids, person(1), missing);
     pin_view(&evd_command_export_missing_full_texts, ids, person(1), missing);

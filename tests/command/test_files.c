@@ -214,7 +214,7 @@ START_TEST(simultaneous_uploads_that_all_fit_do_not_conflict) {
     attaching_commits = 0;
     scripted_before_commit(house.script, rival_uploads_once, (char[]){"abcde"});
     ck_assert_int_eq(upload_small(house.study, "fghij"), EVD_OK);
-    ck_assert_uint_eq(attaching_commits, 2);
+    ck_assert_uint_eq(attaching_commits, 1); /* no retry; the rival commits inside the hook, unseen by it */
     ck_assert_int_eq(upload_small(house.study, "k"), EVD_SIZE_LIMIT_EXCEEDED);
     expect_finding(NULL);
 

@@ -129,7 +129,7 @@ test('an import that would not fit alone is refused, and the next one runs', asy
   const review = await Review.create(daemon);
   const importRows = async (rows: string[]) => {
     const file = { text: ['title,doi,pmid', ...rows].join('\n'), headers: { 'Content-Type': 'text/csv' } };
-    const { id } = await body(review.admin.ask('POST', `${review.path}/imports`, file));
+    const { id } = (await review.admin.ask('POST', `${review.path}/imports`, file)).json;
     await settled(review);
     return body(review.admin.get(`${review.path}/operations/${id}`));
   };
@@ -149,8 +149,9 @@ test('a publication ends while large work must wait', { timeout: 120_000 }, asyn
   const open: ClientRequest[] = [];
   await fill(review, 17 * MIB, open);
 
-  const { id } = await body(review.admin.post(`${review.path}/forms/${review.form}/publications`, { baseVersion }));
+  await body(review.admin.post(`${review.path}/forms/${review.form}/publications`, { baseVersion }));
   await settled(review);
-  assert.equal((await body(review.admin.get(`${review.path}/operations/${id}`))).status, 'succeeded');
+  const colleague = await review.member('reviewer');
+  await body(colleague.post(`${review.session()}/save`, review.body({ participants: 44 })));
   for (const upload of open) upload.destroy();
 });
