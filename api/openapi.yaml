@@ -32736,10 +32736,11 @@ paths:
       operationId: confirmAccess
       tags:
         - Server
-      summary: Let people in again after a restore
+      summary: Confirm access after a restore
       description: |-
-        Only over the control socket. A restore that cannot tell who lost access after the backup gives everybody but the operator
-        `StoreUnavailable`. First repeat those changes. This call then ends the hold on every daemon.
+        Only over the control socket. A restore that cannot tell who lost access after the backup raises an alert. With
+        `--hold-access`, it also gives everybody but the operator `StoreUnavailable`. First repeat those changes. This call then ends the
+        alert and the hold on every daemon.
       parameters: []
       responses:
         "200":
@@ -32755,6 +32756,7 @@ paths:
                 $ref: "#/components/schemas/AccessConfirmation"
               example:
                 wasHeld: true
+                wasUnconfirmed: true
         "400":
           $ref: "#/components/responses/Malformed"
         "401":
@@ -32903,13 +32905,17 @@ components:
           description: When it was accepted.
     AccessConfirmation:
       type: object
-      description: The end of a hold on access.
+      description: What a confirmation of access has ended.
       required:
         - wasHeld
+        - wasUnconfirmed
       properties:
         wasHeld:
           type: boolean
           description: False if people could get in already.
+        wasUnconfirmed:
+          type: boolean
+          description: False if no restore needed a confirmation.
     AccessView:
       type: object
       description: Ways into the caller's account besides their browsers.
