@@ -3,6 +3,8 @@
  */
 #include "disk_suite.h"
 
+#include "evidenced/store/level.h"
+
 #include <glob.h>
 #include <pthread.h>
 #include <sched.h>
@@ -20,6 +22,23 @@ START_TEST(a_failed_sync_poisons_and_the_commit_that_landed_is_ok) {
     ck_assert_int_eq(WRITE(inserting(thing_key(4), IMAGE(.rank = 4))), EVD_STORE_OK);
     ck_assert_uint_eq(ranks_found(), 4);
     expect_after_restart((const unsigned[]){1, 2, 3, 4}, 4);
+}
+END_TEST
+
+START_TEST(after_a_failed_raise_the_format_is_that_on_the_disk) {
+    for (int has_landed = 0; has_landed < 2; has_landed++) {
+        disk_setup();
+        log_only();
+        const int level = evd_store_format_level(store);
+        struct evd_txn *txn = begin();
+        disk_fails(has_landed ? FAULTFS_SYNC : FAULTFS_WRITE, 0, 1, EIO);
+        ck_assert_int_eq(evd_store_raise_format(store, level + 1).status, EVD_STORE_UNAVAILABLE);
+        evd_txn_close(txn);
+        ck_assert_int_eq(WRITE(inserting(thing_key(1), IMAGE(.rank = 1))), EVD_STORE_OK);
+        ck_assert_int_eq(evd_store_format_level(store), level + has_landed);
+        expect_after_restart((const unsigned[]){1}, 1);
+        memset(&disk, 0, sizeof disk);
+    }
 }
 END_TEST
 
@@ -297,6 +316,7 @@ START_TEST(threads_lose_and_double_nothing_while_writes_fail) {
 END_TEST
 
 EVD_TEST_MAIN("store: disk faults", a_failed_sync_poisons_and_the_commit_that_landed_is_ok,
+              after_a_failed_raise_the_format_is_that_on_the_disk,
               a_failed_write_poisons_and_the_commit_that_did_not_land_conflicts,
               every_kind_of_write_is_resolved_by_what_it_left, a_swap_that_did_not_land_conflicts_or_is_done_again,
               while_the_disk_is_broken_the_gate_is_closed_and_the_fate_unknown,

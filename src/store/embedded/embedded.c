@@ -190,13 +190,6 @@ static bool open_database(struct evd_embedded *store, bool leaves_out_damaged,
     return false;
 }
 
-static bool read_format(struct evd_embedded *store, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
-    int format = 0;
-    if (!evd_database_read_format(&store->database, store->directory, &format, ret_error)) return false;
-    store->format = format;
-    return true;
-}
-
 static bool embedded_start(struct evd_embedded *store, const struct evd_embedded_options *options,
                            char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
     if (mkdir(store->directory, 0700) != 0 && errno != EEXIST)
@@ -214,7 +207,7 @@ static bool embedded_start(struct evd_embedded *store, const struct evd_embedded
     if (!open_database(store, options->leaves_out_damaged, ret_error)) return false;
     char inventory[PATH_MAX]; /* opening has changed the files of what was a backup */
     if (evd_path_join(store->directory, EVD_INVENTORY_NAME, inventory)) (void)unlink(inventory);
-    if (read_format(store, ret_error) && evd_files_migrate(store, options, ret_error) &&
+    if (evd_embedded_read_format(store, ret_error) && evd_files_migrate(store, options, ret_error) &&
         evd_indexes_backfill(store, options, ret_error) && start_threads(store, ret_error))
         return true;
     evd_database_close(&store->database);

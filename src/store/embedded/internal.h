@@ -393,6 +393,8 @@ struct evd_store_result evd_embedded_find_projects(struct evd_txn *base, const s
                                                    struct evd_project_ids *found);
 struct evd_store_result evd_embedded_commit(struct evd_txn *txn, const struct evd_write *writes, size_t count);
 struct evd_store_result evd_embedded_commit_again(struct evd_txn *txn, int64_t deadline_ms);
+/** After each opening, because a raise that failed may be in the log. False as for open. */
+bool evd_embedded_read_format(struct evd_embedded *store, char ret_error[EVD_EMBEDDED_ERROR_BYTES]);
 int evd_embedded_format_level(struct evd_store *base);
 struct evd_store_result evd_embedded_raise_format(struct evd_store *base, int level);
 

@@ -3,6 +3,13 @@
 
 #include <assert.h>
 
+bool evd_embedded_read_format(struct evd_embedded *store, char ret_error[EVD_EMBEDDED_ERROR_BYTES]) {
+    int format = 0;
+    if (!evd_database_read_format(&store->database, store->directory, &format, ret_error)) return false;
+    store->format = format;
+    return true;
+}
+
 int evd_embedded_format_level(struct evd_store *base) {
     return ((struct evd_embedded *)base)->format - EVD_EMBEDDED_FORMAT_ABOVE_LEVEL;
 }

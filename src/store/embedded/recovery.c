@@ -75,6 +75,7 @@ static bool reopen(struct evd_embedded *store, char ret_error[EVD_EMBEDDED_ERROR
     bool is_open = is_full ? evd_database_open_on_full_disk(database, &store->options, store->directory, ret_error)
                            : evd_database_open(database, &store->options, store->directory, false, ret_error) &&
                                  evd_database_flush(database, ret_error);
+    is_open = is_open && evd_embedded_read_format(store, ret_error);
     if (is_open && resolve(store)) return true;
     if (is_open)
         (void)EVD_REFUSE(ret_error, "%s",
