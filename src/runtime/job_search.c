@@ -129,13 +129,20 @@ static int64_t usable_since_ms(struct evd_job_progress progress, evd_uuid genera
     return evd_uuid_equal(progress.generation, generation) && progress.since_ms <= now_ms ? progress.since_ms : 0;
 }
 
+/* Stamps do not order checkpoints. One that was stored under a wrong date must not stop catch-ups with ClockDrift. */
+static const struct evd_job_checkpoint *read_checkpoint(struct evd_call *call, const struct evd_job *job) {
+    const struct evd_job_checkpoint *stored;
+    EVD_WANT(call, JOB_CHECKPOINT, checkpoint_id(job), &stored);
+    evd_reader_fetch(call);
+    call->reads->largest = 0;
+    return stored;
+}
+
 static void plan_read(struct evd_call *call) {
     const struct evd_job_history *history = call->request;
     struct evd_catch_up_plan *plan = EVD_CALL_STATE(call, evd_catch_up_plan);
-    const struct evd_job_checkpoint *stored;
-    EVD_WANT(call, JOB_CHECKPOINT, checkpoint_id(history->job), &stored);
     const evd_uuid generation = history->job->generation == NULL ? evd_uuid_nil() : history->job->generation(call);
-    evd_reader_fetch(call);
+    const struct evd_job_checkpoint *stored = read_checkpoint(call, history->job);
     struct evd_job_progress shared = {0};
     if (stored != NULL) shared = (struct evd_job_progress){.generation = stored->generation, .since_ms = stored->since};
     int64_t own_ms = usable_since_ms(history->known, generation, call->now_ms);
@@ -152,20 +159,20 @@ const struct evd_command evd_plan_catch_up = {EVD_JOB_COMMAND("PlanCatchUp"), .r
 
 static void store_read(struct evd_call *call) {
     const struct evd_job_history *history = call->request;
-    EVD_WANT(call, JOB_CHECKPOINT, checkpoint_id(history->job), &call->state);
+    const struct evd_job_checkpoint *stored = read_checkpoint(call, history->job);
+    const struct evd_job_checkpoint fresh = {.base.id = checkpoint_id(history->job)};
+    call->state = EVD_CHANGE(call, job_checkpoint, stored == NULL ? &fresh : stored);
 }
 
 /* Overwriting another daemon's later checkpoint only makes the next catch-up longer. */
 static void store_derive(struct evd_call *call) {
     const struct evd_job_history *history = call->request;
-    const struct evd_job_checkpoint *stored = call->state;
-    struct evd_job_checkpoint checkpoint = {.base.id = checkpoint_id(history->job)};
+    struct evd_job_checkpoint *checkpoint = call->state;
     assert(evd_call_level(call) >= EVD_LEVEL_DUE_WORK);
-    if (stored != NULL) checkpoint = *stored;
-    checkpoint.job = evd_text_from(history->job->command->name);
-    checkpoint.generation = history->known.generation;
-    checkpoint.since = history->known.since_ms;
-    EVD_PUT_RECORD(call, job_checkpoint, &checkpoint);
+    checkpoint->job = evd_text_from(history->job->command->name);
+    checkpoint->generation = history->known.generation;
+    checkpoint->since = history->known.since_ms;
+    EVD_PUT_RECORD(call, job_checkpoint, checkpoint);
 }
 
 const struct evd_command evd_store_job_checkpoint = {EVD_JOB_COMMAND("StoreJobCheckpoint"), .read = store_read,

@@ -84,8 +84,8 @@ static void begin(int level) {
     open_driver();
 }
 
-/* Until every checkpoint lies beyond all that was done. */
-static void fall_asleep(void) {
+/* Afterwards every checkpoint is later than all changes. */
+static void pass_idle_hours(void) {
     for (int hour = 0; hour < 3; hour++) {
         run_for(5);
         advance(HOUR_MS);
@@ -331,7 +331,7 @@ static void expect_all_work_done(int level, void (*meanwhile)(const struct kind 
     for (const struct kind *kind = kinds; kind < kinds + sizeof kinds / sizeof *kinds; kind++) {
         begin(level);
         kind->prepare();
-        fall_asleep();
+        pass_idle_hours();
         kind->make();
         ck_assert_msg(!is_done(kind), "%s is done too early", kind->name);
         advance(kind->due_in_ms);
@@ -388,7 +388,7 @@ END_TEST
 START_TEST(a_new_list_of_retractions_reaches_dormant_projects_at_once) {
     begin(EVD_RECORDS_LEVEL);
     furnish_with_listed_study();
-    fall_asleep();
+    pass_idle_hours();
     load_list_on(&worker);
     run_for(3);
     ck_assert(is_marked());
@@ -408,7 +408,7 @@ START_TEST(a_checkpoint_waits_for_a_visit_that_is_blocked) {
     furnish_with_list();
     add_listed_study();
     set_lock(&(struct evd_bulk_lock){.operation = command_id(1), .since = 1});
-    fall_asleep();
+    pass_idle_hours();
     ck_assert(!is_marked());
     set_lock(NULL); /* keeps the study's stamp */
     restart_worker();
@@ -418,22 +418,32 @@ START_TEST(a_checkpoint_waits_for_a_visit_that_is_blocked) {
 }
 END_TEST
 
-START_TEST(a_checkpoint_from_the_future_is_ignored) {
-    begin(EVD_RECORDS_LEVEL);
-    furnish();
-    fall_asleep();
+static struct evd_job_checkpoint *fold_checkpoint(void) {
     const evd_uuid project = writer.project;
     const struct evd_text job = evd_text_from(evd_job_fold_statistics.command->name);
     writer.project = evd_uuid_nil();
     struct evd_job_checkpoint *checkpoint =
         BEHIND_READ(&writer, job_checkpoint, evd_uuid_derive("jobCheckpoint", &job, 1), &arena);
-    checkpoint->since += 365 * (int64_t)DAY_MS;
-    BEHIND_REPLACE(&writer, job_checkpoint, checkpoint);
     writer.project = project;
+    return checkpoint;
+}
+
+START_TEST(a_checkpoint_that_was_stored_under_a_future_date_is_ignored_and_replaced) {
+    const int64_t year_ms = 365 * (int64_t)DAY_MS;
+    begin(EVD_RECORDS_LEVEL);
+    furnish();
+    run_for(5);
+    worker.clock.wall_ms += year_ms;
+    restart_worker();
+    run_for(5);
+    worker.clock.wall_ms -= year_ms;
+    ck_assert_int_gt(fold_checkpoint()->since, worker.clock.wall_ms);
+
     ask_for_recount();
     restart_worker();
     run_for(5);
     ck_assert(is_recounted());
+    ck_assert_int_lt(fold_checkpoint()->since, worker.clock.wall_ms);
     end();
 }
 END_TEST
@@ -515,7 +525,7 @@ static void measure(unsigned projects, struct cost ret_costs[3]) {
     house_know(&worker, &writer);
     for (unsigned i = 1; i < projects; i++)
         (void)add_project(&writer);
-    fall_asleep();
+    pass_idle_hours();
     ret_costs[0] = cost_of(idle);
     ret_costs[1] = cost_of(start_up);
     ret_costs[2] = cost_of(save);
@@ -559,7 +569,7 @@ static uint64_t indexed_records(void) {
 START_TEST(a_searched_project_is_indexed_first_and_a_dormant_one_never) {
     begin(EVD_RECORDS_LEVEL);
     const evd_uuid searched = add_project(&writer), dormant = add_project(&writer);
-    fall_asleep();
+    pass_idle_hours();
     ck_assert_uint_eq(indexed.count, 0);
     for (int i = 0; i < 3; i++)
         (void)add_project(&worker);
@@ -578,7 +588,8 @@ EVD_TEST_MAIN("operation: due work", work_is_done_after_a_crash,
               work_is_done_without_news_of_it_and_no_checkpoint_is_stored_before_activation,
               work_from_before_the_activation_is_done_after_it,
               a_new_list_of_retractions_reaches_dormant_projects_at_once,
-              a_checkpoint_waits_for_a_visit_that_is_blocked, a_checkpoint_from_the_future_is_ignored,
+              a_checkpoint_waits_for_a_visit_that_is_blocked,
+              a_checkpoint_that_was_stored_under_a_future_date_is_ignored_and_replaced,
               a_damaged_index_hides_no_project, work_is_found_in_more_projects_than_a_page_holds,
               idling_starting_and_saving_cost_the_same_beside_any_number_of_projects,
               a_searched_project_is_indexed_first_and_a_dormant_one_never)

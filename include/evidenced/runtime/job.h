@@ -6,7 +6,7 @@
  * No job polls projects. It declares how the driver finds those that have work:
  *
  *   due          The work has an entry in a sparse index, which each round searches across projects. Prefer this: it
- *                rests on the store alone, whoever wrote the entry.
+ *                depends only on the store, so it also finds entries that another daemon or an older release wrote.
  *   follows      A commit may have made work. Each round visits the projects that this daemon has changed since.
  *   catches_up   That memory ends with the daemon. So at start-up, when another daemon ends, and every hour, the job
  *                visits the projects whose studies, definitions or audit log have changed since its stored checkpoint.
