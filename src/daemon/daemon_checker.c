@@ -12,12 +12,20 @@
 #include "evidenced/metrics/integrity.h"
 #include "evidenced/metrics/retractions.h"
 
-enum { ROUND_MS = 60000, RETRY_MS = 1000, START_WAIT_MS = 5000, PROGRESS_MS = 10000, REST_EVERY_MS = 20 };
+enum {
+    ACCESS_MS = 5000,
+    ROUND_MS = 60000,
+    RETRY_MS = 1000,
+    START_WAIT_MS = 5000,
+    PROGRESS_MS = 10000,
+    REST_EVERY_MS = 20
+};
 
 struct evd_checker {
     const struct evd_daemon *daemon;
     struct evd_check_schedule schedule;
     int64_t listed_ms, pages; /* of the last round that found nothing to watch; 0 pages otherwise */
+    int64_t access_due_ms;
     pthread_t thread;
     pthread_mutex_t mutex;
     pthread_cond_t changed;
@@ -35,6 +43,28 @@ static void set_flag(struct evd_checker *checker, atomic_bool *flag) {
     *flag = true;
     (void)pthread_cond_broadcast(&checker->changed);
     (void)pthread_mutex_unlock(&checker->mutex);
+}
+
+/* Any daemon may have taken the confirmation. Every loop of this thread calls this, because a round can take hours. */
+static void measure_access_if_due(struct evd_checker *checker) {
+    const struct evd_daemon *daemon = checker->daemon;
+    struct evd_access_log_state state = {0};
+    int64_t now_ms = evd_clock_monotonic_ms(daemon->clock);
+    if (now_ms < checker->access_due_ms) return;
+    checker->access_due_ms = now_ms + ACCESS_MS;
+    if (evd_daemon_call(daemon->runtime, &evd_get_access_check, evd_uuid_nil(), &state) != EVD_OK) return;
+    evd_figures_integrity(daemon->figures)->is_access_held = state.is_held;
+    evd_figures_integrity(daemon->figures)->is_access_open_unconfirmed = state.is_open_unconfirmed;
+}
+
+static void pause_between_rounds(struct evd_checker *checker, int64_t pause_ms) {
+    const struct evd_clock *clock = checker->daemon->clock;
+    int64_t now_ms = evd_clock_monotonic_ms(clock);
+    for (const int64_t end_ms = now_ms + pause_ms; now_ms < end_ms && !checker->stopping;) {
+        measure_access_if_due(checker);
+        await_flag(checker, &checker->stopping, end_ms - now_ms < ACCESS_MS ? end_ms - now_ms : ACCESS_MS);
+        now_ms = evd_clock_monotonic_ms(clock);
+    }
 }
 
 static void log_check(const struct evd_checker *checker, const char *event, evd_uuid project,
@@ -56,6 +86,7 @@ static int64_t verify(struct evd_checker *checker, evd_uuid project, struct evd_
     do {
         code = evd_daemon_call_run(&own, daemon->runtime);
         pages++;
+        measure_access_if_due(checker);
         int64_t now_ms = evd_clock_monotonic_ms(daemon->clock);
         if (now_ms - logged_ms >= PROGRESS_MS) {
             log_check(checker, "integrity-checking", project, run, pages);
@@ -96,14 +127,6 @@ static void measure_retraction_list(const struct evd_daemon *daemon) {
     evd_figures_retractions(daemon->figures)->loaded_at_ms = list.loaded_at;
 }
 
-/* Any daemon may have taken the confirmation. */
-static void measure_access(const struct evd_daemon *daemon) {
-    struct evd_access_log_state state = {0};
-    if (evd_daemon_call(daemon->runtime, &evd_get_access_check, evd_uuid_nil(), &state) != EVD_OK) return;
-    evd_figures_integrity(daemon->figures)->is_access_held = state.is_held;
-    evd_figures_integrity(daemon->figures)->is_access_open_unconfirmed = state.is_open_unconfirmed;
-}
-
 enum round { ROUND_IDLE, ROUND_CHECKED, ROUND_INCOMPLETE };
 
 static enum round run_round(struct evd_checker *checker, struct evd_check_schedule schedule) {
@@ -113,9 +136,9 @@ static enum round run_round(struct evd_checker *checker, struct evd_check_schedu
     bool any_due = false, any_failed = false;
     int64_t pages = checker->pages = 0;
     measure_retraction_list(daemon);
-    measure_access(daemon);
     do {
         pages++;
+        measure_access_if_due(checker);
         if (evd_daemon_call(daemon->runtime, &evd_list_checks, evd_uuid_nil(), &page) != EVD_OK)
             return ROUND_INCOMPLETE;
         for (size_t i = 0; i < page.count; i++) {
@@ -156,7 +179,7 @@ static void *run_thread(void *self) {
     while (!checker->stopping) {
         if (last == ROUND_CHECKED) last = run_round(checker, restores); /* publishes the new results */
         set_flag(checker, &checker->has_started);
-        await_flag(checker, &checker->stopping, last == ROUND_IDLE ? pause_ms : RETRY_MS);
+        pause_between_rounds(checker, last == ROUND_IDLE ? pause_ms : RETRY_MS);
         if (checker->stopping) break;
         if (last == ROUND_IDLE && may_skip_round(checker, pause_ms))
             measure_retraction_list(checker->daemon);

@@ -22,11 +22,12 @@ const HELD = /Only the operator is served until you confirm/,
   CONFIRMATION = '/v1/operator/access-confirmation',
   NIL = '00000000-0000-0000-0000-000000000000';
 
+const metricsInclude = (daemon: Daemon, lines: string) =>
+  until(lines, async () => (await (await fetch(`${daemon.admin}/metrics`)).text()).includes(lines));
 const unconfirmedIs = (daemon: Daemon, { held, open }) =>
-  until('the metric of the confirmation', async () =>
-    (await (await fetch(`${daemon.admin}/metrics`)).text()).includes(
-      `evidenced_restore_unconfirmed{access="held"} ${held}\nevidenced_restore_unconfirmed{access="open"} ${open}\n`,
-    ),
+  metricsInclude(
+    daemon,
+    `evidenced_restore_unconfirmed{access="held"} ${held}\nevidenced_restore_unconfirmed{access="open"} ${open}\n`,
   );
 
 /** Puts another file in its place. */
@@ -171,13 +172,27 @@ test('a script that asks for no hold gets a warning, a serving daemon and a metr
   assert.match(recordRestore(daemon), /Warning: It is not known who else lost access.*access confirm.*--hold-access/);
   await daemon.restart();
   await stop(daemon);
-  await daemon.restart({ EVIDENCED_VERIFY_INTERVAL_SECONDS: '1' });
+  await daemon.restart();
   assert.deepEqual(await statuses(member), [200]);
   await unconfirmedIs(daemon, { held: 0, open: 1 });
 
   assert.deepEqual(await body(asOperator(daemon, 'POST', CONFIRMATION)), { wasHeld: false, wasUnconfirmed: true });
   await unconfirmedIs(daemon, { held: 0, open: 0 });
   assert.deepEqual(await body(asOperator(daemon, 'POST', CONFIRMATION)), { wasHeld: false, wasUnconfirmed: false });
+});
+
+test('the metric does not wait for a round of integrity checks', async (context) => {
+  const PROJECTS = 301; // four pages, so the next round is four minutes away
+  const { daemon, review } = await startReview(context);
+  for (let count = 1; count < PROJECTS; count++) await body(review.admin.post('/v1/projects', { name: 'P' }));
+  await stop(daemon);
+  recordRestore(daemon);
+  await daemon.restart();
+  await unconfirmedIs(daemon, { held: 0, open: 1 });
+  await metricsInclude(daemon, `evidenced_integrity_projects{state="passed"} ${PROJECTS}\n`);
+
+  await body(asOperator(daemon, 'POST', CONFIRMATION));
+  await unconfirmedIs(daemon, { held: 0, open: 0 });
 });
 
 test('a later restore without the option does not end a hold', async (context) => {
