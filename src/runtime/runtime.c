@@ -45,7 +45,8 @@ bool evd_command_may_return(const struct evd_command *command, enum evd_outcome_
     if (code == EVD_LOCK_NOT_HELD || code == EVD_LOCK_UNAVAILABLE) return evd_command_is_fenceable(command);
     if (code == EVD_LOCKED && (command->scope == EVD_WRITES_OPERATION || command->scope == EVD_WRITES_DEFINITIONS))
         return !command->makes_project;
-    if (code == EVD_LOCKED || code == EVD_BUSY) return command->lanes != NULL;
+    if (code == EVD_LOCKED) return command->lanes != NULL && command->scope != EVD_WRITES_INSTANCES;
+    if (code == EVD_BUSY) return command->lanes != NULL;
     return code == EVD_OUTCOME_UNKNOWN || code == EVD_STORE_IS_FULL || code == EVD_CLOCK_DRIFT ||
            code == EVD_SIZE_LIMIT_EXCEEDED;
 }

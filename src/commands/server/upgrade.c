@@ -62,6 +62,14 @@ static void upgrade_read(struct evd_call *call) {
     view->held_at = view->is_active ? 0 : state->service->held_at;
 }
 
+/* The embedded store's format is raised before the commit, so a conflict with a hold would come too late. That store
+ * has one daemon, where this lane serialises the two. */
+static size_t upgrade_lane(const struct evd_call *call, evd_uuid ret_lanes[EVD_COMMAND_LANES]) {
+    (void)call;
+    ret_lanes[0] = evd_service_id();
+    return 1;
+}
+
 static void hold(struct evd_call *call) {
     struct upgrading *state = call->state;
     if (state->view.is_active || state->view.held_at != 0) return;
@@ -122,7 +130,7 @@ const struct evd_command evd_inspect_new_store = {.name = "InspectNewStore",
                                                   .derive = inspect_derive};
 
 const struct evd_command evd_hold_upgrade = {UPGRADE_COMMAND("HoldUpgradeByOption"), .of_service = true,
-                                             .derive = hold};
+                                             .lanes = upgrade_lane, .derive = hold};
 
 static void automatic_derive(struct evd_call *call) {
     const struct upgrading *state = call->state;
@@ -130,7 +138,7 @@ static void automatic_derive(struct evd_call *call) {
 }
 
 const struct evd_command evd_activate_upgrade = {UPGRADE_COMMAND("ActivateUpgradeAutomatically"), .of_service = true,
-                                                 .derive = automatic_derive};
+                                                 .lanes = upgrade_lane, .derive = automatic_derive};
 
 /* The routes. */
 
@@ -184,6 +192,7 @@ const struct evd_command evd_command_hold_upgrade = {
     UPGRADE_COMMAND("HoldServerUpgrade"),
     OPERATOR_ROUTE("/v1/operator/upgrade/hold"),
     .outcomes = EVD_OUTCOMES(EVD_ALREADY_DECIDED),
+    .lanes = upgrade_lane,
     .refuse = hold_refuse,
     .derive = hold_derive,
 };
