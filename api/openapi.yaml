@@ -5114,6 +5114,7 @@ paths:
         - AlreadyDecided
         - Malformed
         - NotFound
+        - Busy
         - StoreUnavailable
         - StoreFull
         - StoreCorrupt
@@ -20536,7 +20537,8 @@ paths:
         - Reconciliation
       summary: Request a review
       description: |-
-        Admits one more reviewer beyond the form's capacity, or asks a candidate's author to look again. Replaces an earlier request.
+        Admits one more reviewer beyond the form's capacity, or asks a candidate's author to look again. Replaces an earlier request,
+        and returns its message as `replacedMessage`. The task's `reviewRequested` shows whether one is open.
 
         Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
       parameters:
@@ -55305,6 +55307,11 @@ components:
           maxLength: 40
           x-max-bytes: 40
           description: NextTask examined as many tasks as it may. Send another with this value and a new key.
+        replacedMessage:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The message of the open request that RequestReview has replaced, if it had one.
     TaskState:
       type: string
       description: "`waiting`: too few qualifying sessions. `open`: needs a reconciler. `reconciled`: gold is up to date."

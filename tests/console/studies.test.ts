@@ -118,6 +118,7 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await sees(page, 'A query asks to correct this answer');
   await sees(page, 'See table 2.');
   await audit(page, 'accepted-query');
+  const comparison = page.url();
   await click(page, 'Ask for another review');
   await dialog.getByLabel('Message').fill('Check table 2');
   await click(dialog, 'Send the request');
@@ -129,6 +130,10 @@ test('the list keeps its filters and place for Back, and a study is managed from
     requests.flatMap(({ items }) => items).map(({ message }) => message),
     ['Check table 2'],
   );
+  await page.goto(comparison);
+  await click(page, 'Ask for another review');
+  await sees(dialog, 'An earlier request is still open.');
+  await click(dialog, 'Cancel');
 
   await visit(page, 'Settings');
   await click(page, 'Audit log');

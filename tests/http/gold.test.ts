@@ -282,12 +282,14 @@ test('a requested review admits one more reviewer, and a questioned one becomes 
   await verified(review);
 });
 
-test('a second request for a review replaces the first', async () => {
+test('a second request for a review replaces the first, and returns its message', async () => {
   const { review, rita, path } = await team();
   const [chi, dan] = [await review.member('reviewer'), await review.member('reviewer')];
   const { generation } = (await start(rita, path)).bases;
-  await body(rita.post(`${path}/task/request-review`, { generation, reviewerId: chi.id }));
-  await body(rita.post(`${path}/task/request-review`, { generation, reviewerId: dan.id }));
+  const request = ({ id }: Caller, message: string) =>
+    body(rita.post(`${path}/task/request-review`, { generation, reviewerId: id, message }));
+  assert.equal((await request(chi, 'See table 2.')).replacedMessage, undefined);
+  assert.equal((await request(dan, 'See table 3.')).replacedMessage, 'See table 2.');
   const requests = async (person: Caller) => (await body(person.get(`${review.path}/requested-reviews`))).items.length;
   assert.deepEqual([await requests(chi), await requests(dan)], [0, 1]);
 });

@@ -122,7 +122,8 @@ operations:
     tag: Reconciliation
     summary: Request a review
     description: |
-      Admits one more reviewer beyond the form's capacity, or asks a candidate's author to look again. Replaces an earlier request.
+      Admits one more reviewer beyond the form's capacity, or asks a candidate's author to look again. Replaces an earlier request,
+      and returns its message as `replacedMessage`. The task's `reviewRequested` shows whether one is open.
     request: {generation: 1, candidate: B, message: Please check table 2.}
     response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", task: {studyId: 1e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, formId: 2e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, state: open, generation: 1, claim: {editorId: 3e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, leaseExpiresAt: "2026-03-01T09:15:00.000Z"}, goldId: null, versionId: null, openQueries: 0, reviewRequested: true}}
   ListRequestedReviews:
@@ -340,6 +341,7 @@ types:
     description: The task after the command.
     members:
       task: "Null when NextTask found none."
+      replacedMessage: "The message of the open request that RequestReview has replaced, if it had one."
       resume: "NextTask examined as many tasks as it may. Send another with this value and a new key."
       draftEtag: "The etag of the caller's draft; 0 before the first."
   approve_unanimous_request:

@@ -72,13 +72,19 @@ void evd_task_touch(struct evd_call *call, struct evd_gold_task *task) {
         evd_assignment_is_live(task->assignment, call->now_ms) ? EVD_CHANGE(call, assignment, &started) : NULL;
 }
 
-void evd_task_write(struct evd_call *call, const struct evd_task_reads *read, int64_t draft_etag) {
-    struct evd_task_receipt receipt = {.command_id = call->command_id, .stamp = call->stamp, .draft_etag = draft_etag};
+static void write_with_receipt(struct evd_call *call, const struct evd_task_reads *read,
+                               struct evd_task_receipt receipt) {
+    receipt.command_id = call->command_id;
+    receipt.stamp = call->stamp;
     if (read->update != NULL) {
         evd_study_update_write(call, read->update);
         receipt.task = evd_task_show(call, read->study, call->ids.form);
     }
     evd_call_receipt(call, &evd_type_task_receipt, &receipt);
+}
+
+void evd_task_write(struct evd_call *call, const struct evd_task_reads *read, int64_t draft_etag) {
+    write_with_receipt(call, read, (struct evd_task_receipt){.draft_etag = draft_etag});
 }
 
 struct tasking {
@@ -392,12 +398,13 @@ static void review_derive(struct evd_call *call) {
         .requested_by = call->caller,
         .message = request->message,
         .base_seq = evd_task_reviewer(state->read.study, call->ids.form, state->person)->version_seq};
+    const struct evd_text replaced_message = task->review == NULL ? (struct evd_text){0} : task->review->message;
     task->review = EVD_CHANGE(call, requested_review, &review);
     if (review.base_seq > 0 && !evd_uuids_contain(task->questioned, state->person))
         EVD_LIST_PUT(evd_call_arena(call), task->questioned, NULL, &state->person);
     evd_task_touch(call, task);
     evd_notify(call, EVD_TASK_NOTICE(REVIEW_REQUESTED, call->ids.study, call->ids.form), state->person);
-    evd_task_write(call, &state->read, 0);
+    write_with_receipt(call, &state->read, (struct evd_task_receipt){.replaced_message = replaced_message});
 }
 
 const struct evd_command evd_command_request_review = {

@@ -163,7 +163,7 @@ function Editor({ stage, opened, reopen }: EditorProps) {
           </Note>
         )}
         <Questions form={form} error={action.error} disabled={action.busy} comparison={comparison} hasToolbar />
-        <RequestReview differences={differences} onRequest={requestReview} />
+        <RequestReview differences={differences} isRequested={task.reviewRequested} onRequest={requestReview} />
       </Pane>
       <FormToolbar>
         {finding && <FindingNote id={finding} />}

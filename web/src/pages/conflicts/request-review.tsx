@@ -5,13 +5,14 @@ import { useProject } from '../../api/context';
 import { MemberOptions } from '../../components/members/members';
 import { Field, Form, textOf } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
+import { Note } from '../../ui/layout';
 import type { Differences } from './differences';
 
 export type ReviewRequest = Omit<Schemas['RequestReviewRequest'], 'generation'>;
 
-type Props = { differences: Differences; onRequest: (request: ReviewRequest) => Promise<void> };
+type Props = { differences: Differences; isRequested: boolean; onRequest: (request: ReviewRequest) => Promise<void> };
 
-export function RequestReview({ differences, onRequest }: Props) {
+export function RequestReview({ differences, isRequested, onRequest }: Props) {
   const { me } = useProject();
   const [isOpen, setOpen] = useState(false);
   const labels = differences.candidates;
@@ -27,7 +28,10 @@ export function RequestReview({ differences, onRequest }: Props) {
       </button>
       {isOpen && (
         <Dialog title="Ask for another review" onClose={() => setOpen(false)}>
-          <Form submit="Send the request" onSubmit={send}>
+          {isRequested && (
+            <Note tone="warn">An earlier request is still open. A new one withdraws it and deletes its message.</Note>
+          )}
+          <Form submit={isRequested ? 'Replace the request' : 'Send the request'} onSubmit={send}>
             <Field label="Who" hint="They find it under “Overview”. Your choices are kept.">
               <select name="person">
                 <optgroup label="To look again">
