@@ -7,6 +7,7 @@ export interface Schema {
   nullable?: boolean;
   description?: string;
   enum?: unknown[];
+  const?: unknown;
   required?: string[];
   properties?: Record<string, Schema>;
   items?: Schema;
@@ -16,11 +17,14 @@ export interface Schema {
 }
 
 export interface Response {
+  $ref?: string;
   content?: Record<string, { schema: Schema }>;
 }
 
 export interface Operation {
   'x-command'?: string;
+  'x-outcomes'?: string[];
+  'x-refusals'?: string[];
   tags: string[];
   responses: Record<string, Response>;
 }

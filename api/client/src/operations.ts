@@ -2,7 +2,7 @@
 import { attempt, type Patience } from './attempts.js';
 import type { CommandOptions, Commands, Result } from './commands.js';
 import { pause } from './environment.js';
-import type { AnswerOf, AnyProblem, OperationOf, PathOf, RequestOf, Schemas } from './types.js';
+import type { AnswerOf, AnyProblem, OperationOf, OperationRefusal, PathOf, RequestOf, Schemas } from './types.js';
 import { pathOf, retryAfterOf, type Wire } from './wire.js';
 
 export type OperationView = Schemas['OperationView'];
@@ -19,9 +19,14 @@ export type OperationResult =
 export type FollowOptions = Patience & {
   /** Called with each state of it that is new. */
   onProgress?: (operation: OperationView) => void;
-  /** End a refused operation with its problem, such as `NotReady`, instead of `Done`. The problem has the `operation`. */
-  refusalAsProblem?: boolean;
 };
+
+type RefusalOption = {
+  /** End a refused operation with its problem, such as `NotReady`, instead of `Done`. The problem has the `operation`. */
+  refusalAsProblem: boolean;
+};
+
+export type OperationResultOrRefusal = OperationResult | (OperationRefusal & { retryAfterMs: number | null });
 
 export type ImportOptions = FollowOptions & Pick<CommandOptions, 'intent' | 'onId'> & {
   /** Only a hint: the service detects the format from the content. */
@@ -68,6 +73,8 @@ export type LoadOptions = Omit<ImportOptions, 'labels' | 'findDuplicates'> & {
 
 /** The paths whose POST begins an operation. */
 type OperationPath = { [P in PathOf<'post'>]: AnswerOf<OperationOf<P, 'post'>> extends OperationView ? P : never }[PathOf<'post'>];
+
+type OperationRequest<P extends OperationPath> = RequestOf<OperationOf<P, 'post'>> & { path: { project: string } };
 
 const UPLOAD_MS = 10 * 60_000;
 const POLL_MS = 1_000;
@@ -155,9 +162,9 @@ export class Operations {
   }
 
   /** Begin any operation, such as a preview, a settings change or a stage completion, and follow it to its end. */
-  async run<P extends OperationPath>(
-    template: P, request: RequestOf<OperationOf<P, 'post'>> & { path: { project: string } }, options: FollowOptions & CommandOptions = {},
-  ): Promise<OperationResult> {
+  run<P extends OperationPath>(template: P, request: OperationRequest<P>, options: FollowOptions & CommandOptions & RefusalOption): Promise<OperationResultOrRefusal>;
+  run<P extends OperationPath>(template: P, request: OperationRequest<P>, options?: FollowOptions & CommandOptions): Promise<OperationResult>;
+  async run<P extends OperationPath>(template: P, request: OperationRequest<P>, options: FollowOptions & CommandOptions = {}): Promise<OperationResultOrRefusal> {
     const begun = await this.#commands.send('post', template, request, options);
     return this.#toTheEnd(request.path.project, begun as Result<OperationView>, options);
   }
@@ -169,7 +176,9 @@ export class Operations {
   }
 
   /** Until it is settled, however long that takes; until the signal, or nobody answers any more. */
-  async follow(project: string, operation: string, options: FollowOptions = {}): Promise<OperationResult> {
+  follow(project: string, operation: string, options: FollowOptions & RefusalOption): Promise<OperationResultOrRefusal>;
+  follow(project: string, operation: string, options?: FollowOptions): Promise<OperationResult>;
+  async follow(project: string, operation: string, options: FollowOptions & Partial<RefusalOption> = {}): Promise<OperationResultOrRefusal> {
     const path = pathOf('/v1/projects/{project}/operations/{operation}', { project, operation });
     const prefer = options.refusalAsProblem ? { Prefer: 'refusal-as-problem' } : {};
     for (let etag: string | null = null; ;) {
@@ -189,7 +198,7 @@ export class Operations {
     }
   }
 
-  async #toTheEnd(project: string, begun: Result<OperationView>, options: FollowOptions): Promise<OperationResult> {
+  async #toTheEnd(project: string, begun: Result<OperationView>, options: FollowOptions & Partial<RefusalOption>): Promise<OperationResult> {
     if (begun.outcome !== 'Done') return begun;
     options.onProgress?.(begun.receipt);
     const wantsProblem = options.refusalAsProblem && begun.receipt.status === 'refused';

@@ -34,4 +34,7 @@ export type ProblemOf<O> = O extends { responses: infer R } ? { [S in keyof R]: 
  * show `detail` to the person.
  */
 export type AnyProblem = Extract<
-  Schemas[keyof Schemas], { type: string; title: string; detail: string; outcome: string; retryable: boolean }>;
+  Schemas[Exclude<keyof Schemas, OperationRefusal['outcome']>], { type: string; title: string; detail: string; outcome: string; retryable: boolean }>;
+
+/** The problems that only a caller of `refusalAsProblem` gets. */
+export type OperationRefusal = Schemas['NotReady' | 'Cancelled'];
