@@ -139,6 +139,9 @@ START_TEST(a_settings_change_is_fenced_and_after_a_release_refuses_the_cutover) 
     (void)start(&evd_command_publish_stage_settings, "{'baseVersion':1,'sessionTimeoutMinutes':7}", 0);
     ck_assert_msg(run.last.code == EVD_OK, "%s", run.last.text);
     ck_assert(!succeeds(adoption) && votes() == 0);
+    struct reply view = imports_look(&driver, adoption);
+    ck_assert_str_eq(text_of(&view, "refusal"), "Fenced");
+    reply_done(&view);
     end();
 }
 END_TEST
