@@ -15,6 +15,13 @@ docdir      = $(datarootdir)/doc/evidenced
 
 -include config.mk
 
+# make splits a path at its spaces, and recipes pass it to the shell unquoted: `rm -rf /opt/my apps` would delete /opt/my.
+SPECIAL_CHARACTERS := * ? [ ] { } ( ) < > ; & | ' " ` \ $$ % \#
+# Stops make if the variable named $1 has such a path.
+require-plain-path = $(if $(strip $(word 2,x$($1)x) $(foreach each,$(SPECIAL_CHARACTERS),$(findstring $(each),$($1)))), \
+    $(error $1 is "$($1)". Choose a path without spaces and without any of $(SPECIAL_CHARACTERS)))
+$(call require-plain-path,BUILD)
+
 # mk/libraries names the pkg-config modules, for configure and for the fallback without it.
 PKG_CONFIG ?= pkg-config
 ifndef PKG_LIBS

@@ -16,6 +16,10 @@ DOCUMENTS     = LICENSE README.md CHANGELOG.md CONTRIBUTING.md SECURITY.md deplo
 # In the usual layout, programs find their files relative to themselves. In any other, they are given absolute paths.
 IS_RELOCATABLE = $(filter $(abspath $(bindir)/../share),$(abspath $(datadir)))
 
+ifneq ($(filter install install-docs uninstall,$(MAKECMDGOALS)),)
+$(foreach name,DESTDIR PREFIX bindir datadir mandir docdir,$(call require-plain-path,$(name)))
+endif
+
 .PHONY: install install-docs uninstall
 
 ## make install         install below $(DESTDIR)$(PREFIX)
@@ -40,7 +44,8 @@ install-docs:
 	install -D -m 644 -t $(DOCDIR) systemd/evidenced.conf
 	@for file in $(DOCUMENTS); do install -D -m 644 $$file $(DOCDIR)/$$file || exit; done
 # Sources are not installed, so a link to one becomes its text and its path.
-	@sed -Ei 's,\[([^]]*)\]\(\.\./\.\./((src|include|tests)/[^)]*\.(c|h|ts))\),\1 (`\2`),g' $(DOCDIR)/docs/dev/*.md
+	@for file in $(filter docs/dev/%.md,$(DOCUMENTS)); do \
+	    sed -Ei 's,\[([^]]*)\]\(\.\./\.\./((src|include|tests)/[^)]*\.(c|h|ts))\),\1 (`\2`),g' $(DOCDIR)/$$file || exit; done
 
 # uninstall: remove what install put there
 uninstall:
