@@ -12,6 +12,7 @@
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/access_log.h"
+#include "evidenced/runtime/optional_part.h"
 #include "runtime/private.h"
 
 #include <assert.h>
@@ -397,7 +398,19 @@ void evd_call_exchange(struct evd_call *call, struct evd_invocation *other) {
     *other = current;
 }
 
-static bool attempt_guarded(struct evd_call *call, uint64_t revision) {
+void evd_call_mark_optional(struct evd_call *call, bool *has_failed) {
+    assert(!*has_failed); /* or the call would never end */
+    call->reads->optional_failure = has_failed;
+}
+
+static void skip_optional_part(struct evd_call *call, bool *has_failed) {
+    *has_failed = true;
+    call->outcome = evd_ok();
+    call->parts.more = true;
+    call->parts.pause = NULL;
+}
+
+static bool attempt_guarded(struct evd_call *call, uint64_t revision, bool **ret_optional_failure) {
     jmp_buf escape;
     call->parts.more = false;
     call->parts.pause = NULL;
@@ -414,6 +427,7 @@ static bool attempt_guarded(struct evd_call *call, uint64_t revision) {
     default: call->outcome = evd_memory_exhaustion(call); break;
     }
     if (call->outer != NULL) evd_call_exchange(call, call->outer); /* a jump left a nested command */
+    if (call->reads != NULL) *ret_optional_failure = call->reads->optional_failure;
     evd_revision_end_attempt(call);
     evd_reads_end(call);
     evd_memory_leave(call);
@@ -463,8 +477,10 @@ bool evd_attempt_run(struct evd_runtime *runtime, struct evd_call *call) {
         call->outcome = outcome_of_store(opened.status);
         return came_first(opened.status);
     }
-    bool again = attempt_guarded(call, revision) || must_read_again(call);
+    bool *optional_failure = NULL;
+    bool again = attempt_guarded(call, revision, &optional_failure) || must_read_again(call);
     evd_txn_close(call->txn);
     call->txn = NULL;
+    if (optional_failure != NULL && call->outcome.code == EVD_OUT_OF_MEMORY) skip_optional_part(call, optional_failure);
     return again;
 }

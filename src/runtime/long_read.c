@@ -51,6 +51,7 @@ void evd_long_read_end(struct evd_call *call) {
     assert(reads->definition_count == 0); /* a jump from the admission below would not release them */
     open_transaction(call);
     evd_reads_begin(call, call->txn, reads->escape);
+    call->reads->optional_failure = reads->optional_failure;
     evd_attempt_want_admission(call);
     evd_reader_fetch(call);
     reads->txn = call->txn;

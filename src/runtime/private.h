@@ -99,6 +99,7 @@ struct evd_reads {
     const struct evd_access_check *access; /* NULL unless access may be held */
     const struct evd_account *account;     /* of call->account */
     evd_uuid ledger_id;
+    bool *optional_failure; /* see evd_call_mark_optional; NULL: the attempt is not optional */
 };
 
 struct evd_writes {
