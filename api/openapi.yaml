@@ -48731,7 +48731,8 @@ components:
         versionId:
           type: string
           format: uuid
-          description: "Of a RevMan file: the version that holds the review as imported. Absent if it is too large to be saved."
+          description: "Of a RevMan file: the version that holds the review as imported. Absent if it is too large to be saved or
+            needs too much memory; `notTaken` then says so."
     ProjectImportReport:
       type: object
       description: How a file was read, and what its project has.

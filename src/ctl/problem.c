@@ -27,6 +27,11 @@ static struct evd_ctl_verdict judge_trouble(const struct evd_ctl_call *call, con
     abort();
 }
 
+/* The request would not fit even alone. One that must only wait for memory gets Busy. */
+static bool is_out_of_memory(const struct evd_ctl_answer *answer) {
+    return strcmp(evd_ctl_member(answer->json, "outcome"), "OutOfMemory") == 0;
+}
+
 /* What a proxy says for a server that is down carries no problem document; what the service says itself does. */
 static bool is_retryable(const struct evd_ctl_answer *answer) {
     const json_t *told = json_object_get(answer->json, "retryable");
@@ -41,7 +46,7 @@ struct evd_ctl_verdict evd_ctl_judge(const struct evd_ctl_call *call, const stru
         return verdict(call->sink != NULL || json_is_object(answer->json) ? EVD_CTL_DONE : EVD_CTL_FAILED, false);
     if (call->finds_damage && strcmp(evd_ctl_member(answer->json, "outcome"), "StoreCorrupt") == 0)
         return verdict(EVD_CTL_FOUND, false);
-    if (is_retryable(answer)) return verdict(EVD_CTL_UNAVAILABLE, true);
+    if (is_retryable(answer)) return verdict(EVD_CTL_UNAVAILABLE, !is_out_of_memory(answer));
     if (status == 401 || status == 403 || status == 404) return verdict(EVD_CTL_NOT_FOUND, false);
     if (status == 503) return verdict(EVD_CTL_UNAVAILABLE, false);
     return verdict(status >= 400 && status <= 499 ? EVD_CTL_REFUSED : EVD_CTL_FAILED, false);
@@ -131,6 +136,9 @@ static void tell_unavailable(struct evd_ctl *ctl, const struct evd_ctl_answer *a
     evd_ctl_complain(ctl, "%s", evd_ctl_why(ctl, answer));
     if (is_unknown)
         evd_ctl_add(ctl, "Retry with the same key to get the result; the command takes effect only once.");
+    else if (is_out_of_memory(answer))
+        evd_ctl_add(
+            ctl, "Waiting does not help. Send or request less at once, or start evidenced with a larger --memory-mib.");
     else if (answer->retry_after_s > 0)
         evd_ctl_add(ctl, "The service requests a retry after %ld s; raise --wait to wait longer.",
                     answer->retry_after_s);

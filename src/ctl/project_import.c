@@ -168,6 +168,15 @@ static enum evd_ctl_exit send_file(struct evd_ctl *ctl, enum evd_ctl_path path, 
     return evd_ctl_ask(ctl, &call, ret_response);
 }
 
+/* The import lists first what the preview could not foresee: a version that did not fit. */
+static void warn_of_new_omissions(struct evd_ctl *ctl, const json_t *report, long long previewed_count) {
+    for (long long i = 0; i < number(report, "notTakenCount") - previewed_count; i++) {
+        const json_t *omission = json_array_get(json_object_get(report, "notTaken"), (size_t)i);
+        if (omission == NULL) return;
+        evd_ctl_complain(ctl, "%s: %s", evd_ctl_member(omission, "where"), evd_ctl_member(omission, "reason"));
+    }
+}
+
 /* The preview comes first, because only it says how the columns were read and what the choices are. */
 static enum evd_ctl_exit preview_and_import(struct evd_ctl *ctl, struct evd_text query,
                                             const struct evd_ctl_call *file) {
@@ -179,10 +188,13 @@ static enum evd_ctl_exit preview_and_import(struct evd_ctl *ctl, struct evd_text
     if (!evd_ctl_has(ctl, EVD_CTL_OPTION_JSON)) show_report(ctl, response.json);
     if (is_last) (void)evd_ctl_print_json(ctl, &response);
     if (!is_ready) status = explain_unready(ctl, response.json);
+    const long long omission_count = number(response.json, "notTakenCount");
     evd_ctl_answer_done(&response);
     if (is_last) return status;
     status = send_file(ctl, EVD_CTL_PATH_IMPORT_PROJECT, query, file, &response);
     if (status != EVD_CTL_DONE) return status;
+    (void)evd_ctl_flush(ctl);
+    warn_of_new_omissions(ctl, json_object_get(response.json, "report"), omission_count);
     if (!evd_ctl_print_json(ctl, &response)) {
         evd_ctl_print_line("");
         evd_ctl_print_line(evd_ctl_member(response.json, "id"));

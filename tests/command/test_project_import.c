@@ -147,15 +147,41 @@ START_TEST(without_memory_at_any_point_the_retry_makes_one_project) {
     for (int64_t at = 1; code == EVD_OUT_OF_MEMORY; at++)
         code = outcome_without_memory(&evd_command_preview_project_import, at);
     ck_assert_int_eq(code, EVD_OK);
-    for (int64_t at = 1; listed_projects() == 0; at += 3)
-        ck_assert_int_eq(outcome_without_memory(&evd_command_import_project, at), EVD_OUT_OF_MEMORY);
+    for (int64_t at = 1; listed_projects() == 0; at += 3) {
+        code = outcome_without_memory(&evd_command_import_project, at);
+        ck_assert(code == EVD_OUT_OF_MEMORY || (code == EVD_OK && listed_projects() == 1));
+    }
     ck_assert_int_eq(import(1), EVD_OK);
     ck_assert_uint_eq(listed_projects(), 1);
     house_close(&house);
 }
 END_TEST
 
-EVD_TEST_MAIN("commands: importing a project", a_preview_writes_nothing,
-              after_a_failure_at_any_step_there_is_no_project_and_the_retry_stores_the_same,
+START_TEST(a_version_that_runs_out_of_memory_is_left_out_and_the_import_says_so) {
+    struct reply reply = {.code = EVD_OUT_OF_MEMORY};
+    house_open_scripted(&house, 0);
+    ck_assert_int_eq(import(0), EVD_OK);
+    ck_assert_int_eq(import_until(1, scripted_counts(house.script).landed - 1), EVD_STORE_IS_FULL);
+    for (int64_t at = 1; reply.code == EVD_OUT_OF_MEMORY; at++) {
+        struct asked *asked = sending(&evd_command_import_project, 1);
+        asked_call(asked)->attempt_arena.fail_at = at;
+        asked_go(asked);
+        reply_done(&reply);
+        reply = asked_end(asked);
+    }
+    const json_t *first = json_array_get(json_object_get(json_object_get(reply.body, "report"), "notTaken"), 0);
+    ck_assert_int_eq(reply.code, EVD_OK);
+    ck_assert_ptr_null(json_object_get(reply.body, "versionId"));
+    ck_assert_str_eq(json_string_value(json_object_get(first, "where")), "The published version");
+    ck_assert_ptr_nonnull(strstr(json_string_value(json_object_get(first, "reason")), "raise memory-mib"));
+    reply_done(&reply);
+    ck_assert_int_eq(import(1), EVD_OK);
+    ck_assert_uint_eq(listed_projects(), 2);
+    house_close(&house);
+}
+END_TEST
+
+EVD_TEST_MAIN("commands: importing a project", a_version_that_runs_out_of_memory_is_left_out_and_the_import_says_so,
+              a_preview_writes_nothing, after_a_failure_at_any_step_there_is_no_project_and_the_retry_stores_the_same,
               an_abandoned_import_is_erased_after_an_hour_and_a_finished_one_stays,
               without_memory_at_any_point_the_retry_makes_one_project)

@@ -162,6 +162,7 @@ static const struct {
     {500, "text/html", "<h1>oops</h1>", 1, "HTTP status 500"},
     {301, "text/html", "<h1>moved</h1>", 1, "Is that the address of evidenced?"},
     {200, "text/html", "<h1>hello</h1>", 1, "Is that the address of evidenced?"},
+    {503, NULL, BUSY("OutOfMemory"), 5, "start evidenced with a larger --memory-mib"},
     {200, NULL, "{\"id\":", 1, "Is that the address of evidenced?"},
     {200, NULL, "[]", 1, "Is that the address of evidenced?"},
 };

@@ -41,7 +41,7 @@ enums:
 types:
   project_import_receipt:
     description: An imported project.
-    members: {id: The project's id., report: "As in the preview, without questions and tables.", versionId: "Of a RevMan file: the version that holds the review as imported. Absent if it is too large to be saved."}
+    members: {id: The project's id., report: "As in the preview, without questions and tables.", versionId: "Of a RevMan file: the version that holds the review as imported. Absent if it is too large to be saved or needs too much memory; `notTaken` then says so."}
   project_import_report:
     description: How a file was read, and what its project has.
     members:

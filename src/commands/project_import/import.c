@@ -6,7 +6,8 @@
  * same key goes on from there, and commands/deletion erases an import that was abandoned.
  *
  * A RevMan file has one more commit, which saves the published version. That needs the complete project. The version is
- * cut at the import, so a retry, or SaveVersion with `asImported`, gives the same one after work has begun.
+ * cut at the import, so a retry, or SaveVersion with `asImported`, gives the same one after work has begun. If it does
+ * not fit, the import succeeds without it, because the project exists by then.
  */
 #include "commands/project/create.h"
 #include "commands/project/setup.h"
@@ -16,6 +17,7 @@
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/copy.h"
+#include "evidenced/runtime/optional_part.h"
 #include "evidenced/runtime/pacing.h"
 
 #include <assert.h>
@@ -75,6 +77,11 @@ static void slice_read(struct evd_call *call, struct importing *state) {
     state->pass->read(call, &state->slice);
 }
 
+static void empty_part_arenas(struct evd_call *call) {
+    for (size_t i = 0; i < EVD_PART_ARENAS; i++)
+        evd_arena_reset(&call->parts.arenas[i]);
+}
+
 static void keep_report(struct evd_call *call, struct evd_review_source *source) {
     const struct evd_type *type = &evd_type_project_import_report;
     const struct evd_image image =
@@ -85,15 +92,19 @@ static void keep_report(struct evd_call *call, struct evd_review_source *source)
     source->report = copy;
     source->project = NULL;
     source->templates = NULL;
-    for (size_t i = 0; i < EVD_PART_ARENAS; i++)
-        evd_arena_reset(&call->parts.arenas[i]);
+    empty_part_arenas(call);
 }
 
 static void version_read(struct evd_call *call, struct importing *state) {
     enum { YEAR_BYTES = 4 };
     struct evd_review_source *source = call->parts.state;
     const struct evd_text year = evd_text_cut(state->project->origin->published_on, YEAR_BYTES);
+    if (!source->version_lacks_memory) evd_call_mark_optional(call, &source->version_lacks_memory);
     if (source->report == NULL) keep_report(call, source);
+    if (source->version_lacks_memory) {
+        empty_part_arenas(call);
+        return;
+    }
     EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, call->caller), &call->membership);
     evd_reader_fetch(call);
     state->saving = evd_outcome_of(EVD_NOT_FOUND);
@@ -201,6 +212,24 @@ static void finish(struct evd_call *call, const struct importing *state) {
     evd_call_continue(call);
 }
 
+/* The omission goes first, because a long list is cut off. */
+static void respond_without_version(struct evd_call *call, const struct evd_review_source *source) {
+    static const struct evd_text no_memory = EVD_TEXT_INIT(
+        "It was not saved, because it needs more memory than the server allows. Ask the operator to raise memory-mib, "
+        "and then save it on the Versions page, or with `evidencectl version save --as-imported`.");
+    static const struct evd_text too_large =
+        EVD_TEXT_INIT("It was not saved, because the review is too large for one.");
+    struct evd_project_import_report report = *source->report;
+    if (report.omissions.count < EVD_IMPORTED_LISTED_OMISSIONS) report.omissions.count++;
+    report.omissions.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_file_omission, report.omissions.count);
+    report.omissions.items[0] = (struct evd_file_omission){
+        .where = EVD_TEXT("The published version"), .reason = source->version_lacks_memory ? no_memory : too_large};
+    for (size_t i = 1; i < report.omissions.count; i++)
+        report.omissions.items[i] = source->report->omissions.items[i - 1];
+    report.omission_count++;
+    respond(call, &report, evd_uuid_nil());
+}
+
 static void import_derive(struct evd_call *call) {
     const struct importing *state = call->state;
     if (state->has_read_file) {
@@ -209,8 +238,10 @@ static void import_derive(struct evd_call *call) {
     }
     if (state->project != NULL) {
         const struct evd_review_source *source = call->parts.state;
-        respond(call, source->report,
-                state->version == NULL ? evd_uuid_nil() : evd_version_write(call, state->version)->base.id);
+        if (state->version == NULL)
+            respond_without_version(call, source);
+        else
+            respond(call, source->report, evd_version_write(call, state->version)->base.id);
         return;
     }
     if (state->load != NULL && state->pass == NULL) {

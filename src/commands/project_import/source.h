@@ -28,6 +28,7 @@ struct evd_review_source {
     const struct evd_imported_project *project;
     /* A copy in the call's arena, made before a version is saved: that overwrites the templates and the project. */
     struct evd_project_import_report *report;
+    bool version_lacks_memory;
 };
 
 /** Sets the call's project and its source, which is not read yet. Malformed for `answers` that are no such list. */
