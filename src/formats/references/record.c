@@ -555,6 +555,19 @@ void evd_builder_refuse(const struct evd_record_builder *builder, struct evd_ref
                                     0, builder->rows);
 }
 
+void evd_builder_warn_of_cut(const struct evd_record_builder *builder, struct evd_reference_row *row,
+                             const char *sentence) {
+    if (row->result != EVD_REFERENCE_READ) return;
+    if (row->warnings == NULL)
+        row->warnings = EVD_NEW_ARRAY(builder->rows, struct evd_table_refusal, EVD_REFERENCE_WARNINGS);
+    if (row->warning_count < EVD_REFERENCE_WARNINGS) row->warning_count++; /* otherwise it replaces the last */
+    row->warnings[row->warning_count - 1] = (struct evd_table_refusal){
+        .code = EVD_ERROR_UNTERMINATED_RECORD,
+        .row = row->number,
+        .message = evd_text_print(builder->rows, "%s %lld: %s Compare the number of records with that of your search.",
+                                  builder->in_lines ? "Line" : "Row", (long long)row->number, sentence)};
+}
+
 /* A study needs a whole title or a valid identifier. */
 static void check_identity(const struct evd_record_builder *builder, struct evd_reference_row *row) {
     enum evd_reference_field cause = EVD_REFERENCE_TITLE;

@@ -74,6 +74,10 @@ struct evd_reference_row evd_builder_finish(struct evd_record_builder *builder, 
 void evd_builder_refuse(const struct evd_record_builder *builder, struct evd_reference_row *row,
                         enum evd_error_code code);
 
+/** Warn that the file seems to end inside a finished row. `sentence` says what shows it. */
+void evd_builder_warn_of_cut(const struct evd_record_builder *builder, struct evd_reference_row *row,
+                             const char *sentence);
+
 /* The other fields, in record_rest.c. */
 const char *evd_column_kind(const struct evd_column *column, const struct evd_vocabulary *vocabulary);
 void evd_builder_keep(struct evd_record_builder *builder, struct evd_column *column, struct evd_text value);

@@ -160,6 +160,7 @@ static bool next_row(struct evd_references *references, struct evd_reference_row
         add_cells(references, parser);
         *ret_row = evd_builder_finish(&references->builder, row->number, row->number);
         if (row->too_many_cells) evd_builder_refuse(&references->builder, ret_row, EVD_ERROR_TOO_MANY_CELLS);
+        if (references->table->widths.is_cut) evd_builder_warn_of_cut(&references->builder, ret_row, EVD_TABLE_CUT_ROW);
     }
     return true;
 }

@@ -40,6 +40,10 @@ struct tagged_parser {
     bool is_tight;          /* the file writes `TY - `, with one space */
     char start[TAG_BYTES + 1], tag[TAG_BYTES + 1];
     struct evd_buffer value;
+    bool lacks_line_break; /* the last line consumed does */
+    /* The last tag of the previous record, and how many records in a row have ended with it. */
+    char closing[TAG_BYTES + 1];
+    size_t closing_count;
 };
 
 struct tagged_line {
@@ -185,10 +189,12 @@ static bool starts_other_format(const struct tagged_parser *parser, struct evd_t
 static const char title_tags[] = "TI|T1|%T";
 
 struct extent {
-    int64_t first, last;              /* lines; 0: no tag yet */
-    bool has_start, has_end, has_gap; /* has_gap: a blank line or another field after the title */
-    bool is_untyped;                  /* an EndNote record that does not start with %0 */
-    bool is_cut;                      /* the next record starts in its last line */
+    int64_t first, last;                 /* lines; 0: no tag yet */
+    bool has_start, has_end, has_gap;    /* has_gap: a blank line or another field after the title */
+    bool is_untyped;                     /* an EndNote record that does not start with %0 */
+    bool is_cut;                         /* the next record starts in its last line */
+    bool has_closing;                    /* it has the tag that ended the previous record */
+    bool has_owner, has_source, is_book; /* PubMed's OWN, SO and BTI */
 };
 
 static void add_line(struct evd_references *references, struct extent *extent, struct tagged_line line) {
@@ -197,6 +203,10 @@ static void add_line(struct evd_references *references, struct extent *extent, s
         /* Without punctuation, a wrapped line such as "T1 weighted" looks like a tag. */
         extent->has_gap |= parser->dialect->syntax != SPACE && is_listed(evd_text_from(parser->tag), title_tags) &&
                            !equals(line.tag, parser->tag);
+        extent->has_closing |= equals(line.tag, parser->closing);
+        extent->has_owner |= equals(line.tag, "OWN");
+        extent->has_source |= equals(line.tag, "SO");
+        extent->is_book |= equals(line.tag, "BTI");
         extent->has_end = equals(line.tag, parser->dialect->end);
         set_tag(references, parser, extent->has_end ? EVD_TEXT("") : line.tag);
         if (extent->first == 0) extent->first = parser->line;
@@ -252,6 +262,7 @@ static bool read_lines(struct evd_references *references, struct extent *extent)
             return evd_references_fail_mixed(references, parser->line + 1);
         if (starts_next(parser, extent, line, text)) return true;
         parser->line++;
+        parser->lacks_line_break = raw.size_bytes == text.size_bytes;
         add_line(references, extent, line);
         evd_source_skip(references->source, size < raw.size_bytes ? size : text.size_bytes - rest.size_bytes);
         if (size < raw.size_bytes) {
@@ -264,12 +275,36 @@ static bool read_lines(struct evd_references *references, struct extent *extent)
     return true;
 }
 
+/* PubMed ends every record but a book's with SO, and that with a full stop. */
+static bool is_medline_cut(const struct tagged_parser *parser, const struct extent *extent) {
+    const bool follows_source = strcmp(parser->closing, "SO") == 0;
+    if (extent->is_book || !(extent->has_owner || follows_source)) return false;
+    if (!extent->has_source) return parser->lacks_line_break || (extent->has_owner && follows_source);
+    return parser->lacks_line_break && extent->has_owner && strcmp(parser->tag, "SO") == 0 &&
+           !ends(evd_buffer_text(&parser->value), ".");
+}
+
+/* For the last record of a format without an end tag. A missing line break alone is ordinary. */
+static bool seems_cut(const struct tagged_parser *parser, const struct extent *extent) {
+    enum { REGULAR_RECORDS = 3 };
+    if (parser->dialect->vocabulary == &evd_vocabulary_medline) return is_medline_cut(parser, extent);
+    return parser->lacks_line_break && parser->closing_count >= REGULAR_RECORDS && !extent->has_closing;
+}
+
+static void note_closing(struct tagged_parser *parser) {
+    if (parser->tag[0] == '\0') return;
+    parser->closing_count = strcmp(parser->tag, parser->closing) == 0 ? parser->closing_count + 1 : 1;
+    memcpy(parser->closing, parser->tag, sizeof parser->closing);
+}
+
 static bool next_record(struct evd_references *references, struct evd_reference_row *ret_row) {
     struct tagged_parser *parser = references->parser;
     struct evd_record_builder *builder = &references->builder;
     for (bool has_more = true; has_more; evd_builder_begin(builder)) {
         struct extent extent = {0};
         has_more = read_lines(references, &extent);
+        const bool ends_early = !has_more && seems_cut(parser, &extent);
+        note_closing(parser);
         set_tag(references, parser, EVD_TEXT(""));
         bool is_record =
             extent.has_start || extent.is_untyped || (extent.has_end && evd_builder_has(builder, EVD_REFERENCE_TITLE));
@@ -286,6 +321,9 @@ static bool next_record(struct evd_references *references, struct evd_reference_
             evd_builder_refuse(builder, ret_row, EVD_ERROR_OUTSIDE_RECORD);
         else if (extent.is_cut || (!has_more && parser->dialect->end[0] != '\0'))
             evd_builder_refuse(builder, ret_row, EVD_ERROR_UNTERMINATED_RECORD);
+        else if (ends_early)
+            evd_builder_warn_of_cut(builder, ret_row,
+                                    "The last record lacks its usual end, so the file may be cut off.");
         return true;
     }
     return false;

@@ -103,6 +103,12 @@ bool evd_revman_has_room(struct evd_revman_builder *builder, size_t count, size_
     return !builder->source->failed;
 }
 
+void evd_revman_fail_cut(struct evd_revman_builder *builder, struct evd_text file, const char *part, int64_t number) {
+    evd_source_failf(builder->source, EVD_ERROR_UNREADABLE_FILE,
+                     EVD_TEXT_FMT ": The file is cut off in %s %lld. Download the package again.",
+                     EVD_TEXT_ARG(evd_table_shown(file)), part, (long long)number);
+}
+
 void evd_revman_omit(struct evd_revman_builder *builder, struct evd_text where, const char *format, ...) {
     char reason[2 * REASON_BYTES];
     va_list arguments;

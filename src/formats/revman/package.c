@@ -4,6 +4,7 @@
 #include "formats/input/entities.h"
 #include "formats/input/normal_text.h"
 #include "formats/revman/revman.h"
+#include "formats/tables/table_private.h"
 
 #include <math.h>
 
@@ -226,13 +227,18 @@ static void read_table(struct package *package, const char *end, void (*read_row
                                evd_revman_has_room(builder, count, TABLE_ROWS, "rows in one table");
              count++) {
             normalise_row(package);
-            if (package->row.too_many_cells)
+            if (table->widths.is_cut)
+                evd_revman_fail_cut(builder, package->file, "row", package->row.number);
+            else if (package->row.too_many_cells)
                 omit_row(package, "It has more cells than the table has columns");
             else if (package->row.skipped == NULL)
                 read_row(package);
         }
     }
-    if (next == EVD_TABLE_REFUSED)
+    if (next == EVD_TABLE_REFUSED && refusal.code == EVD_ERROR_UNTERMINATED_QUOTE)
+        evd_source_failf(builder->source, refusal.code, EVD_TEXT_FMT ": " EVD_TEXT_FMT " The file may be cut off.",
+                         EVD_TEXT_ARG(evd_table_shown(package->file)), EVD_TEXT_ARG(refusal.message));
+    else if (next == EVD_TABLE_REFUSED)
         evd_source_failf(builder->source, refusal.code, EVD_TEXT_FMT ": " EVD_TEXT_FMT,
                          EVD_TEXT_ARG(evd_table_shown(package->file)), EVD_TEXT_ARG(refusal.message));
 }
@@ -482,6 +488,23 @@ static void omit_study_data(struct package *package) {
                     "Arms and results are taken from the analyses. Those that are in no analysis are not.");
 }
 
+/* A cut between two rows shows only in the analyses that follow: each has a total, and nothing that it comes from. */
+static void warn_of_missing_rows(const struct package *package) {
+    const struct evd_revman_analysis *first = NULL;
+    for (size_t i = 0; i < EVD_REVMAN_COUNT(package->analyses, void *); i++) {
+        const struct evd_revman_analysis *analysis = EVD_REVMAN_ITEMS(package->analyses, void *)[i];
+        if (analysis->rows.size_bytes > 0)
+            first = NULL;
+        else if (first == NULL && analysis->published.is_given)
+            first = analysis;
+    }
+    if (first != NULL)
+        evd_revman_omit(package->builder, EVD_TEXT("data-rows.csv"),
+                        "The file may be cut off. Analysis " EVD_TEXT_FMT
+                        " has a total, but from there on there are no rows.",
+                        EVD_TEXT_ARG(first->number));
+}
+
 static void omit_unread(const struct package *package) {
     for (size_t i = 0; i < entry_count(package->archive); i++)
         if (!package->is_read[i] && entry_name(package->archive, i).size_bytes > 0)
@@ -505,6 +528,7 @@ void evd_revman_read_package(struct evd_revman_builder *builder) {
         read_table(&package, "overall-estimates-and-settings.csv", read_analysis);
         read_table(&package, "subgroup-estimates.csv", read_subgroup);
         read_table(&package, "data-rows.csv", read_data_row);
+        warn_of_missing_rows(&package);
     }
     for (size_t i = 0; i < EVD_REVMAN_COUNT(package.analyses, void *); i++)
         evd_revman_add_analysis(builder, EVD_REVMAN_ITEMS(package.analyses, void *)[i]);

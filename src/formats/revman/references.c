@@ -55,10 +55,17 @@ void evd_revman_add_references(struct evd_revman_builder *builder, struct evd_te
     struct evd_reference_row row;
     struct evd_table_refusal refusal;
     enum evd_references_next next = EVD_REFERENCES_REFUSED;
+    int64_t open_line = 0; /* where the latest record starts, if it has no end */
     if (evd_references_open(ris, &options, builder->arena, rows, &references, &refusal))
         while ((next = evd_references_next(references, &row, &refusal)) == EVD_REFERENCES_ROW &&
-               !builder->source->failed)
+               !builder->source->failed) {
+            const bool is_open =
+                row.result == EVD_REFERENCE_REFUSED && row.refusal.code == EVD_ERROR_UNTERMINATED_RECORD;
+            open_line = is_open ? row.number : 0;
             add_reference(builder, &row, where);
+        }
+    if (next == EVD_REFERENCES_END && open_line != 0)
+        evd_revman_fail_cut(builder, where, "the reference at line", open_line);
     if (next == EVD_REFERENCES_REFUSED)
         evd_source_failf(builder->source, refusal.code, EVD_TEXT_FMT ": " EVD_TEXT_FMT,
                          EVD_TEXT_ARG(evd_table_shown(where)), EVD_TEXT_ARG(refusal.message));

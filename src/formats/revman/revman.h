@@ -66,6 +66,9 @@ struct evd_text evd_revman_name(struct evd_revman_builder *builder, struct evd_t
 /** Is `count` still below the limit? If not, the file is refused. False also after any other error. */
 bool evd_revman_has_room(struct evd_revman_builder *builder, size_t count, size_t limit, const char *what);
 
+/** Refuse a package whose `file` ends inside a `part`, such as "row" 7. */
+void evd_revman_fail_cut(struct evd_revman_builder *builder, struct evd_text file, const char *part, int64_t number);
+
 /** List something as not taken, once. Copies `where`. */
 void evd_revman_omit(struct evd_revman_builder *builder, struct evd_text where, const char *format, ...)
     __attribute__((format(printf, 3, 4)));

@@ -104,8 +104,9 @@ static bool take_logarithms(struct evd_sheet_reader *reader, const struct evd_sh
         numbers[EVD_MEASURE_CI_LOWER] = numbers[EVD_MEASURE_CI_UPPER] = EVD_TEXT("");
     for (size_t i = 0; i < sizeof logged / sizeof *logged; i++) {
         if (numbers[logged[i]].size_bytes == 0) continue;
-        numbers[logged[i]] = evd_sheet_print(reader, exp(evd_sheet_double(numbers[logged[i]])));
-        if (numbers[logged[i]].size_bytes > 0) continue;
+        const double ratio = exp(evd_sheet_double(numbers[logged[i]]));
+        numbers[logged[i]] = evd_sheet_print(reader, ratio);
+        if (ratio > 0 && numbers[logged[i]].size_bytes > 0) continue;
         evd_sheet_reject(reader, place, column, "is too large or too small for the logarithm of a ratio");
         return false;
     }

@@ -12,10 +12,12 @@ struct loader {
     struct evd_buffer normal;
 };
 
-/* The delimiter that gives one row the most known headings, and failing that the most cells. */
+/* The delimiter that gives one row the most known headings, and failing that the most cells. If none gives a table, one
+ * that meets a quoting error, so that the refusal names that. */
 static size_t choose_delimiter(const struct loader *loader) {
     struct evd_table *table = loader->table;
-    size_t best = 0, best_score = 0;
+    size_t best = 0, best_score = 0, misquoted = SIZE_MAX;
+    bool has_open_quote = false;
     for (size_t layout = 0; layout < strlen(EVD_TABLE_DELIMITERS); layout++) {
         evd_table_start_layout(table, layout);
         for (size_t i = 0; i < SAMPLED_ROWS && evd_table_read_row(table); i++) {
@@ -26,9 +28,14 @@ static size_t choose_delimiter(const struct loader *loader) {
             best = layout;
             best_score = score;
         }
+        if (table->source->failed && misquoted == SIZE_MAX) {
+            misquoted = layout;
+            has_open_quote = table->source->error.code == EVD_ERROR_UNTERMINATED_QUOTE;
+        }
         table->source->failed = false; /* a wrong delimiter causes quoting errors; real ones recur */
     }
-    return best;
+    const bool has_columns = best_score > 1, has_headings = best_score > EVD_LIMIT_IMPORT_COLUMNS;
+    return misquoted == SIZE_MAX || has_headings || (has_columns && !has_open_quote) ? best : misquoted;
 }
 
 static void fill_merged_cells(struct evd_table *table) {
@@ -78,6 +85,9 @@ static void add_sheet(struct loader *loader, size_t layout, struct evd_text name
     evd_table_start_layout(loader->table, layout);
     while (evd_table_read_row(loader->table) && add_row(loader, &sheet)) {
     }
+    /* A last row of one cell is a note, or is listed for its lack of a result. */
+    if (loader->table->widths.is_cut && !reader->source->failed && sheet.rows[sheet.row_count - 1].count > 1)
+        evd_sheet_omit(reader, &sheet, &sheet.rows[sheet.row_count - 1], EVD_TABLE_CUT_ROW);
     if (sheet.row_count > 0) *EVD_SHEET_APPEND(reader, reader->sheets, reader->sheet_count) = sheet;
 }
 

@@ -48,6 +48,14 @@ struct evd_text evd_sheet_plain_number(const struct evd_sheet_reader *reader, st
     return normalised(reader, text);
 }
 
+const char *evd_sheet_number_problem(const struct evd_sheet_reader *reader, struct evd_text text) {
+    const struct evd_text mantissa = until(text, "eE");
+    const bool is_number = evd_sheet_cell_parse(text).shape == EVD_SHAPE_NUMBER &&
+                           (normalised(reader, mantissa).size_bytes > 0 ||
+                            (span(mantissa, "-.0123456789") == mantissa.size_bytes && count_char(mantissa, '.') <= 1));
+    return is_number ? "is out of range: it is too large, too small, or has too many digits" : "is not a number";
+}
+
 double evd_sheet_double(struct evd_text number) {
     char digits[NUMBER_BYTES] = "";
     if (number.size_bytes == 0 || number.size_bytes >= sizeof digits) return NAN;
@@ -103,8 +111,9 @@ static bool take(const struct reading *reading, size_t at, enum evd_column_role 
         if (meaning.size_bytes == 0) return false;
         number = evd_decimal_mark_resolve(number, equals(meaning, "decimal"), reading->reader->arena);
     }
-    number = normalised(reading->reader, number);
-    if (number.size_bytes == 0) return reject(reading, "is not a number");
+    const struct evd_text written = number;
+    number = normalised(reading->reader, written);
+    if (number.size_bytes == 0) return reject(reading, evd_sheet_number_problem(reading->reader, written));
     if (is_count(role)) {
         enum { COUNT_DIGITS = 15 };
         const struct evd_text decimals = tail(number, span_digits(number) + 1);

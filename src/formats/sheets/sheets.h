@@ -203,6 +203,9 @@ void evd_sheet_find_mark(struct evd_sheet_reader *reader, const struct evd_resul
 /** A text that is one number, as the model writes it; otherwise empty. Asks nothing. */
 struct evd_text evd_sheet_plain_number(const struct evd_sheet_reader *reader, struct evd_text text);
 
+/** Why a text could not be read as a number, for evd_sheet_reject. */
+const char *evd_sheet_number_problem(const struct evd_sheet_reader *reader, struct evd_text text);
+
 /** Read a group's cells. Numbers that share a cell get their own roles. False if a cell was rejected. */
 bool evd_sheet_read_numbers(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                             const struct evd_sheet_column *const columns[EVD_COLUMN_ROLES], struct evd_text outcome,

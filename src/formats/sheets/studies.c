@@ -210,7 +210,8 @@ static void take_design(struct evd_sheet_reader *reader, const struct evd_sheet_
     const struct evd_text value = is_design ? evd_sheet_design(text) : evd_sheet_plain_number(reader, text);
     if (value.size_bytes == 0)
         evd_sheet_reject(reader, place, column,
-                         is_design ? "is none of parallel, cluster, crossover and other" : "is not a number");
+                         is_design ? "is none of parallel, cluster, crossover and other"
+                                   : evd_sheet_number_problem(reader, text));
     else
         *(is_design ? &study->design : column->role == EVD_HOLDS_ICC ? &study->icc : &study->cluster_size) = value;
 }

@@ -96,6 +96,16 @@ static bool read_cell(struct row_parser *parser) {
                                  : evd_table_fail(parser->table, EVD_ERROR_STRAY_QUOTE, 0);
 }
 
+/* People leave out a row's empty last cells, and a file's last line break. Only a regular file shows a cut. */
+static void note_width(struct evd_row_widths *widths, size_t count, bool has_line_break) {
+    enum { REGULAR_ROWS = 3 }; /* a header and two rows */
+    if (count > widths->widest) *widths = (struct evd_row_widths){.widest = count};
+    const bool is_short = count < widths->widest;
+    widths->is_cut = is_short && !has_line_break && !widths->is_ragged && widths->widest_rows >= REGULAR_ROWS;
+    widths->is_ragged |= is_short;
+    widths->widest_rows += !is_short;
+}
+
 bool evd_delimited_read_row(struct evd_table *table) {
     struct evd_text text = head(evd_source_peek(table->source), EVD_TABLE_RECORD_BYTES + 1);
     struct row_parser parser = {
@@ -107,6 +117,7 @@ bool evd_delimited_read_row(struct evd_table *table) {
     do {
         if (!read_cell(&parser)) return false;
     } while (consume(&parser.rest, delimiter));
+    if (table->filled > 0) note_width(&table->widths, table->count, parser.rest.size_bytes > 0);
     (void)take_line(&parser.rest);
     size_t size_bytes = text.size_bytes - parser.rest.size_bytes;
     if (size_bytes > EVD_TABLE_RECORD_BYTES)

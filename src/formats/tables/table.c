@@ -69,6 +69,7 @@ static char take_sep_line(struct evd_source *source) {
 
 void evd_table_start_layout(struct evd_table *table, size_t layout) {
     table->row = 0;
+    table->widths = (struct evd_row_widths){0};
     if (table->workbook != NULL) {
         evd_workbook_select(table->workbook, layout);
         return;

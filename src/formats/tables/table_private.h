@@ -8,6 +8,13 @@
 
 enum { EVD_TABLE_PREAMBLE_ROWS = 8 };
 
+/* Of the rows read so far, in cells. */
+struct evd_row_widths {
+    size_t widest, widest_rows;
+    bool is_ragged; /* a row below the first of the widest is narrower */
+    bool is_cut;    /* the current row is the first such, and the file ends in it without a line break */
+};
+
 struct evd_table {
     struct evd_source *source;
     struct evd_table_options options;
@@ -20,10 +27,13 @@ struct evd_table {
     /* The current row. Cells past options.max_columns are counted but not stored. */
     int64_t row;
     struct evd_table_cell *cells;
-    size_t count, width, filled; /* all cells; up to the last that has text; those that have text */
-    struct evd_buffer storage;   /* for cells that cannot point into the source */
-    bool is_held;                /* not yet returned to the caller */
+    size_t count, width, filled;  /* all cells; up to the last that has text; those that have text */
+    struct evd_buffer storage;    /* for cells that cannot point into the source */
+    bool is_held;                 /* not yet returned to the caller */
+    struct evd_row_widths widths; /* only for text */
 };
+
+#define EVD_TABLE_CUT_ROW "The file ends in the middle of this row, so it may be cut off."
 
 /** As evd_table_open, on an open source. NULL when the source has failed. */
 struct evd_table *evd_table_from_source(struct evd_source *source, const struct evd_table_options *options);

@@ -203,6 +203,36 @@ START_TEST(a_record_that_starts_in_the_middle_of_a_line_refuses_the_one_that_was
 }
 END_TEST
 
+#define ARTICLE   "PMID- 1\nOWN - NLM\nTI  - A\nSO  - Gait.\n\n"
+#define READ_A    "1-4 title=A pmid=1\n"
+#define SEEMS_CUT " warning unterminatedRecord 0 \n"
+#define BOOKS     "%0 Book\n%T A\n%D 2001\n%0 Book\n%T B\n%D 2002\n%0 Book\n%T C\n%D 2003\n"
+#define READ_ABC  "1-3 title=A year=2001\n4-6 title=B year=2002\n7-9 title=C year=2003\n"
+
+START_TEST(a_last_record_without_its_usual_end_gets_a_warning) {
+    expect_sample("pubmed", ARTICLE "PMID- 2\nOWN - NLM\nTI  - Wal", READ_A "6-8 title=Wal pmid=2" SEEMS_CUT);
+    expect_sample("pubmed", ARTICLE "PMID- 2\nOWN - NLM\nTI  - B\n", READ_A "6-8 title=B pmid=2" SEEMS_CUT);
+    expect_sample("pubmed", ARTICLE "PMID- 2", READ_A "6 pmid=2" SEEMS_CUT);
+    expect_sample("pubmed", ARTICLE "PM", "1-6 title=A pmid=1" SEEMS_CUT);
+    expect_sample("pubmed", "PMID- 1\nOWN - NLM\nTI  - A\nSO  - Ga", "1-4 title=A pmid=1" SEEMS_CUT);
+    expect_sample("endnote", BOOKS "%0 Book\n%T Wal", READ_ABC "10-11 title=Wal" SEEMS_CUT);
+    expect_sample("csv", "title,year\nA,2001\nB,2002\nWal",
+                  "2 title=A year=2001\n3 title=B year=2002\n4 title=Wal" SEEMS_CUT);
+}
+END_TEST
+
+START_TEST(a_missing_last_line_break_alone_gets_no_warning) {
+    expect_sample("pubmed", "PMID- 1\nOWN - NLM\nTI  - A\nSO  - Gait.", READ_A);
+    expect_sample("pubmed", "PMID- 1\nTI  - A", "1-2 title=A pmid=1\n");
+    expect_sample("pubmed", ARTICLE "PMID- 2\nTI  - B\nBTI - B", READ_A "6-8 title=B journal=B pmid=2\n");
+    expect_sample("endnote", BOOKS "%0 Book\n%T D\n%D 2004", READ_ABC "10-12 title=D year=2004\n");
+    expect_sample("endnote", BOOKS "%0 Book\n%T D\n", READ_ABC "10-11 title=D\n");
+    expect_sample("csv", "title,year\nA,2001\nB,2002\nC,", "2 title=A year=2001\n3 title=B year=2002\n4 title=C\n");
+    expect_sample("csv", "title,year\nA,2001\nB,2002\nC\nD",
+                  "2 title=A year=2001\n3 title=B year=2002\n4 title=C\n5 title=D\n");
+}
+END_TEST
+
 START_TEST(endnote_records_need_no_type) {
     expect_sample("endnote", "%A Moe\n%T A\n%X x\n\ny\n%D 2019\n\n%0 Book\n%T B\n\n%A Doe\n%T C\n",
                   "1-6 title=A abstract=x y authors=Moe year=2019\n8-9 title=B\n11-12 title=C authors=Doe\n");
@@ -308,8 +338,9 @@ START_TEST(what_a_spreadsheet_damaged_is_left_out_with_a_warning) {
 }
 END_TEST
 
-EVD_TEST_MAIN("formats", each_format_is_detected_from_its_content, tables_are_read_as_people_save_them,
-              vendors_ris_is_read_whole, ambiguous_and_damaged_files_are_refused,
+EVD_TEST_MAIN("formats", a_last_record_without_its_usual_end_gets_a_warning,
+              a_missing_last_line_break_alone_gets_no_warning, each_format_is_detected_from_its_content,
+              tables_are_read_as_people_save_them, vendors_ris_is_read_whole, ambiguous_and_damaged_files_are_refused,
               the_user_maps_columns_and_the_summary_reports_them, converted_text_is_read_across_windows,
               ovid_text_is_read_below_its_search_history_with_the_source_split, no_record_is_skipped_silently,
               a_record_that_starts_in_the_middle_of_a_line_refuses_the_one_that_was_cut, endnote_records_need_no_type,

@@ -255,6 +255,35 @@ START_TEST(a_package_that_another_program_saved_is_still_joined) {
 }
 END_TEST
 
+#define ROWS "Analysis group,Analysis number,Study,GIV Mean,GIV SE\n1,1,A,3,1\n1,1,B,3,1\n"
+
+static void expect_package_of(const char *rows, const char *references, const char *expected) {
+    const struct entry entries[] = {
+        {"overall-estimates-and-settings.csv",
+         EVD_TEXT("Analysis group,Analysis number,Analysis name,Data type,Effect measure,Mean,CI start,CI end\n"
+                  "1,1,Pain,Contrast level,Mean Difference,3,2,4\n1,2,Sleep,Contrast level,Mean Difference,3,1,5\n")},
+        {"data-rows.csv", evd_text_from(rows)},
+        {"included.ris", evd_text_from(references)}};
+    expect(zipped(entries, 3), OMISSIONS, expected);
+}
+
+START_TEST(a_file_that_is_cut_off_inside_an_intact_package_is_named) {
+    expect_package_of(ROWS "1,2,A,3,1", "TY  - JOUR\nTI  - T\nNS  - A\nER  -", "");
+    expect_package_of(ROWS "1,2,A,3", "",
+                      "refused: data-rows.csv: The file is cut off in row 4. Download the package again.");
+    expect_package_of(ROWS "1,2,\"A", "",
+                      "refused: data-rows.csv: Row 4, column 3 (Study): A quoted cell has no closing quotation mark. "
+                      "The file may be cut off.");
+    expect_package_of(
+        ROWS, "",
+        "data-rows.csv: The file may be cut off. Analysis 1.2 has a total, but from there on there are no rows.\n"
+        "Analysis 1.2: “Sleep” has no data.\n");
+    expect_package_of(
+        ROWS "1,2,A,3,1\n", "TY  - JOUR\nTI  - T\nNS  - A\nER  - \nTY  - GEN\nTI  - Eff",
+        "refused: included.ris: The file is cut off in the reference at line 5. Download the package again.");
+}
+END_TEST
+
 START_TEST(a_package_loses_no_judgement_to_its_headings) {
     const struct entry entries[] = {
         {"study-information.csv", EVD_TEXT("Study,Year\nA,２００１\n")},
@@ -418,9 +447,9 @@ START_TEST(the_limits_are_named) {
 }
 END_TEST
 
-EVD_TEST_MAIN("formats: RevMan", a_revman_5_file_gives_its_studies, a_revman_5_file_gives_its_analyses,
-              what_is_not_taken_is_listed, a_package_gives_its_studies_and_analyses,
-              a_package_that_another_program_saved_is_still_joined,
+EVD_TEST_MAIN("formats: RevMan", a_file_that_is_cut_off_inside_an_intact_package_is_named,
+              a_revman_5_file_gives_its_studies, a_revman_5_file_gives_its_analyses, what_is_not_taken_is_listed,
+              a_package_gives_its_studies_and_analyses, a_package_that_another_program_saved_is_still_joined,
               an_early_package_names_its_subgroups_and_may_lack_its_studies,
               a_package_loses_no_judgement_to_its_headings, settings_notes_and_details_of_references_are_listed_once,
               rows_that_cannot_be_pooled_are_named, equal_names_are_made_distinct,

@@ -469,6 +469,29 @@ START_TEST(macros_are_not_read_and_entities_and_oversized_entries_are_refused) {
 }
 END_TEST
 
+#define OUT_OF_RANGE " is out of range: it is too large, too small, or has too many digits.\n"
+#define OPEN_QUOTE   ": A quoted cell has no closing quotation mark.\n"
+
+START_TEST(an_extreme_number_an_open_quote_and_a_cut_are_called_by_their_names) {
+    static const struct example examples[] = {
+        {"Study,MD,SE\nEk 2019,1e300,1", "unreadable=skip", "Ek 2019:\n- Row 2, column 2 (MD): “1e300”" OUT_OF_RANGE},
+        {"Study,MD,SE\nEk 2019,1,-1E-9999", "unreadable=skip",
+         "Ek 2019:\n- Row 2, column 3 (SE): “-1E-9999”" OUT_OF_RANGE},
+        {"Study,MD,SE\nEk 2019,1.2.3,1", "unreadable=skip",
+         "Ek 2019:\n- Row 2, column 2 (MD): “1.2.3” is not a number.\n"},
+        {"Study,logOR,SE\nEk 2019,-800,1", "unreadable=skip",
+         "Ek 2019:\n- Row 2, column 2 (logOR): “-800” is too large or too small for the logarithm of a ratio.\n"},
+        {"\"Study,logOR,SE\nEk 2019,0.2,0.3\n", "", "refused: Row 1, column 1" OPEN_QUOTE},
+        {"Study;\"logOR;SE\nEk 2019;0,2;0,3\n", "", "refused: Row 1, column 2" OPEN_QUOTE},
+        {"Study,Cases,N,Year\nA,1,10,\nB,2,20,\nC,3,3", "",
+         "A: Unnamed outcome proportion n=10 1;\nB: Unnamed outcome proportion n=20 2;\nC: Unnamed outcome proportion "
+         "n=3 3;\n"
+         "- Row 4: The file ends in the middle of this row, so it may be cut off.\n"},
+    };
+    EXPECT_ALL(examples);
+}
+END_TEST
+
 START_TEST(too_many_studies_are_refused_with_the_limit) {
     struct evd_arena arena;
     struct evd_buffer file;
@@ -493,4 +516,5 @@ EVD_TEST_MAIN("formats: result sheets", arms_side_by_side_are_found_under_any_us
               what_the_file_does_not_say_is_asked, a_decimal_comma_is_decided_for_the_whole_file,
               what_is_left_out_is_named_by_row_and_column, a_workbook_has_a_sheet_for_each_outcome,
               macros_are_not_read_and_entities_and_oversized_entries_are_refused,
-              too_many_studies_are_refused_with_the_limit)
+              too_many_studies_are_refused_with_the_limit,
+              an_extreme_number_an_open_quote_and_a_cut_are_called_by_their_names)
