@@ -1,5 +1,5 @@
 // The rows of a form that a grid's results go to, with the arms, outcomes and time points that they need. Pure.
-import { likelyControls } from '../../../rules/control-name';
+import { namesControl } from '../../../rules/control-name';
 import type { Known } from '../../../rules/grid/mapping';
 import { timeKey, VERSUS, type Kind } from '../../../rules/grid/wording';
 import { FORMATS, NO_TIME, ROW_NAME, type Format } from '../../../rules/outcome-table';
@@ -97,6 +97,8 @@ export class Staging {
   readonly edits: Edit[] = [];
   /** The names of what `edits` create. */
   readonly added = { arms: [] as string[], outcomes: [] as string[], times: [] as string[] };
+  /** Arms were added, and none of the study's is the control. */
+  lacksControl = false;
   /** By folded name. Unset after a write. */
   #outcomes?: Map<string, Outcome>;
 
@@ -151,7 +153,7 @@ export class Staging {
     return armsNode(this.tree)?.elements.find(({ answer }) => isSame(nameOf(answer), name));
   }
 
-  /** An arm named like a control becomes the control, if it is the only such arm. */
+  /** As in an import, an arm becomes the control only if its name can mean nothing else, and no other's does. */
   #addArms(destinations: Destination[]): void {
     const node = armsNode(this.tree);
     const wanted = destinations.flatMap(({ arm, format }) =>
@@ -164,8 +166,10 @@ export class Staging {
     const hasControl = node?.elements.some(({ children }) =>
       children.some((child) => child.question === flag && child.answer?.value),
     );
-    const controls = hasControl || !flag ? [] : likelyControls(names);
+    const controls = hasControl || !flag ? [] : names.filter(namesControl);
     const isControl = (name: string) => controls.length === 1 && controls[0] === name;
+    const armCount = (node?.elements.length ?? 0) + names.length;
+    this.lacksControl = Boolean(flag) && !hasControl && controls.length !== 1 && names.length > 0 && armCount > 1;
     this.added.arms = names.map((name) => (isControl(name) ? `${name} (the control)` : name));
     this.#write(
       names.flatMap((name) => {

@@ -18,13 +18,14 @@ const MAX_NAMED = 4;
 
 const counted = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
-function additionsOf({ added }: Plan): string {
+function additionsOf({ added, lacksControl }: Plan): string {
   const list = (noun: string, names: string[]) =>
     names[0] &&
     (names.length > MAX_NAMED
       ? counted(names.length, `new ${noun}`)
       : `New ${noun}${names[1] ? 's' : ''}: ${names.join('; ')}`);
   const parts = [list('arm', added.arms), list('outcome', added.outcomes), list('time point', added.times)];
+  if (lacksControl) parts.push('Afterwards, tick the control arm in the form');
   return parts.map((part) => (part ? `${part}. ` : '')).join('');
 }
 

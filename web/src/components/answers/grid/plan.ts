@@ -23,6 +23,7 @@ export type Plan = {
   /** How many rows of the form's tables get numbers. */
   resultCount: number;
   added: Staging['added'];
+  lacksControl: boolean;
   edits: () => Edit[];
 };
 
@@ -135,5 +136,11 @@ export function planOf(reader: Reader, tree: FormTree, mapping: Mapping, replace
     );
     return [...new Map([...staging.edits, ...numbers].map((edit) => [keyOf(edit), edit])).values()];
   }
-  return { cells: [...cells.values()], resultCount: ready.length, added: staging.added, edits };
+  return {
+    cells: [...cells.values()],
+    resultCount: ready.length,
+    added: staging.added,
+    lacksControl: staging.lacksControl,
+    edits,
+  };
 }
