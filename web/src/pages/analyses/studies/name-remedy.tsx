@@ -1,5 +1,6 @@
 import { useProject } from '../../../api/context';
 import { useGet } from '../../../api/query';
+import { timeProblem } from '../../../rules/time-window';
 import { Button, Field, Form, textOf } from '../../../ui/controls';
 import type { StudyProps } from '../result/use-result';
 import { applyNameSteps, type NameList } from '../sorting/names';
@@ -19,11 +20,16 @@ export function NameRemedy({ result, study, list, name }: StudyProps & { list: N
         { outcomeSorting: applyNameSteps(stored, list, [{ kind: 'move', names: [name], studyId, to }]) },
       )
       .catch(explainStale);
+  async function saveTime(time: string) {
+    const problem = timeProblem(time, result.analysis.definition);
+    if (problem) throw new Error(problem);
+    await sort(time, study.id);
+  }
   if (list === 'times')
     return (
-      <Form inline submit="Save the time" onSubmit={(data) => sort(textOf(data, 'time'), study.id)}>
+      <Form inline submit="Save the time" onSubmit={(data) => saveTime(textOf(data, 'time'))}>
         <Field label={`When is “${name}” in this study?`}>
-          <input name="time" required pattern=".*\d.*" placeholder="Such as 8 weeks" />
+          <input name="time" required placeholder="Such as 8 weeks" />
         </Field>
       </Form>
     );
