@@ -36,6 +36,11 @@ export function problemOf<O extends AnyProblem['outcome']>(
     : null;
 }
 
+/** Was the input itself refused, so that sending it again cannot help? */
+export const isBadInput = (error: unknown): boolean =>
+  error instanceof Failure &&
+  ['Malformed', 'ValidationFailed', 'BodyTooLarge', 'SizeLimitExceeded'].includes(error.result.outcome);
+
 /** Was it refused because it would show work that is hidden from the user? */
 export const isBlinded = (error: unknown): boolean => problemOf(error, 'Refused')?.reason === 'blinded';
 

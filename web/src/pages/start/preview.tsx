@@ -1,5 +1,5 @@
 import { useRef, useState } from 'preact/hooks';
-import { ok } from '../../api/project-api';
+import { isBadInput, ok } from '../../api/project-api';
 import { NameField, type User } from '../../components/account/user';
 import { Field } from '../../ui/controls';
 import { useLoad, type Action } from '../../ui/hooks';
@@ -29,9 +29,11 @@ export function Preview({ client, me, file, creation, onConfirm }: Props) {
   const onAnswer = (given: Answers) => setAnswers((earlier) => ({ ...earlier, ...given }));
   const failure = (
     <ErrorNote error={reading.error}>
-      <button type="button" onClick={reading.reload}>
-        Try again
-      </button>
+      {!isBadInput(reading.error) && (
+        <button type="button" onClick={reading.reload}>
+          Try again
+        </button>
+      )}
     </ErrorNote>
   );
   if (!report)
