@@ -1,34 +1,34 @@
 // Starting a project from a sheet of results or a RevMan file.
-import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import type { Page } from "playwright-core";
-import { Caller } from "../http/support/caller.js";
-import { pooled } from "./analyses.js";
-import { attach, audit, card, click, MARKUP, picture, question, reloadDuring, sees, visit } from "./browser.js";
-import { giveReason } from "./reasons.js";
-import { daemon, open, story } from "./stories.js";
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import type { Page } from 'playwright-core';
+import { Caller } from '../http/support/caller.js';
+import { pooled } from './analyses.js';
+import { attach, audit, card, click, MARKUP, picture, question, reloadDuring, sees, visit } from './browser.js';
+import { giveReason } from './reasons.js';
+import { daemon, open, story } from './stories.js';
 
-const ZINC = "tests/fixtures/revman/zinc.rm5";
+const ZINC = 'tests/fixtures/revman/zinc.rm5';
 
 async function startPage() {
-    const lead = new Caller(daemon, "evidenced:create-project");
-    await lead.ask("PUT", "/v1/me", { body: { name: "Ada" } });
-    const page = await open(lead, "/");
-    await click(page, "Start from your data");
-    const projects = async () => (await lead.get("/v1/projects")).json.items.map(({ name }: { name: string }) => name);
-    return { page, projects };
+  const lead = new Caller(daemon, 'evidenced:create-project');
+  await lead.ask('PUT', '/v1/me', { body: { name: 'Ada' } });
+  const page = await open(lead, '/');
+  await click(page, 'Start from your data');
+  const projects = async () => (await lead.get('/v1/projects')).json.items.map(({ name }: { name: string }) => name);
+  return { page, projects };
 }
 
 async function drop(page: Page, name: string, text: string) {
-    const dataTransfer = await page.evaluateHandle(
-        (file) => {
-            const transfer = new DataTransfer();
-            transfer.items.add(new File([file.text], file.name));
-            return transfer;
-        },
-        { name, text },
-    );
-    await page.getByRole("heading", { name: "Start from your data" }).dispatchEvent("drop", { dataTransfer });
+  const dataTransfer = await page.evaluateHandle(
+    (file) => {
+      const transfer = new DataTransfer();
+      transfer.items.add(new File([file.text], file.name));
+      return transfer;
+    },
+    { name, text },
+  );
+  await page.getByRole('heading', { name: 'Start from your data' }).dispatchEvent('drop', { dataTransfer });
 }
 
 const DEATHS = `Study,Arm,Outcome,Events,n,Country
@@ -38,177 +38,175 @@ Berg 2019,Walking,Death,10,100,Sweden
 Berg 2019,Usual care,Death,20,100,Sweden
 `;
 
-story("a sheet leads to its plot in five clicks, and a double click makes one project", async () => {
-    const { page, projects } = await startPage();
-    const [chooser] = await Promise.all([page.waitForEvent("filechooser"), click(page, "Choose a file")]);
-    await chooser.setFiles({ name: "Walking.csv", mimeType: "text/csv", buffer: Buffer.from(DEATHS) });
-    const create = page.getByRole("button", { name: "Create project" });
-    await sees(page, "Answer 2 more questions above.");
-    assert.ok(await create.isDisabled());
-    assert.match(await page.locator("main").innerText(), /Questions about the file[^]*How the table was read/);
-    await page.getByRole("radio", { name: "Usual care" }).check();
-    await page.getByRole("radio", { name: /lower/i }).check();
-    // Both risk ratios are 0.5, and their logarithms have the variances 0.28 and 0.13.
-    await sees(card(page, "Analyses"), "0.5 (0.279 to 0.897)");
-    await audit(page, "start-sheet");
-    await picture(page, "start", 1140);
-    await create.dblclick();
-    await pooled(page, "0.50 (95% CI 0.28 to 0.90), 2 studies");
-    assert.deepEqual(await projects(), ["Walking"]);
-    await page.getByRole("link", { name: "Overview" }).click();
-    await sees(page, "To have the imported data verified");
+story('a sheet leads to its plot in five clicks, and a double click makes one project', async () => {
+  const { page, projects } = await startPage();
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), click(page, 'Choose a file')]);
+  await chooser.setFiles({ name: 'Walking.csv', mimeType: 'text/csv', buffer: Buffer.from(DEATHS) });
+  const create = page.getByRole('button', { name: 'Create project' });
+  await sees(page, 'Answer 2 more questions above.');
+  assert.ok(await create.isDisabled());
+  assert.match(await page.locator('main').innerText(), /Questions about the file[^]*How the table was read/);
+  await page.getByRole('radio', { name: 'Usual care' }).check();
+  await page.getByRole('radio', { name: /lower/i }).check();
+  // Both risk ratios are 0.5, and their logarithms have the variances 0.28 and 0.13.
+  await sees(card(page, 'Analyses'), '0.5 (0.279 to 0.897)');
+  await audit(page, 'start-sheet');
+  await picture(page, 'start', 1140);
+  await create.dblclick();
+  await pooled(page, '0.50 (95% CI 0.28 to 0.90), 2 studies');
+  assert.deepEqual(await projects(), ['Walking']);
+  await page.getByRole('link', { name: 'Overview' }).click();
+  await sees(page, 'To have the imported data verified');
 });
 
-story("a column’s meaning is corrected with the keyboard", async () => {
-    const { page } = await startPage();
-    await attach(page, "pain.csv", "Study,n.e,mean.e,sd.e,n.c,mean.c,sd.c\nLund 2020,25,30,2,25,38,2\n");
-    await card(page, "Questions about the file").getByRole("textbox").fill("Back pain");
-    await question(page, "Back pain: is lower or higher better?").getByLabel("Lower is better").press("Space");
-    await sees(card(page, "Analyses"), "−8 (−9.11 to −6.89)");
-    await page.getByLabel("Meaning of sd.e").pressSequentially("SE of the i");
-    await page.getByLabel("Meaning of sd.c").pressSequentially("SE of the c");
-    await sees(card(page, "Analyses"), "−8 (−13.5 to −2.46)");
-    await page.getByLabel("Title of the review").press("Enter");
-    await pooled(page, "−8.0");
+story('a column’s meaning is corrected with the keyboard', async () => {
+  const { page } = await startPage();
+  await attach(page, 'pain.csv', 'Study,n.e,mean.e,sd.e,n.c,mean.c,sd.c\nLund 2020,25,30,2,25,38,2\n');
+  await card(page, 'Questions about the file').getByRole('textbox').fill('Back pain');
+  await question(page, 'Back pain: is lower or higher better?').getByLabel('Lower is better').press('Space');
+  await sees(card(page, 'Analyses'), '−8 (−9.11 to −6.89)');
+  await page.getByLabel('Meaning of sd.e').pressSequentially('SE of the i');
+  await page.getByLabel('Meaning of sd.c').pressSequentially('SE of the c');
+  await sees(card(page, 'Analyses'), '−8 (−13.5 to −2.46)');
+  await page.getByLabel('Title of the review').press('Enter');
+  await pooled(page, '−8.0');
 });
 
-story("a RevMan file shows what differs and what is not taken, and a reload makes no second project", async () => {
-    const { page, projects } = await startPage();
-    await audit(page, "start-empty");
-    await attach(page, "cut.rm5", "<COCHRANE_REVIEW><COVER_SHEET>");
-    await sees(page, "the file is cut off");
-    assert.equal(await page.getByRole("button", { name: "Try again" }).count(), 0);
+story('a RevMan file shows what differs and what is not taken, and a reload makes no second project', async () => {
+  const { page, projects } = await startPage();
+  await audit(page, 'start-empty');
+  await attach(page, 'cut.rm5', '<COCHRANE_REVIEW><COVER_SHEET>');
+  await sees(page, 'the file is cut off');
+  assert.equal(await page.getByRole('button', { name: 'Try again' }).count(), 0);
 
-    const changed = readFileSync(ZINC, "latin1").replace('O_E="-4.0"', 'O_E="-5.0"');
-    await drop(page, "changed.rm5", changed.replace("Infants", MARKUP.replaceAll("<", "&lt;")));
-    await sees(page, "Totals and subtotals that differ from the file’s: 1 of 10.");
-    await sees(card(page, "Not taken from the file"), "The row of Ito 2017 is left out.");
-    await audit(page, "start-revman");
+  const changed = readFileSync(ZINC, 'latin1').replace('O_E="-4.0"', 'O_E="-5.0"');
+  await drop(page, 'changed.rm5', changed.replace('Infants', MARKUP.replaceAll('<', '&lt;')));
+  await sees(page, 'Totals and subtotals that differ from the file’s: 1 of 10.');
+  await sees(card(page, 'Not taken from the file'), 'The row of Ito 2017 is left out.');
+  await audit(page, 'start-revman');
 
-    await page.locator("input[type=file]").setInputFiles(ZINC);
-    await sees(page, "All 10 totals and subtotals come out as in the file.");
-    assert.deepEqual(await projects(), []);
-    await page.getByLabel("Title of the review").fill("Zinc, updated");
-    await reloadDuring(page, "Create project", /project-imports\?/);
-    await sees(page, "The import of zinc.rm5 was interrupted.");
-    await audit(page, "start-interrupted");
-    await page.locator("input[type=file]").setInputFiles(ZINC);
-    await pooled(page, "0.54 (95% CI 0.32 to 0.89)");
-    assert.deepEqual(await projects(), ["Zinc, updated"]);
-    await audit(page, "start-plots");
-    await visit(page, "Screening");
-    await sees(card(page, "Title and abstract"), "Imported with the review. Nothing was screened here");
-    assert.equal(await page.getByRole("link", { name: /votes/ }).count(), 0);
+  await page.locator('input[type=file]').setInputFiles(ZINC);
+  await sees(page, 'All 10 totals and subtotals come out as in the file.');
+  assert.deepEqual(await projects(), []);
+  await page.getByLabel('Title of the review').fill('Zinc, updated');
+  await reloadDuring(page, 'Create project', /project-imports\?/);
+  await sees(page, 'The import of zinc.rm5 was interrupted.');
+  await audit(page, 'start-interrupted');
+  await page.locator('input[type=file]').setInputFiles(ZINC);
+  await pooled(page, '0.54 (95% CI 0.32 to 0.89)');
+  assert.deepEqual(await projects(), ['Zinc, updated']);
+  await audit(page, 'start-plots');
+  await visit(page, 'Screening');
+  await sees(card(page, 'Title and abstract'), 'Imported with the review. Nothing was screened here');
+  assert.equal(await page.getByRole('link', { name: /votes/ }).count(), 0);
 });
 
-story("after a correction of imported data, the next page says that the study must be finalised", async () => {
-    const lead = new Caller(daemon, "evidenced:create-project");
-    await lead.ask("PUT", "/v1/me", { body: { name: "Ada" } });
-    const answers = JSON.stringify([
-        { id: "control", value: "Usual care" },
-        { id: "direction", value: "lower" },
-    ]);
-    const file = { text: DEATHS, headers: { "Content-Type": "text/csv" } };
-    const { id } = (await lead.ask("POST", `/v1/project-imports?answers=${encodeURIComponent(answers)}`, file)).json;
-    const get = async (path: string) => (await lead.get(`/v1/projects/${id}${path}`)).json;
-    const stage = (await get("/stages")).items.find(({ formId }: any) => formId);
-    const session = `/studies/${(await get("/studies")).items[0].id}/forms/${stage.formId}/session`;
-    const { versionId, answers: given } = await get(session);
-    const { path, revision } = given.find(({ question }: any) => question === "events");
-    await lead.post(`/v1/projects/${id}${session}/complete`, {
-        stage: stage.id,
-        formVersion: 1,
-        draft: null,
-        baseVersion: versionId,
-        answers: [{ question: "events", path, value: 13, baseRevision: revision }],
-    });
-    const page = await open(lead, `/projects/${id}/next/${stage.id}`);
-    await sees(page, "Still to finalise: 1 study.");
-    await audit(page, "start-corrected");
+story('after a correction of imported data, the next page says that the study must be finalised', async () => {
+  const lead = new Caller(daemon, 'evidenced:create-project');
+  await lead.ask('PUT', '/v1/me', { body: { name: 'Ada' } });
+  const answers = JSON.stringify([
+    { id: 'control', value: 'Usual care' },
+    { id: 'direction', value: 'lower' },
+  ]);
+  const file = { text: DEATHS, headers: { 'Content-Type': 'text/csv' } };
+  const { id } = (await lead.ask('POST', `/v1/project-imports?answers=${encodeURIComponent(answers)}`, file)).json;
+  const get = async (path: string) => (await lead.get(`/v1/projects/${id}${path}`)).json;
+  const stage = (await get('/stages')).items.find(({ formId }: any) => formId);
+  const session = `/studies/${(await get('/studies')).items[0].id}/forms/${stage.formId}/session`;
+  const { versionId, answers: given } = await get(session);
+  const { path, revision } = given.find(({ question }: any) => question === 'events');
+  await lead.post(`/v1/projects/${id}${session}/complete`, {
+    stage: stage.id,
+    formVersion: 1,
+    draft: null,
+    baseVersion: versionId,
+    answers: [{ question: 'events', path, value: 13, baseRevision: revision }],
+  });
+  const page = await open(lead, `/projects/${id}/next/${stage.id}`);
+  await sees(page, 'Still to finalise: 1 study.');
+  await audit(page, 'start-corrected');
 });
 
-story("a correction of a RevMan review reaches the other analyses that are ticked", async () => {
-    const outcome = (name: string, at: number) =>
-        `<DICH_OUTCOME NO="${at + 1}" EFFECT_MEASURE="RR" METHOD="MH" RANDOM="NO" TOTALS="YES"><NAME>${name}</NAME>
+story('a correction of a RevMan review reaches the other analyses that are ticked', async () => {
+  const outcome = (name: string, at: number) =>
+    `<DICH_OUTCOME NO="${at + 1}" EFFECT_MEASURE="RR" METHOD="MH" RANDOM="NO" TOTALS="YES"><NAME>${name}</NAME>
     <GROUP_LABEL_1>Drug</GROUP_LABEL_1><GROUP_LABEL_2>Placebo</GROUP_LABEL_2>
     <DICH_DATA STUDY_ID="a" EVENTS_1="21" TOTAL_1="42" EVENTS_2="26" TOTAL_2="40"/></DICH_OUTCOME>`;
-    const text = `<COCHRANE_REVIEW><STUDIES_AND_REFERENCES><STUDIES><INCLUDED_STUDIES><STUDY ID="a" NAME="Aas 1957"/>
+  const text = `<COCHRANE_REVIEW><STUDIES_AND_REFERENCES><STUDIES><INCLUDED_STUDIES><STUDY ID="a" NAME="Aas 1957"/>
     </INCLUDED_STUDIES></STUDIES></STUDIES_AND_REFERENCES><ANALYSES_AND_DATA><COMPARISON NO="1">
-    ${["Pain", "Pain in open trials", "Fever"].map(outcome).join("")}</COMPARISON></ANALYSES_AND_DATA></COCHRANE_REVIEW>`;
-    const lead = new Caller(daemon, "evidenced:create-project");
-    await lead.ask("PUT", "/v1/me", { body: { name: "Ada" } });
-    const file = { text, headers: { "Content-Type": "application/octet-stream" } };
-    const { id, versionId } = (await lead.ask("POST", "/v1/project-imports", file)).json;
-    const get = async (path: string) => (await lead.get(`/v1/projects/${id}${path}`)).json;
-    const stage = (await get("/stages")).items.find(({ formId }: any) => formId);
-    const page = await open(lead, `/projects/${id}/reconcile/${stage.id}/${(await get("/studies")).items[0].id}`);
-    await page
-        .getByRole("group", { name: /^Pain, .*Drug: Events$/ })
-        .getByRole("textbox")
-        .fill("12");
-    await click(page, "Finalise");
-    await sees(page, "2 other results have the old numbers too.");
-    await page.getByRole("checkbox", { name: "Pain in open trials, Drug" }).check();
-    await audit(page, "correction-copies");
-    await giveReason(page);
-    await sees(page, "No extractions are waiting");
-    const { corrections } = await get(`/versions/${versionId}/changes`);
-    assert.deepEqual(
-        corrections.map(({ result, after, unchangedIn }: any) => [result, after.value, unchangedIn]),
-        [
-            ["Pain", "12", ["Fever"]],
-            ["Pain in open trials", "12", ["Fever"]],
-        ],
-    );
+    ${['Pain', 'Pain in open trials', 'Fever'].map(outcome).join('')}</COMPARISON></ANALYSES_AND_DATA></COCHRANE_REVIEW>`;
+  const lead = new Caller(daemon, 'evidenced:create-project');
+  await lead.ask('PUT', '/v1/me', { body: { name: 'Ada' } });
+  const file = { text, headers: { 'Content-Type': 'application/octet-stream' } };
+  const { id, versionId } = (await lead.ask('POST', '/v1/project-imports', file)).json;
+  const get = async (path: string) => (await lead.get(`/v1/projects/${id}${path}`)).json;
+  const stage = (await get('/stages')).items.find(({ formId }: any) => formId);
+  const page = await open(lead, `/projects/${id}/reconcile/${stage.id}/${(await get('/studies')).items[0].id}`);
+  await page
+    .getByRole('group', { name: /^Pain, .*Drug: Events$/ })
+    .getByRole('textbox')
+    .fill('12');
+  await click(page, 'Finalise');
+  await sees(page, '2 other results have the old numbers too.');
+  await page.getByRole('checkbox', { name: 'Pain in open trials, Drug' }).check();
+  await audit(page, 'correction-copies');
+  await giveReason(page);
+  await sees(page, 'No extractions are waiting');
+  const { corrections } = await get(`/versions/${versionId}/changes`);
+  assert.deepEqual(
+    corrections.map(({ result, after, unchangedIn }: any) => [result, after.value, unchangedIn]),
+    [
+      ['Pain', '12', ['Fever']],
+      ['Pain in open trials', '12', ['Fever']],
+    ],
+  );
 });
 
 story(
-    "a RevMan review offers its subgroups, a second extraction, and its published version if that is missing",
-    async () => {
-        const lead = new Caller(daemon, "evidenced:create-project");
-        await lead.ask("PUT", "/v1/me", { body: { name: "Ada" } });
-        const file = { text: readFileSync(ZINC), headers: { "Content-Type": "application/octet-stream" } };
-        const { id, versionId } = (await lead.ask("POST", "/v1/project-imports", file)).json;
-        const get = async (path: string) => (await lead.get(`/v1/projects/${id}${path}`)).json;
-        const stage = (await get("/stages")).items.find(({ formId }: any) => formId);
-        const { rows } = (await get(`/versions/${versionId}/content`)).analyses[0];
-        const { studyId } = rows.find(({ label }: any) => label.startsWith("Møller"));
+  'a RevMan review offers its subgroups, a second extraction, and its published version if that is missing',
+  async () => {
+    const lead = new Caller(daemon, 'evidenced:create-project');
+    await lead.ask('PUT', '/v1/me', { body: { name: 'Ada' } });
+    const file = { text: readFileSync(ZINC), headers: { 'Content-Type': 'application/octet-stream' } };
+    const { id, versionId } = (await lead.ask('POST', '/v1/project-imports', file)).json;
+    const get = async (path: string) => (await lead.get(`/v1/projects/${id}${path}`)).json;
+    const stage = (await get('/stages')).items.find(({ formId }: any) => formId);
+    const { rows } = (await get(`/versions/${versionId}/content`)).analyses[0];
+    const { studyId } = rows.find(({ label }: any) => label.startsWith('Møller'));
 
-        const page = await open(lead, `/projects/${id}/extract/${stage.id}/${studyId}`);
-        await click(page, "+ Children");
-        await page
-            .getByRole("group", { name: /Children, .*: Events$/ })
-            .first()
-            .waitFor();
+    const page = await open(lead, `/projects/${id}/extract/${stage.id}/${studyId}`);
+    await click(page, '+ Children');
+    await page
+      .getByRole('group', { name: /Children, .*: Events$/ })
+      .first()
+      .waitFor();
 
-        await visit(page, "Stages");
-        await click(card(page, "Data extraction"), "Settings and batches");
-        await click(page, "Extract them again");
-        await sees(page, "are extracted again, and compared with the import");
-        assert.deepEqual((await get(`/forms/${stage.formId}`)).capacity, { target: 2 });
-        await page.getByText("Let more reviewers work on a study").click();
-        await page.getByLabel("Most reviewers per study").fill("4");
-        await click(page, "Save the limit");
-        await sees(page, "The limit is saved.");
-        assert.deepEqual((await get(`/forms/${stage.formId}`)).capacity, { target: 2, cap: 4 });
-        await audit(page, "stage-cap");
+    await visit(page, 'Stages');
+    await click(card(page, 'Data extraction'), 'Settings and batches');
+    await click(page, 'Extract them again');
+    await sees(page, 'are extracted again, and compared with the import');
+    assert.deepEqual((await get(`/forms/${stage.formId}`)).capacity, { target: 2 });
+    await page.getByText('Let more reviewers work on a study').click();
+    await page.getByLabel('Most reviewers per study').fill('4');
+    await click(page, 'Save the limit');
+    await sees(page, 'The limit is saved.');
+    assert.deepEqual((await get(`/forms/${stage.formId}`)).capacity, { target: 2, cap: 4 });
+    await audit(page, 'stage-cap');
 
-        // The list lacks the version that the import saved.
-        await page.evaluate((hidden) => {
-            const send = window.fetch;
-            window.fetch = async (url, options) => {
-                const response = await send(url, options);
-                if (options?.method === "POST" || !/\/versions(\?|$)/.test(String(url))) return response;
-                const list = await response.json();
-                const items = list.items.filter((version: { id: string }) => version.id !== hidden);
-                return new Response(JSON.stringify({ ...list, items }), {
-                    headers: { "Content-Type": "application/json" },
-                });
-            };
-        }, versionId);
-        await visit(page, "Versions");
-        await click(page, "Save the published review");
-        await page.getByRole("button", { name: "Start an update" }).waitFor();
-        await page.getByText("The published review is not saved yet").waitFor({ state: "detached" });
-    },
+    // The list lacks the version that the import saved.
+    await page.evaluate((hidden) => {
+      const send = window.fetch;
+      window.fetch = async (url, options) => {
+        const response = await send(url, options);
+        if (options?.method === 'POST' || !/\/versions(\?|$)/.test(String(url))) return response;
+        const list = await response.json();
+        const items = list.items.filter((version: { id: string }) => version.id !== hidden);
+        return new Response(JSON.stringify({ ...list, items }), { headers: { 'Content-Type': 'application/json' } });
+      };
+    }, versionId);
+    await visit(page, 'Versions');
+    await click(page, 'Save the published review');
+    await page.getByRole('button', { name: 'Start an update' }).waitFor();
+    await page.getByText('The published review is not saved yet').waitFor({ state: 'detached' });
+  },
 );
