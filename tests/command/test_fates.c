@@ -277,7 +277,7 @@ START_TEST(a_study_held_by_a_bulk_update_refuses_every_command_on_it_and_says_si
     struct evd_ids ids = session_ids(&house);
     ids.investigator = person(1);
     for (size_t i = 0; i < count; i++) {
-        if (table[i]->lanes == NULL) continue;
+        if (table[i]->lanes == NULL || table[i] == &evd_command_hold_upgrade) continue;
         char *body = body_of(table[i], base);
         evd_uuid who = table[i]->needs == EVD_CAN_ADMINISTER ? house.admin : person(1);
         struct reply held = ask(&house, table[i], ids, who, command_id(100 + (unsigned)i), body);
@@ -337,7 +337,8 @@ START_TEST(every_command_that_writes_a_study_has_its_lane_and_drafts_and_views_h
         beside |= table[i] == &evd_command_put_reconciliation_draft;
         bool writes = table[i]->commit != EVD_COMMIT_READ && !beside; /* something of the study's own */
         bool on_study = writes && strstr(table[i]->path, "{study}") != NULL;
-        ck_assert_msg((table[i]->lanes != NULL) == on_study, "%s", table[i]->name);
+        bool on_service = table[i] == &evd_command_hold_upgrade; /* its lane is the activation's */
+        ck_assert_msg((table[i]->lanes != NULL) == (on_study || on_service), "%s", table[i]->name);
         if (on_study && table[i]->commit == EVD_COMMIT_OPERATION)
             ck_assert(table[i]->scope == EVD_WRITES_OPERATION);
         else if (on_study)
