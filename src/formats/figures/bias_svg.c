@@ -1,3 +1,4 @@
+#include "evidenced/domain/manuscript/results/figure_notes.h"
 #include "evidenced/formats/figures/bias_write.h"
 
 #include "evidenced/base/arena.h"
@@ -161,7 +162,7 @@ static void draw_lights(struct drawing *drawing) {
                                 drawing->y + height / 2);
         drawing->y += height;
     }
-    if (figure->count == 0) draw_paragraph(drawing, EVD_TEXT("No study has final judgements yet."));
+    if (figure->count == 0) draw_paragraph(drawing, EVD_TEXT(EVD_NOTE_NO_JUDGEMENTS));
 }
 
 static void draw_domain_names(struct drawing *drawing) {
@@ -189,9 +190,7 @@ static struct evd_text describe(const struct evd_bias_figure *figure, struct evd
     const char *separator = " Overall: ";
     struct evd_buffer text;
     evd_buffer_init(&text, arena, 128);
-    evd_buffer_print(&text, "The risk of bias in each domain, for %zu %s.", figure->count,
-                     form->within != NULL ? (figure->count == 1 ? "result" : "results")
-                                          : (figure->count == 1 ? "study" : "studies"));
+    evd_buffer_add_text(&text, evd_bias_lights_note(figure->count, form->within != NULL, arena));
     for (size_t i = 0; form->has_overall && i < figure->count; i++)
         counts[figure->rows[i].judgements[form->count - 1]]++;
     for (enum evd_judgement judgement = EVD_JUDGEMENT_LOW; (int)judgement < EVD_JUDGEMENTS; judgement++) {
@@ -277,8 +276,7 @@ static void draw_scale(struct drawing *drawing) {
     }
     drawing->y += LINE + ROW_PADDING;
     draw_legend(drawing);
-    draw_paragraph(drawing, evd_text_print(drawing->out->arena, "In brackets: the number of %s, unweighted (n = %zu).",
-                                           figure->form->within == NULL ? "studies" : "results", figure->count));
+    draw_paragraph(drawing, evd_bias_summary_note(figure->count, figure->form->within != NULL, drawing->out->arena));
 }
 
 #define SUMMARY_TITLE "Summary of the risk of bias"

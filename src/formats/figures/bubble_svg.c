@@ -1,6 +1,7 @@
 /* The bubble plot of a meta-regression: each row's effect against a numeric moderator, and the fitted line. */
 #include "evidenced/domain/manuscript/meta_sentences.h"
 #include "evidenced/domain/manuscript/meta_text.h"
+#include "evidenced/domain/manuscript/results/figure_notes.h"
 #include "evidenced/formats/figures/meta_plots.h"
 #include "formats/figures/plot.h"
 #include "formats/figures/strip.h"
@@ -106,17 +107,13 @@ static int draw_plot(const struct evd_meta_report *report, int top, struct evd_b
     y += evd_plot_paragraph(
         out, LEFT + PLOT_WIDTH / 2.0, y, PLOT_WIDTH, EVD_PLOT_MIDDLE EVD_PLOT_BOLD,
         evd_meta_name(result->settings.moderators[regression->bubble_moderator].name, "", out->arena));
-    const char *key =
-        EVD_META_PRINT(out->arena,
-                       "Larger circles have more weight. The solid line is the fitted effect%s, and the band is its "
-                       "95%% confidence interval.",
-                       result->settings.moderator_count > 1 ? " with the other moderators at their means" : "");
+    const char *key = evd_bubble_key(result->settings.moderator_count, out->arena);
     return y + GAP + evd_plot_paragraph(out, MARGIN, y + GAP, TEXT_WIDTH, "", key) + GAP;
 }
 
 /* Draws everything below the title. */
 static struct evd_figure draw_body(const struct evd_meta_report *report, struct evd_strip *body) {
-    static const char lack[] = "A bubble plot needs a fitted meta-regression with a numeric moderator.";
+    static const char lack[] = EVD_NOTE_NO_BUBBLE;
     struct evd_arena *arena = body->markup.arena;
     struct evd_meta_lines lines = {0};
     if (report->result->regression != NULL) lines = evd_meta_regression_lines(report, arena);

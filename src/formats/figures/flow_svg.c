@@ -1,4 +1,5 @@
 /* The PRISMA 2020 flow diagram, as a grid of boxes. Each row is as tall as its text needs. Lengths are in pixels. */
+#include "evidenced/domain/manuscript/results/figure_notes.h"
 #include "evidenced/formats/figures/flow_write.h"
 #include "formats/figures/plot.h"
 #include "formats/figures/strip.h"
@@ -310,10 +311,9 @@ static void draw_diagram(const struct diagram *diagram, bool is_complete) {
         for (enum column column = PREVIOUS; column < COLUMNS; column++)
             draw_box(diagram, row, column);
     if (!is_complete)
-        evd_buffer_print(
-            diagram->out,
-            "<text x=\"%d\" y=\"%d\" font-style=\"italic\">Review in progress: the numbers are not final.</text>\n",
-            diagram->left[MAIN], whole_height(diagram, false) - MARGIN);
+        evd_buffer_print(diagram->out,
+                         "<text x=\"%d\" y=\"%d\" font-style=\"italic\">" EVD_NOTE_FLOW_IN_PROGRESS "</text>\n",
+                         diagram->left[MAIN], whole_height(diagram, false) - MARGIN);
 }
 
 #define TITLE "PRISMA 2020 flow diagram"

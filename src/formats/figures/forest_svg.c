@@ -1,6 +1,7 @@
 #include "formats/figures/forest.h"
 
 #include "evidenced/domain/manuscript/meta_sentences.h"
+#include "evidenced/domain/manuscript/results/figure_notes.h"
 #include "evidenced/domain/manuscript/results/plot_notes.h"
 #include "evidenced/formats/figures/meta_plots.h"
 #include "formats/figures/bias_svg.h"
@@ -251,7 +252,7 @@ static void draw_table(struct drawing *drawing) {
     if (report->excess_row_count > 0)
         draw_remark(drawing, "", evd_meta_excess(report, arena));
     else if (result->row_count == 0)
-        draw_remark(drawing, "", "No study has numbers for this analysis.");
+        draw_remark(drawing, "", EVD_NOTE_NO_NUMBERS);
     for (size_t i = 0; i < result->subgroup_count; i++)
         draw_subgroup(drawing, rows, subgroups[i]);
     if (evd_forest_has_total_line(&result->overall) || result->subgroup_test.df > 0) drawing->y += FOREST_GAP;

@@ -1,4 +1,5 @@
 #include "evidenced/domain/manuscript/meta_text.h"
+#include "evidenced/domain/manuscript/results/figure_notes.h"
 #include "evidenced/domain/manuscript/results/plot_notes.h"
 #include "evidenced/formats/figures/meta_plots.h"
 #include "formats/figures/plot.h"
@@ -74,9 +75,7 @@ static int draw_plot(const struct evd_meta_report *report, int top, struct evd_b
     const char *title = evd_meta_scale_title(report, axes.effect.is_logarithmic, out->arena);
     int y = top + PLOT_HEIGHT + EVD_AXIS_HEIGHT;
     y += evd_plot_paragraph(out, LEFT + PLOT_WIDTH / 2.0, y, PLOT_WIDTH, EVD_PLOT_MIDDLE EVD_PLOT_BOLD, title) + GAP;
-    return y + evd_plot_paragraph(
-                   out, MARGIN, y, TEXT_WIDTH, "",
-                   "The solid line is the pooled estimate, and the dashed lines are its 95% pseudo confidence limits.");
+    return y + evd_plot_paragraph(out, MARGIN, y, TEXT_WIDTH, "", EVD_NOTE_FUNNEL_KEY);
 }
 
 static struct evd_figure figure_of(const struct evd_meta_report *report, struct evd_arena *arena) {

@@ -1,5 +1,6 @@
 /* One line for each result: its name and studies, its interval on a common axis, and its numbers. */
 #include "evidenced/formats/figures/steps_svg.h"
+#include "evidenced/domain/manuscript/results/figure_notes.h"
 
 #include "evidenced/domain/versions/totals.h"
 #include "evidenced/domain/wording/numbers.h"
@@ -208,8 +209,7 @@ void evd_steps_write_svg(const struct evd_review_changes *changes, const struct 
     picture.y += EVD_SVG_LINE_HEIGHT + ROW_GAP;
     if (panels.omitted > 0) draw_text(&picture, "", evd_text_print(arena, "Subgroups not shown: %zu.", panels.omitted));
     if (change->warning.size_bytes > 0) draw_text(&picture, EVD_PLOT_BOLD, change->warning);
-    if (change->steps.count > 1)
-        draw_text(&picture, "", EVD_TEXT("Each step includes the steps above it, so its size depends on their order."));
+    if (change->steps.count > 1) draw_text(&picture, "", EVD_TEXT(EVD_NOTE_ORDER_OF_STEPS));
     const struct line *first = picture.lines, *last = &picture.lines[picture.line_count - 1];
     evd_svg_begin(WIDTH, picture.y, evd_text_print(arena, "Changes in " EVD_TEXT_FMT, EVD_TEXT_ARG(change->name)),
                   evd_text_print(arena, "%s: " EVD_TEXT_FMT ". %s: " EVD_TEXT_FMT ".", first->name,

@@ -1,4 +1,5 @@
 /* The top of the reader's page: each finding and each other analysis, with a link to its plot. */
+#include "evidenced/domain/manuscript/page_notices.h"
 #include "formats/reader/writer.h"
 
 static void write_cell(struct evd_buffer *out, const char *name, const struct evd_grade_row_view *row,
@@ -29,8 +30,7 @@ static void write_finding(const struct evd_page_writer *writer, const struct evd
     if (analysis != NULL) write_retraction(writer, analysis);
     evd_html_markup(out, "</h4>");
     if (row->state.value == EVD_GRADE_STATE_OUTDATED)
-        evd_html_markup(out, "<p class=\"notice\">The rating of certainty is outdated: the result has changed since "
-                             "it was rated.</p>");
+        evd_html_markup(out, "<p class=\"notice\">" EVD_NOTICE_OUTDATED_RATING "</p>");
     else if (row->statement.size_bytes > 0)
         evd_html_text(out, "<p>", row->statement, "</p>");
     evd_html_markup(out, "<dl>");

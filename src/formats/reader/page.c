@@ -1,4 +1,5 @@
 /* The frame of the reader's page: its head, notices, contents and the order of its parts. */
+#include "evidenced/domain/manuscript/page_notices.h"
 #include "evidenced/domain/wording/dates.h"
 #include "formats/reader/writer.h"
 
@@ -23,10 +24,8 @@ static void write_head(const struct evd_page_writer *writer) {
 
 /* A retraction makes an expression of concern about the same report needless. */
 static void write_marks(const struct evd_page_writer *writer, bool is_of_retractions) {
-    const char *start =
-        is_of_retractions
-            ? "<p class=\"notice alert\"><strong>This review includes retracted work:</strong> "
-            : "<p class=\"notice\"><strong>This review includes work with an expression of concern:</strong> ";
+    const char *start = is_of_retractions ? "<p class=\"notice alert\"><strong>" EVD_NOTICE_RETRACTED_LEAD "</strong> "
+                                          : "<p class=\"notice\"><strong>" EVD_NOTICE_CONCERN_LEAD "</strong> ";
     size_t count = 0;
     for (size_t i = 0; i < writer->content->studies.count; i++) {
         const struct evd_version_study *study = &writer->content->studies.items[i];
@@ -34,10 +33,9 @@ static void write_marks(const struct evd_page_writer *writer, bool is_of_retract
         if (is_of_retractions ? !report->is_retracted : report->is_retracted || !report->has_concern) continue;
         bool was_marked = is_of_retractions ? study->is_retracted : study->has_concern;
         evd_html_markup(writer->out, count++ > 0 ? "; " : start);
-        evd_html_text(writer->out, "<bdi>", study->label,
-                      was_marked ? "</bdi>" : "</bdi> (marked after this version was saved)");
+        evd_html_text(writer->out, "<bdi>", study->label, was_marked ? "</bdi>" : "</bdi> " EVD_NOTICE_MARKED_LATER);
     }
-    if (count > 0) evd_html_markup(writer->out, ". No result was adjusted for it.</p>\n");
+    if (count > 0) evd_html_markup(writer->out, ". " EVD_NOTICE_NOT_ADJUSTED "</p>\n");
 }
 
 static void write_header(const struct evd_page_writer *writer, struct evd_text authors) {
@@ -55,12 +53,11 @@ static void write_header(const struct evd_page_writer *writer, struct evd_text a
     write_marks(writer, true);
     write_marks(writer, false);
     if (evd_page_is_unfinished(writer->manuscript))
-        evd_html_markup(out, "<p class=\"notice\"><strong>This review is not finished.</strong> Some of its work or "
-                             "checks were still open, so its results may change.</p>\n");
+        evd_html_markup(out, "<p class=\"notice\"><strong>" EVD_NOTICE_UNFINISHED_LEAD
+                             "</strong> " EVD_NOTICE_UNFINISHED "</p>\n");
     if (content->is_recomputed)
-        evd_html_markup(out, "<p class=\"notice\"><strong>These results were recomputed.</strong> Only this version's "
-                             "flow diagram was stored. The rest comes from the data of that time and the software "
-                             "named below, and may differ from what was published.</p>\n");
+        evd_html_markup(out, "<p class=\"notice\"><strong>" EVD_NOTICE_RECOMPUTED_LEAD
+                             "</strong> " EVD_NOTICE_RECOMPUTED "</p>\n");
     evd_html_markup(out, "</header>\n");
 }
 

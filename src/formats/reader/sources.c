@@ -1,4 +1,5 @@
 /* Each row of each analysis, with the numbers that were extracted for it and their quotes. */
+#include "evidenced/domain/manuscript/page_notices.h"
 #include "evidenced/domain/versions/totals.h"
 #include "evidenced/domain/wording/numbers.h"
 #include "formats/reader/writer.h"
@@ -15,7 +16,7 @@ static void write_reports(const struct evd_page_writer *writer, evd_uuid study) 
         evd_html_markup(out, report->is_retracted ? EVD_PAGE_RETRACTED "</p>\n" : "</p>\n");
     }
     if (main != NULL && main->next != NULL)
-        evd_html_markup(out, "<p class=\"note\">A page number may refer to any of these reports.</p>\n");
+        evd_html_markup(out, "<p class=\"note\">" EVD_NOTICE_SEVERAL_REPORTS "</p>\n");
 }
 
 /* As reported. */
@@ -25,7 +26,7 @@ static void write_quotes(struct evd_buffer *out, const struct evd_analysis_numbe
     for (size_t i = 0; i < number->quotes.count; i++) {
         const struct evd_quote *quote = &number->quotes.items[i];
         if (quote->figure != NULL)
-            evd_html_text(out, "<p><strong>Read from a chart.</strong> <bdi>", quote->text, "</bdi>");
+            evd_html_text(out, "<p><strong>" EVD_NOTICE_FROM_CHART "</strong> <bdi>", quote->text, "</bdi>");
         else
             evd_html_text(out, "<p><q dir=\"auto\">", quote->text, "</q>");
         evd_buffer_print(out, " <span class=\"page\">page %lld</span></p>", (long long)quote->page);
@@ -135,9 +136,8 @@ static void write_analysed(const struct evd_page_writer *writer, const struct ev
                          evd_weight_text(evd_shown_number(row->weight), out->arena));
     if (row->risk.size_bytes > 0) evd_html_text(out, "<div><dt>Risk of bias</dt><dd>", row->risk, "</dd></div>");
     evd_html_markup(out, "</dl>\n");
-    if (row->is_change) evd_html_markup(out, "<p class=\"note\">These are changes from baseline.</p>\n");
-    if (row->is_reversed)
-        evd_html_markup(out, "<p class=\"note\">Its scale runs the other way, so the effect's sign is reversed.</p>\n");
+    if (row->is_change) evd_html_markup(out, "<p class=\"note\">" EVD_NOTICE_CHANGES "</p>\n");
+    if (row->is_reversed) evd_html_markup(out, "<p class=\"note\">" EVD_NOTICE_REVERSED "</p>\n");
     for (size_t i = 0; i < result->studies.count; i++) {
         const struct evd_analysis_study *study = &result->studies.items[i];
         if (evd_uuid_equal(study->id, row->study) && !study->is_finding && study->explanation.size_bytes > 0)
@@ -174,11 +174,7 @@ static void write_analysis(const struct evd_page_writer *writer, const struct ev
 }
 
 void evd_page_write_sources(const struct evd_page_writer *writer) {
-    evd_html_markup(writer->out,
-                    "<p>Each entry has the final numbers that were extracted from a study, and under them what the "
-                    "analysis made of them. A number has no quote if it was imported from a file, or entered without "
-                    "one. Effects and weights are calculated. A page is counted from the start of the PDF, and may "
-                    "differ from the printed page number.</p>\n");
+    evd_html_markup(writer->out, "<p>" EVD_NOTICE_SOURCES "</p>\n");
     for (size_t i = 0; i < writer->content->analyses.count; i++)
         write_analysis(writer, &writer->analyses[i]);
 }

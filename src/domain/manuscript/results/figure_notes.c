@@ -1,0 +1,19 @@
+#include "evidenced/domain/manuscript/results/figure_notes.h"
+
+const char *evd_bubble_key(size_t moderator_count, struct evd_arena *arena) {
+    return evd_text_print(arena,
+                          "Larger circles have more weight. The solid line is the fitted effect%s, and the band is its "
+                          "95%% confidence interval.",
+                          moderator_count > 1 ? " with the other moderators at their means" : "")
+        .bytes;
+}
+
+struct evd_text evd_bias_lights_note(size_t count, bool is_by_result, struct evd_arena *arena) {
+    const char *one = is_by_result ? "result" : "study", *several = is_by_result ? "results" : "studies";
+    return evd_text_print(arena, "The risk of bias in each domain, for %zu %s.", count, count == 1 ? one : several);
+}
+
+struct evd_text evd_bias_summary_note(size_t count, bool is_by_result, struct evd_arena *arena) {
+    return evd_text_print(arena, "In brackets: the number of %s, unweighted (n = %zu).",
+                          is_by_result ? "results" : "studies", count);
+}
