@@ -152,7 +152,7 @@ static void print_result(const struct comparison *comparison, FILE *out) {
         (void)fputs(UNKNOWN HOLD_ADVICE "\n", out);
     else if (comparison->state.is_open_unconfirmed)
         (void)fputs("Warning: " UNKNOWN OPEN_ADVICE " To keep people out until then, run `evidencectl store restored "
-                                                    "--hold-access` before you start the daemon.\n",
+                    "--hold-access` before you start the daemon.\n",
                     out);
     else if (comparison->disabled_count + comparison->cleared_count == 0)
         (void)fputs("The store has every loss of access that " EVD_ACCESS_LOG " records.\n", out);

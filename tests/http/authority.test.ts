@@ -81,7 +81,7 @@ const rights: [Role[], string[]][] = [
   ]],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['addTag', 'removeTag', 'tagStudies', 'exportStudyListCsv', 'exportStudyListXlsx', 'exportStudyListRis', 'getStudyTags', 'getProjectTags']], // further limits: studies.test.ts
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], [ // project roles do not matter: server.test.ts
-    'getServer', 'getRetractionList', 'loadRetractionList', 'listPeople', 'createRecoveryLink', 'signOutPerson', 'setCreator', 'setDisabled', 'listExternalPeople', 'getAccess', 'createPersonalToken', 'revokePersonalToken',
+    'getServer', 'getServerUpgrade', 'getRetractionList', 'loadRetractionList', 'listPeople', 'createRecoveryLink', 'signOutPerson', 'setCreator', 'setDisabled', 'listExternalPeople', 'getAccess', 'createPersonalToken', 'revokePersonalToken',
   ]],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['listOwnLinkRequests', 'listLinkRequests', 'confirmLink', 'declineLink']], // nor here: members.test.ts
   [[], ['linkMember', 'unlinkMember']], // the operator

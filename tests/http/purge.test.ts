@@ -33,6 +33,7 @@ test('an erased name and a deleted project leave every file, and MongoDB is not 
     data = dataOf(daemon),
     index = `${data}/index/${review.project}.sqlite`;
   for (const method of ['GET', 'POST']) await review.admin.refused('NotFound', method, '/v1/operator/purge');
+  await review.admin.get(`${review.path}/search?q=${SECRETS.title}`); // a dormant project is not indexed
   await until('the study index', async () => filesWith(data, SECRETS.title).includes('.sqlite'));
   if (!onMongoDB) assertInTables(daemon);
   await erasePerson(review);

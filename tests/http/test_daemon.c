@@ -341,19 +341,25 @@ START_TEST(a_large_body_goes_through_the_spool_of_its_data_directory) {
 }
 END_TEST
 
+static long commits_in(const char *metrics) {
+    static const char name[] = "\nevidenced_store_commits_total ";
+    const char *line = strstr(metrics, name);
+    ck_assert_ptr_nonnull(line);
+    return strtol(line + strlen(name), NULL, 10);
+}
+
 START_TEST(metrics_are_served_at_the_admin_door_only) {
     struct evd_raw_client raw;
     static struct evd_raw_response page;
     start();
-    ck_assert_int_eq(post(), 200);
-    ck_assert_int_eq(get("/metrics"), 404);
     evd_raw_open(&raw, process.admin_port);
     ck_assert_int_eq(evd_raw_get(&raw, "/metrics", &page), 200);
+    const long commits = commits_in(page.body);
+    ck_assert_int_eq(post(), 200);
+    ck_assert_int_eq(get("/metrics"), 404);
+    ck_assert_int_eq(evd_raw_get(&raw, "/metrics", &page), 200);
     ck_assert_ptr_nonnull(strstr(page.body, "evidenced_requests_total{command=\"CreateProject\",outcome=\"OK\"} 1\n"));
-    if (evd_store_fixture_is_mongo()) /* where the daemon keeps a record of itself, too */
-        ck_assert_ptr_null(strstr(page.body, "evidenced_store_commits_total 0\n"));
-    else /* the first start notes its access log */
-        ck_assert_ptr_nonnull(strstr(page.body, "evidenced_store_commits_total 2\n"));
+    ck_assert_int_gt(commits_in(page.body), commits); /* jobs commit their checkpoints at any time */
     ck_assert_ptr_nonnull(strstr(page.body, "evidenced_metrics_misplaced_total 0\n"));
     ck_assert_int_eq(evd_raw_get(&raw, "/version", &page), 200);
     ck_assert_ptr_nonnull(strstr(page.body, EVD_VERSION));
