@@ -12,6 +12,7 @@
 #include "evidenced/commands/integrity.h"
 #include "evidenced/runtime/access_log.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -168,7 +169,7 @@ static bool ask_for_hold(FILE *out) {
     (void)fputs(UNKNOWN "Keep everybody out until you have checked that and run `evidencectl access confirm`? [Y/n] ",
                 out);
     (void)fflush(out);
-    return fgets(reply, sizeof reply, stdin) != NULL && strchr("nN", reply[strspn(reply, " \t")]) == NULL;
+    return fgets(reply, sizeof reply, stdin) == NULL || tolower((unsigned char)reply[strspn(reply, " \t")]) != 'n';
 }
 
 static bool is_access_option(const struct evd_config *config, const char *value) {

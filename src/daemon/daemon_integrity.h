@@ -8,6 +8,8 @@ struct evd_restore;
 
 /* A file in the data directory. While it exists, no daemon serves the embedded store beside it. */
 #define EVD_MOVED_MARKER "store-moved"
+/* The name of a restored store until it is whole. */
+#define EVD_RESTORING_STORE "store.restoring"
 
 /** Before the runtime opens: refuses a store that was moved away or is half copied, and records a MongoDB restore. */
 bool evd_daemon_check_origin(const struct evd_daemon *daemon, char ret_error[EVD_DAEMON_ERROR_BYTES]);

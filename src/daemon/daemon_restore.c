@@ -180,7 +180,7 @@ static int restore(const struct evd_config *config, const char *data, const char
         .directory = parts, .catalogue = evd_catalogue_stored(), .clock = evd_clock_system()};
     struct stat there;
     (void)snprintf(target, sizeof target, "%s/store", data);
-    (void)snprintf(parts, sizeof parts, "%s/store.restoring", data);
+    (void)snprintf(parts, sizeof parts, "%s/" EVD_RESTORING_STORE, data);
     if (lstat(target, &there) == 0)
         return failed(ret_error, target, "there is a store already; restore into an empty directory");
     if (!may_restore(from, checked)) return failed(ret_error, from, checked);
@@ -198,7 +198,8 @@ int evd_daemon_restore(const struct evd_config *config, char ret_error[EVD_DAEMO
     if (evd_config_store(config) == EVD_CONFIG_STORE_MONGODB)
         return failed(ret_error, "--restore", "the store is MongoDB; restore it with mongorestore");
     const char *data = evd_config_text(config, EVD_CONFIG_DATA).bytes;
-    if (strlen(data) > PATH_BYTES - sizeof "/store.restoring") return failed(ret_error, data, "the path is too long");
+    if (strlen(data) > PATH_BYTES - sizeof "/" EVD_RESTORING_STORE)
+        return failed(ret_error, data, "the path is too long");
     int held = evd_daemon_hold_data(data, ret_error);
     if (held < 0) return 1;
     int status = restore(config, data, evd_config_restore_from(config).bytes, ret_error);

@@ -1,7 +1,7 @@
 /*
  * The store of the configuration: one in the data directory, or a MongoDB replica set.
  */
-#include "daemon_private.h"
+#include "daemon_integrity.h"
 
 #include "evidenced/base/arena.h"
 #include "evidenced/base/clock.h"
@@ -9,6 +9,8 @@
 #include "evidenced/records/dictionary.h"
 #include "evidenced/store/embedded.h"
 #include "evidenced/store/mongo.h"
+
+#include <unistd.h>
 
 /* A replica set that restarts has elected a primary by then; a service manager starts this process again. */
 enum { PRIMARY_MS = 60000, PASSWORD_BYTES = 1024 };
@@ -22,8 +24,16 @@ static void log_index_progress(void *log, const char *index, uint64_t records, b
                   sizeof fields / sizeof *fields);
 }
 
+static bool has_unfinished_restore(const struct evd_daemon *daemon) {
+    return faccessat(daemon->data, EVD_RESTORING_STORE, F_OK, 0) == 0 && faccessat(daemon->data, "store", F_OK, 0) != 0;
+}
+
 static bool open_embedded(struct evd_daemon *daemon, char *ret_error) {
     char error[EVD_EMBEDDED_ERROR_BYTES] = "", *directory = NULL;
+    if (has_unfinished_restore(daemon))
+        return evd_daemon_fail(ret_error,
+                               "A restore into this data directory did not finish. Run `evidencectl restore` "
+                               "again. To start with an empty store instead, delete " EVD_RESTORING_STORE ".");
     if (asprintf(&directory, "%s/store", evd_config_text(daemon->config, EVD_CONFIG_DATA).bytes) < 0)
         return evd_daemon_fail(ret_error, "Out of memory at start-up.");
     struct evd_embedded_options options = {.directory = directory,

@@ -207,6 +207,7 @@ test('a later restore without the option does not end a hold', async (context) =
 
 for (const [reply, status] of [
   ['\n', 503],
+  ['\x04', 503], // Ctrl-D
   ['no\n', 200],
 ] as const)
   test(`a terminal offers the hold, and ${JSON.stringify(reply)} gives members ${status}`, async (context) => {
@@ -220,6 +221,19 @@ for (const [reply, status] of [
     await daemon.restart();
     assert.deepEqual(await statuses(review.admin), [status]);
   });
+
+test('no daemon starts on an interrupted restore, so that it can be repeated', embedded, async (context) => {
+  const { daemon, review, statuses } = await startReview(context);
+  const data = dataOf(daemon);
+  backUp(daemon);
+  await stop(daemon);
+  renameSync(`${data}/store`, `${data}/store.restoring`);
+
+  await assert.rejects(daemon.restart(), /A restore into this data directory did not finish/);
+  ctl(['restore', `${data}/backup`, '--data', data]);
+  await daemon.restart();
+  assert.deepEqual(await statuses(review.admin), [200]);
+});
 
 test('a hold stops passwords too, but not the operator from making a link', async (context) => {
   const { daemon, invite, signUp } = await startTeam(context);
