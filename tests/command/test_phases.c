@@ -226,7 +226,7 @@ START_TEST(a_project_that_is_busy_or_fails_does_not_delay_the_others) {
         trouble = troubles[i];
         job_runs = troubled_runs = 0;
         for (unsigned round = 1; round <= 3; round++) {
-            for (unsigned step = 0; step < 20; step++)
+            for (unsigned step = 0; step < 40; step++) /* the search for due projects takes some of them */
                 (void)evd_driver_step(driver);
             ck_assert_uint_eq(job_runs, round);
             evd_test_clock_advance(&house.clock, troubled.period_ms);

@@ -113,7 +113,7 @@ static void add_numbered(unsigned from, unsigned to) {
         evd_buffer_print(&body, "%s{\"title\":\"All b%u c%u n%u\"}", i == from ? "{\"studies\":[" : ",", i % 2, i % 3,
                          i);
     evd_buffer_print(&body, "]}");
-    post(&evd_command_add_studies, strndup(evd_buffer_text(&body).bytes, evd_buffer_text(&body).size_bytes));
+    post(&evd_command_add_studies, evd_test_string(evd_buffer_text(&body).bytes, evd_buffer_text(&body).size_bytes));
 }
 
 START_TEST(words_match_whatever_their_case_accents_and_markup) {

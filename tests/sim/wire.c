@@ -148,7 +148,7 @@ static void on_done(struct evd_call *call) {
     done->next = sim->finished;
     sim->finished = done;
     if (answer.code == EVD_OK) {
-        receipt = strndup(call->receipt.size_bytes == 0 ? "" : call->receipt.bytes, call->receipt.size_bytes);
+        receipt = evd_test_string(call->receipt.bytes, call->receipt.size_bytes);
         answer.body = json_loads(receipt, JSON_REJECT_DUPLICATES, NULL);
     } else {
         answer.body = members_of(&call->outcome);

@@ -41,13 +41,7 @@ static char *plain_cell(struct reading *reading) {
         if (*reading->at == '"') ck_abort_msg("a quotation mark in a plain cell");
         reading->at++;
     }
-    size_t size_bytes = (size_t)(reading->at - first);
-    char *cell =
-        malloc(size_bytes + 1); /* strndup would measure all that is behind, where strings are checked strictly */
-    if (cell == NULL) abort();
-    memcpy(cell, first, size_bytes);
-    cell[size_bytes] = '\0';
-    return cell;
+    return evd_test_string(first, (size_t)(reading->at - first));
 }
 
 /* The cell and what ends it; true when that is the line's end. */

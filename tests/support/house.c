@@ -272,11 +272,11 @@ static struct reply reply_of(const struct evd_call *call) {
         return reply;
     }
     if (call->command->streamed) { /* a piece of one; see ask_streamed */
-        reply.text = strndup(call->receipt.bytes, call->receipt.size_bytes);
+        reply.text = evd_test_string(call->receipt.bytes, call->receipt.size_bytes);
         return reply;
     }
     json_error_t error;
-    reply.text = strndup(call->receipt.bytes, call->receipt.size_bytes);
+    reply.text = evd_test_string(call->receipt.bytes, call->receipt.size_bytes);
     if (call->command->content_type != NULL) return reply; /* not JSON */
     reply.body = json_loads(reply.text, JSON_REJECT_DUPLICATES, &error);
     ck_assert_msg(reply.body != NULL, "%s: %s", error.text, reply.text);

@@ -65,6 +65,12 @@ static int64_t test_monotonic_us(void *self) {
     return atomic_load(&((struct evd_test_clock *)self)->monotonic_us);
 }
 
+char *evd_test_string(const char *bytes, size_t size_bytes) {
+    char *string = calloc(size_bytes + 1, 1);
+    if (string == NULL) abort();
+    return size_bytes == 0 ? string : memcpy(string, bytes, size_bytes);
+}
+
 void evd_test_clock_init(struct evd_test_clock *clock, int64_t wall_ms) {
     atomic_init(&clock->wall_ms, wall_ms);
     atomic_init(&clock->monotonic_us, 1000000);

@@ -33,6 +33,9 @@ int evd_test_run(const char *suite, const TTest *const *tests, size_t count);
 /** A fresh empty directory, removed with its content when the program ends. The text lives as long. */
 const char *evd_test_directory(void);
 
+/** The bytes as a string, to be freed. With strict string checks, ASan lets strndup read up to the next NUL. */
+char *evd_test_string(const char *bytes, size_t size_bytes);
+
 /* A clock that stands still until the test moves it. */
 struct evd_test_clock {
     atomic_llong wall_ms, monotonic_us;

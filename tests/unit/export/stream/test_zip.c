@@ -64,7 +64,7 @@ static void assert_32_bit_descriptor(struct evd_zip *zip, struct evd_text conten
 
 START_TEST(short_entries_sized_entries_and_bounded_archives_are_not_zip64) {
     struct evd_arena arena;
-    evd_arena_init(&arena, 16 * EVD_MIB);
+    evd_arena_init(&arena, 32 * EVD_MIB); /* each zip takes EVD_ZIP_HELD_BYTES of it */
     const struct evd_text zeros = {evd_arena_alloc(&arena, EVD_ZIP_HELD_BYTES + 1), EVD_ZIP_HELD_BYTES + 1};
     struct evd_zip *zip = evd_zip_new(&arena, EVD_ZIP_ANY_SIZE);
     evd_zip_begin(zip, "short");
