@@ -73,7 +73,7 @@ info:
     - **Preconditions**: create a draft with `If-None-Match: *` and update it with `If-Match: "<etag>"`, using the last response's
       `ETag`. A mismatch gets 412 and a missing precondition 428. These requests ignore `Idempotency-Key`.
     - **Long-running commands** return 202 with an operation's `Location`. Poll it at the `Retry-After` interval, or send
-      `Prefer: wait=N` with the command or the poll to wait up to N seconds for the result. A retry always returns the same `Location`.
+      `Prefer: wait=N` with the command or the poll to wait up to N seconds for the result. A retry always names the same operation.
       An operation that fails is 200 with `status: refused`. With `Prefer: wait=N, refusal-as-problem` it is a 409 problem instead,
       such as `NotReady`, which is never retryable and has the operation in `operation`.
     - **Large responses** are streamed. If the transfer fails, discard the partial body and retry.

@@ -25,16 +25,22 @@
 
 /* What is preferred. */
 
-/* Cuts the next preference off a list, at a comma that is not quoted. */
-static struct evd_text next_preference(struct evd_text *list) {
+/* Cuts the next item off a list, at a separator that is not quoted. */
+static struct evd_text next_item(struct evd_text *list, char separator) {
     bool quoted = false;
     size_t size = 0;
-    for (; size < list->size_bytes && (quoted || list->bytes[size] != ','); size++)
+    for (; size < list->size_bytes && (quoted || list->bytes[size] != separator); size++)
         if (list->bytes[size] == '"') quoted = !quoted;
-    struct evd_text preference = {list->bytes, size};
+    struct evd_text item = {list->bytes, size};
     if (size < list->size_bytes) size++;
     *list = (struct evd_text){list->bytes + size, list->size_bytes - size};
-    return evd_text_trim(preference);
+    return evd_text_trim(item);
+}
+
+/* Without its parameters, which none of ours has. */
+static struct evd_text next_preference(struct evd_text *list) {
+    struct evd_text preference = next_item(list, ',');
+    return next_item(&preference, ';');
 }
 
 /* The value of a preference of this name, without its quotes; bytes NULL when it is another. */

@@ -26,7 +26,6 @@ static struct evd_text detail_of(const struct evd_operation_view *view, enum evd
     if (result != NULL && result->bulk != NULL && result->bulk->message.size_bytes > 0) return result->bulk->message;
     if (result != NULL && result->adoption != NULL && result->adoption->message.size_bytes > 0)
         return result->adoption->message;
-    if (code == EVD_NOT_READY) return EVD_TEXT("The stage has unfinished work: see `operation.result.blockers`.");
     if (code == EVD_REFUSED) return EVD_TEXT("The requester is no longer allowed to do this.");
     if (evd_text_equal(view->refusal, evd_text_from(evd_outcome_entry_of(code)->name))) return (struct evd_text){0};
     return evd_text_print(arena, "The operation was stopped by " EVD_TEXT_FMT ". To try again, start a new one.",

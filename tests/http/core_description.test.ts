@@ -5,7 +5,8 @@ import { after, before, test } from 'node:test';
 import { Ajv } from 'ajv';
 import { newKey, type Caller } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
-import { questions, Review } from './support/review.js';
+import { republish } from './support/publishing.js';
+import { Review } from './support/review.js';
 
 let daemon: Daemon;
 let core: any;
@@ -19,6 +20,10 @@ const operationsOf = (description: any): any[] =>
   Object.entries<object>(description.paths).flatMap(([path, methods]) =>
     Object.entries(methods).map(([method, operation]) => ({ ...operation, path, method: method.toUpperCase() })),
   );
+
+const choiceOf = (...options: string[]) => [
+  { id: 'design', label: 'Design', kind: 'choice', options: options.map((id) => ({ id, label: id })) },
+];
 
 /** A front end that knows only the core description, and the ids that it has been given or has read. */
 class FrontEnd {
@@ -65,6 +70,7 @@ test('its operations alone lead from publication to a completed stage', async ()
   const { admin } = review;
   const ada = await review.member('reviewer');
   await review.addStudies([{ title: 'A trial' }]);
+  const questions = choiceOf('trial', 'cluster');
   const form = await admin.post(`${review.path}/forms`, { name: 'Data', capacity: { target: 1 }, questions });
   await admin.post(`${review.path}/stages`, { name: 'Extraction', formId: form.json.id });
 
@@ -89,26 +95,26 @@ test('its operations alone lead from publication to a completed stage', async ()
 
   const [holder, otherTab] = [newKey(), newKey()];
   const base = { stage, formVersion: 1, baseVersion: null };
-  const content = (value: boolean) => ({ answers: [{ question, value, baseRevision: null }], withdrawn: [] });
+  const content = (value: string) => ({ answers: [{ question, value, baseRevision: null }], withdrawn: [] });
   const matching = ({ etag }: { etag: number }) => ({ 'If-Match': `"${etag}"` });
   let draft = await app.call(
     ada,
     'putDraft',
-    { ...base, holder, writeSeq: 1, content: content(false) },
+    { ...base, holder, writeSeq: 1, content: content('trial') },
     { 'If-None-Match': '*' },
   );
   draft = await app.call(
     ada,
     'patchDraft',
-    { baseVersion: null, holder, writeSeq: 2, content: content(false) },
+    { baseVersion: null, holder, writeSeq: 2, content: content('trial') },
     matching(draft),
   );
   draft = await app.call(ada, 'renewDraftLease', { holder, etag: draft.etag });
-  const typedElsewhere = (writeSeq: number, value: boolean) =>
+  const typedElsewhere = (writeSeq: number, value: string) =>
     app.call(ada, 'putDraft', { ...base, holder: otherTab, writeSeq, content: content(value) }, matching(draft));
-  assert.equal((await typedElsewhere(1, true)).outcome, 'DraftLeaseHeld');
+  assert.equal((await typedElsewhere(1, 'cluster')).outcome, 'DraftLeaseHeld');
   ids['copy'] = (await app.call(ada, 'listDraftCopies')).items[0].id;
-  assert.equal((await app.call(ada, 'getDraftCopy')).content.answers[0].value, true);
+  assert.equal((await app.call(ada, 'getDraftCopy')).content.answers[0].value, 'cluster');
   draft = await app.call(ada, 'takeOverDraft', { holder: otherTab, leaseGeneration: draft.leaseGeneration });
   await app.call(ada, 'adoptDraftCopy', { holder: otherTab, etag: draft.etag });
   ids['copy'] = (await app.call(ada, 'listDraftCopies')).items.find(({ id }: any) => id !== ids['copy']).id;
@@ -122,8 +128,16 @@ test('its operations alone lead from publication to a completed stage', async ()
   assert.equal((await app.call(admin, 'getReadiness')).ready, false);
   assert.equal((await app.call(admin, 'completeStage', {}, wait)).outcome, 'NotReady');
   const session = await app.call(ada, 'getSession');
-  assert.equal(session.answers[0].value, true);
-  await app.call(ada, 'complete', { ...base, baseVersion: session.versionId, draft: null, answers: [] });
+  assert.equal(session.answers[0].value, 'cluster');
+  const basedOn = ({ versionId }: { versionId: string }) => ({ stage, baseVersion: versionId, draft: null });
+  let receipt = await app.call(ada, 'complete', { ...basedOn(session), formVersion: 1, answers: [] });
+
+  const optionMappings = [{ questionId: question, from: 'cluster', to: 'trial' }];
+  await republish(review, choiceOf('trial', 'cohort'), { optionMappings }, form.json.id);
+  const { revision } = (await app.call(ada, 'getSession')).answers[0].current;
+  receipt = await app.call(ada, 'upgrade', { ...basedOn(receipt), formVersion: 2 });
+  receipt = await app.call(ada, 'fix', { ...basedOn(receipt), answers: [{ question, revision }] });
+  await app.call(ada, 'complete', { ...basedOn(receipt), formVersion: 2, answers: [] });
   assert.equal((await app.call(admin, 'completeStage', {}, wait)).status, 'succeeded');
   assert.equal((await app.call(ada, 'getStage')).status, 'Completed');
   assert.deepEqual(app.called, new Set(operationsOf(core).map(({ operationId }) => operationId)));

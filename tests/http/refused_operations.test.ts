@@ -50,6 +50,7 @@ test('a read of the operation waits for its end, and gives the problem only when
   const cached = { 'If-None-Match': plain.headers.get('etag')! };
   assert.equal((await admin.get(location, { ...cached, Prefer: 'wait=30' })).status, 304);
   assert.equal((await admin.get(location, { ...cached, Prefer: 'Refusal-As-Problem' })).json.outcome, 'NotReady');
+  assert.equal((await admin.get(location, { Prefer: 'refusal-as-problem; x=1, wait=30' })).json.outcome, 'NotReady');
 });
 
 test('an operation that succeeds is 200 with the preference too', async () => {
