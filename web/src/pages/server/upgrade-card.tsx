@@ -10,7 +10,7 @@ export function UpgradeCard({ upgrade }: { upgrade: Schemas['UpgradeView'] }) {
       <p>This release is not activated yet, so the operator can still go back to the last one without a backup.</p>
       {olderDaemons.map(({ version, address }) => (
         <Note key={address}>
-          Version {version} still runs at {address}.
+          A daemon of version {version} is still registered at {address}.
         </Note>
       ))}
       {heldAt ? (
@@ -23,7 +23,8 @@ export function UpgradeCard({ upgrade }: { upgrade: Schemas['UpgradeView'] }) {
       ) : (
         <Note>
           <p>
-            It will be activated automatically, unless the operator runs <code>evidencectl upgrade hold</code>.
+            It is activated automatically, by default after an hour without an older daemon. To prevent that, the
+            operator runs <code>evidencectl upgrade hold</code>.
           </p>
         </Note>
       )}
