@@ -37,12 +37,6 @@ static struct evd_text next_item(struct evd_text *list, char separator) {
     return evd_text_trim(item);
 }
 
-/* Without its parameters, which none of ours has. */
-static struct evd_text next_preference(struct evd_text *list) {
-    struct evd_text preference = next_item(list, ',');
-    return next_item(&preference, ';');
-}
-
 /* The value of a preference of this name, without its quotes; bytes NULL when it is another. */
 static struct evd_text value_of(struct evd_text preference, struct evd_text name) {
     const char *equals = preference.size_bytes == 0 ? NULL : memchr(preference.bytes, '=', preference.size_bytes);
@@ -56,8 +50,10 @@ static struct evd_text value_of(struct evd_text preference, struct evd_text name
 
 bool evd_edge_prefers(const struct evd_edge_request *request, struct evd_text name) {
     struct evd_text list = evd_http_exchange_header(request->exchange, "Prefer");
-    while (list.size_bytes > 0)
-        if (evd_text_equal_ignoring_case(next_preference(&list), name)) return true;
+    while (list.size_bytes > 0) {
+        struct evd_text with_parameters = next_item(&list, ',');
+        if (evd_text_equal_ignoring_case(next_item(&with_parameters, ';'), name)) return true;
+    }
     return false;
 }
 
@@ -66,7 +62,7 @@ void evd_edge_take_wait(struct evd_edge_request *request) {
     uint64_t seconds = 0;
     if (request->edge->options.operations == NULL) return;
     while (list.size_bytes > 0 && value.bytes == NULL) /* the first counts, RFC 7240 §2 */
-        value = value_of(next_preference(&list), EVD_TEXT("wait"));
+        value = value_of(next_item(&list, ','), EVD_TEXT("wait"));
     if (value.bytes == NULL || !evd_text_to_u64(value, &seconds)) return;
     request->wait_s = seconds > EVD_LIMIT_WAIT_MS / 1000 ? EVD_LIMIT_WAIT_MS / 1000 : (int64_t)seconds;
 }
