@@ -129,12 +129,16 @@ static int64_t usable_since_ms(struct evd_job_progress progress, evd_uuid genera
     return evd_uuid_equal(progress.generation, generation) && progress.since_ms <= now_ms ? progress.since_ms : 0;
 }
 
-/* Stamps do not order checkpoints. One that was stored under a wrong date must not stop catch-ups with ClockDrift. */
+static bool is_future_dated(const struct evd_call *call, const struct evd_job_checkpoint *checkpoint) {
+    return checkpoint != NULL && evd_stamp_ms(checkpoint->base.stamp) >= call->now_ms + EVD_LIMIT_CLOCK_AHEAD_MS;
+}
+
+/* A checkpoint that was stored under a wrong date must not stop catch-ups with ClockDrift. */
 static const struct evd_job_checkpoint *read_checkpoint(struct evd_call *call, const struct evd_job *job) {
     const struct evd_job_checkpoint *stored;
     EVD_WANT(call, JOB_CHECKPOINT, checkpoint_id(job), &stored);
     evd_reader_fetch(call);
-    call->reads->largest = 0;
+    if (is_future_dated(call, stored)) call->reads->largest = 0;
     return stored;
 }
 
@@ -169,6 +173,10 @@ static void store_derive(struct evd_call *call) {
     const struct evd_job_history *history = call->request;
     struct evd_job_checkpoint *checkpoint = call->state;
     assert(evd_call_level(call) >= EVD_LEVEL_DUE_WORK);
+    if (is_future_dated(call, checkpoint)) { /* a replacement would need a later stamp */
+        EVD_DELETE_RECORD(call, job_checkpoint, checkpoint);
+        return;
+    }
     checkpoint->job = evd_text_from(history->job->command->name);
     checkpoint->generation = history->known.generation;
     checkpoint->since = history->known.since_ms;

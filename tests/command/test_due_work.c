@@ -443,6 +443,8 @@ START_TEST(a_checkpoint_that_was_stored_under_a_future_date_is_ignored_and_repla
     restart_worker();
     run_for(5);
     ck_assert(is_recounted());
+    restart_worker();
+    run_for(5);
     ck_assert_int_lt(fold_checkpoint()->since, worker.clock.wall_ms);
     end();
 }
