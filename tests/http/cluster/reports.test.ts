@@ -195,14 +195,17 @@ test('a cached report equals a fresh one after every acknowledged command', asyn
   }
 });
 
-test('every daemon indexes an import unasked, also a new one after a kill', async (context) => {
+test('each daemon indexes an import through another when asked, also a new one after a kill', async (context) => {
   const [exact, slow] = await twoDaemons(context),
     review = await Review.create(exact);
   await importCsv(review, `title\n${Array.from({ length: 700 }, (_, n) => `Zinc ${n}`).join('\n')}\n`);
   async function findsAll(daemon: Daemon): Promise<void> {
-    await until('the studies and their citations', async () => (await metric(daemon, 'index_records_total')) >= 1300);
+    const search = () => body(review.admin.get(`${review.path}/studies?query=zinc`));
+    assert.equal(await metric(daemon, 'index_records_total'), 0);
     review.admin.moveTo(daemon);
-    assert.equal((await body(review.admin.get(`${review.path}/studies?query=zinc`))).total, 700);
+    await search();
+    await until('the studies and their citations', async () => (await metric(daemon, 'index_records_total')) >= 1300);
+    assert.equal((await search()).total, 700);
   }
   await findsAll(slow);
   await slow.kill();
