@@ -21,26 +21,15 @@ static int width_of(int32_t code) {
     return category == UTF8PROC_CATEGORY_LU ? 85 : 65;
 }
 
-static bool is_relation(char symbol) {
-    return symbol == '=' || symbol == '<' || symbol == '>';
-}
-
-/* "p = 0.03" stays on one line. */
-static bool may_break_at(struct evd_text text, size_t space) {
-    return !(space > 0 && is_relation(text.bytes[space - 1])) &&
-           !(space + 1 < text.size_bytes && is_relation(text.bytes[space + 1]));
-}
-
 /* The end of the line that starts at `start`. Subtracts its width from *room if it is the last line. */
 static size_t line_end(struct evd_text text, size_t start, int *room) {
-    size_t last_break = start, last_space = start;
+    size_t last_break = start;
     for (size_t at = start; at < text.size_bytes;) {
         struct evd_character next = evd_character_at(text, at);
         if (utf8proc_charwidth(next.code) == 2 && utf8proc_category(next.code) == UTF8PROC_CATEGORY_LO) last_break = at;
-        if (next.code == ' ') last_space = at + next.size_bytes;
-        if (next.code == ' ' && may_break_at(text, at)) last_break = last_space;
+        if (next.code == ' ') last_break = at + next.size_bytes;
         *room -= width_of(next.code);
-        if (*room < 0 && at > start) return last_break > start ? last_break : last_space > start ? last_space : at;
+        if (*room < 0 && at > start) return last_break > start ? last_break : at;
         at += next.size_bytes;
     }
     return text.size_bytes;

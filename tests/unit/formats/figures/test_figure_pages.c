@@ -308,25 +308,10 @@ START_TEST(the_flow_diagram_is_described_by_the_totals_of_both_columns) {
 }
 END_TEST
 
-START_TEST(a_statistic_and_its_value_stay_on_one_line) {
-    const struct evd_text text = EVD_TEXT("Heterogeneity: Q = 12.3, df = 4 (p = 0.015). Overall effect: p < 0.001");
-    for (int width = 100; width < 500; width++) {
-        struct evd_arena own;
-        struct evd_svg_block block = {.width = width};
-        evd_arena_init(&own, EVD_MIB);
-        evd_buffer_init(&block.markup, &own, 256);
-        evd_svg_paragraph(&block, 0, text, "");
-        const char *svg = evd_text_copy(&own, evd_buffer_text(&block.markup)).bytes;
-        ck_assert_msg(strstr(svg, "(p = 0.015)") != NULL && strstr(svg, "p &lt; 0.001") != NULL, "%s", svg);
-        evd_arena_done(&own);
-    }
-}
-END_TEST
-
-EVD_TEST_MAIN("formats: figures for journals", a_statistic_and_its_value_stay_on_one_line,
-              a_long_forest_plot_repeats_its_headings_and_axis, means_and_one_judgement_fit_beside_the_plot,
-              columns_that_do_not_fit_follow_as_tables, long_notes_continue_on_the_next_page,
-              a_new_study_is_marked_and_the_mark_is_explained, funnel_and_bubble_plots_fit_one_page,
-              each_page_of_traffic_lights_has_its_headings_and_key, many_domains_are_split_and_stay_legible,
-              the_year_stays_right_of_a_right_to_left_name, the_flow_diagram_fits_a_page_with_any_columns_and_reasons,
+EVD_TEST_MAIN("formats: figures for journals", a_long_forest_plot_repeats_its_headings_and_axis,
+              means_and_one_judgement_fit_beside_the_plot, columns_that_do_not_fit_follow_as_tables,
+              long_notes_continue_on_the_next_page, a_new_study_is_marked_and_the_mark_is_explained,
+              funnel_and_bubble_plots_fit_one_page, each_page_of_traffic_lights_has_its_headings_and_key,
+              many_domains_are_split_and_stay_legible, the_year_stays_right_of_a_right_to_left_name,
+              the_flow_diagram_fits_a_page_with_any_columns_and_reasons,
               the_flow_diagram_is_described_by_the_totals_of_both_columns)
