@@ -536,15 +536,22 @@ static struct evd_table_refusal describe_problem(const struct evd_record_builder
     return evd_table_refuse(slot->problem, place, slot->problem == EVD_ERROR_FIELD_TOO_LONG ? limit : 0, builder->rows);
 }
 
+/* In a full list it replaces the last. */
+static void put_warning(const struct evd_record_builder *builder, struct evd_reference_row *row,
+                        struct evd_table_refusal warning) {
+    if (row->warnings == NULL)
+        row->warnings = EVD_NEW_ARRAY(builder->rows, struct evd_table_refusal, EVD_REFERENCE_WARNINGS);
+    if (row->warning_count < EVD_REFERENCE_WARNINGS) row->warning_count++;
+    row->warnings[row->warning_count - 1] = warning;
+}
+
 static void add_warning(const struct evd_record_builder *builder, struct evd_reference_row *row,
                         const struct evd_slot *slot, size_t limit) {
     if (slot->problem_column == NULL || row->warning_count == EVD_REFERENCE_WARNINGS) return;
-    if (row->warnings == NULL)
-        row->warnings = EVD_NEW_ARRAY(builder->rows, struct evd_table_refusal, EVD_REFERENCE_WARNINGS);
     struct evd_table_refusal warning = describe_problem(builder, slot, row->number, limit);
     warning.message = evd_text_print(builder->rows, EVD_TEXT_FMT " The value was %s.", EVD_TEXT_ARG(warning.message),
                                      slot->value.size_bytes > 0 ? "shortened" : "left out");
-    row->warnings[row->warning_count++] = warning;
+    put_warning(builder, row, warning);
 }
 
 void evd_builder_refuse(const struct evd_record_builder *builder, struct evd_reference_row *row,
@@ -558,14 +565,12 @@ void evd_builder_refuse(const struct evd_record_builder *builder, struct evd_ref
 void evd_builder_warn_of_cut(const struct evd_record_builder *builder, struct evd_reference_row *row,
                              const char *sentence) {
     if (row->result != EVD_REFERENCE_READ) return;
-    if (row->warnings == NULL)
-        row->warnings = EVD_NEW_ARRAY(builder->rows, struct evd_table_refusal, EVD_REFERENCE_WARNINGS);
-    if (row->warning_count < EVD_REFERENCE_WARNINGS) row->warning_count++; /* otherwise it replaces the last */
-    row->warnings[row->warning_count - 1] = (struct evd_table_refusal){
+    const struct evd_table_refusal warning = {
         .code = EVD_ERROR_UNTERMINATED_RECORD,
         .row = row->number,
         .message = evd_text_print(builder->rows, "%s %lld: %s Compare the number of records with that of your search.",
                                   builder->in_lines ? "Line" : "Row", (long long)row->number, sentence)};
+    put_warning(builder, row, warning);
 }
 
 /* A study needs a whole title or a valid identifier. */

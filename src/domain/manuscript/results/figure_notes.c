@@ -1,11 +1,12 @@
 #include "evidenced/domain/manuscript/results/figure_notes.h"
 
+#include "evidenced/domain/manuscript/meta_text.h"
+
 const char *evd_bubble_key(size_t moderator_count, struct evd_arena *arena) {
-    return evd_text_print(arena,
+    return EVD_META_PRINT(arena,
                           "Larger circles have more weight. The solid line is the fitted effect%s, and the band is its "
                           "95%% confidence interval.",
-                          moderator_count > 1 ? " with the other moderators at their means" : "")
-        .bytes;
+                          moderator_count > 1 ? " with the other moderators at their means" : "");
 }
 
 struct evd_text evd_bias_lights_note(size_t count, bool is_by_result, struct evd_arena *arena) {
