@@ -34068,6 +34068,10 @@ components:
           maxLength: 400
           x-max-bytes: 400
           description: "With `subgroupsWithin: participants`: what the subgroups are formed by, in the plot and the methods."
+        event:
+          $ref: "#/components/schemas/OutcomeEvent"
+          description: What its counts, rates or hazards are of. Read only for outcomes whose entry in the form's list has no
+            `event`.
     AnalysisDefinitionInput:
       type: object
       description: What one meta-analysis pools, and how.
@@ -34297,6 +34301,10 @@ components:
           maxLength: 400
           x-max-bytes: 400
           description: "With `subgroupsWithin: participants`: what the subgroups are formed by, in the plot and the methods."
+        event:
+          $ref: "#/components/schemas/OutcomeEventInputOrNull"
+          description: What its counts, rates or hazards are of. Read only for outcomes whose entry in the form's list has no
+            `event`.
       additionalProperties: false
     AnalysisExclusion:
       type: object
@@ -35616,6 +35624,9 @@ components:
           maxLength: 400
           x-max-bytes: 400
           description: Where a stated risk comes from. It is required then.
+        overall:
+          type: boolean
+          description: Without `per1000`, take the risk in all control arms together instead of their median.
     AssumedRiskInput:
       type: object
       description: The risk of the event with the comparator. For a rate ratio, the rate.
@@ -35642,6 +35653,11 @@ components:
           maxLength: 400
           x-max-bytes: 400
           description: Where a stated risk comes from. It is required then.
+        overall:
+          type:
+            - boolean
+            - "null"
+          description: Without `per1000`, take the risk in all control arms together instead of their median.
       additionalProperties: false
     AtCapacity:
       type: object
@@ -39577,6 +39593,25 @@ components:
         - proportion
         - rate
         - correlation
+    EffectSize:
+      type: string
+      description: How large a rater judges an effect to be.
+      enum:
+        - trivial
+        - small
+        - moderate
+        - large
+    EffectSizeOrNull:
+      type:
+        - string
+        - "null"
+      description: How large a rater judges an effect to be.
+      enum:
+        - trivial
+        - small
+        - moderate
+        - large
+        - null
     EmptyReason:
       type: string
       description: |-
@@ -40075,6 +40110,12 @@ components:
         - unterminatedRecord
         - emptyFile
         - webPage
+    EventValue:
+      type: string
+      description: Whether it is good (`wanted`) or bad (`unwanted`) that an event happens.
+      enum:
+        - unwanted
+        - wanted
     ExclusionReason:
       type: object
       description: A primary reason to exclude a study.
@@ -42858,6 +42899,9 @@ components:
           maxLength: 2000
           x-max-bytes: 2000
           description: Replaces the suggested sentence.
+        size:
+          $ref: "#/components/schemas/EffectSize"
+          description: The size of the effect. With the direction and the certainty it gives the sentence.
     GradeJudgementInput:
       type: object
       description: What a person judged. The certainty follows from it.
@@ -42881,6 +42925,9 @@ components:
           maxLength: 2000
           x-max-bytes: 2000
           description: Replaces the suggested sentence.
+        size:
+          $ref: "#/components/schemas/EffectSizeOrNull"
+          description: The size of the effect. With the direction and the certainty it gives the sentence.
       additionalProperties: false
     GradeProposal:
       type: object
@@ -44641,6 +44688,12 @@ components:
             maxLength: 400
             x-max-bytes: 400
           description: The subgroups by which the review analyses it. The console offers them to reviewers.
+        event:
+          $ref: "#/components/schemas/OutcomeEvent"
+          description: What its counts, rates and hazards are of. For those it replaces `direction`.
+        rank:
+          $ref: "#/components/schemas/OutcomeRank"
+          description: Its importance in the review.
     ListedOutcomeInputOrNull:
       type:
         - object
@@ -44682,6 +44735,12 @@ components:
             maxLength: 400
             x-max-bytes: 400
           description: The subgroups by which the review analyses it. The console offers them to reviewers.
+        event:
+          $ref: "#/components/schemas/OutcomeEventInputOrNull"
+          description: What its counts, rates and hazards are of. For those it replaces `direction`.
+        rank:
+          $ref: "#/components/schemas/OutcomeRankOrNull"
+          description: Its importance in the review.
       additionalProperties: false
     ListedSubgroup:
       type: object
@@ -45728,6 +45787,7 @@ components:
         - falsePositives
         - falseNegatives
         - trueNegatives
+        - adjustedFor
     MeasureOrNull:
       type:
         - string
@@ -45775,6 +45835,7 @@ components:
         - falsePositives
         - falseNegatives
         - trueNegatives
+        - adjustedFor
         - null
     MemberBaseOrNull:
       type:
@@ -47215,6 +47276,39 @@ components:
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: OutOfMemory
           retryable: true
+    OutcomeEvent:
+      type: object
+      description: What a count, a rate or a hazard is of. Overall survival counts deaths, which are unwanted.
+      required:
+        - is
+      properties:
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The event, such as "death". Sentences use it.
+        is:
+          $ref: "#/components/schemas/EventValue"
+          description: If it is unwanted, a ratio below 1 favours the intervention.
+    OutcomeEventInputOrNull:
+      type:
+        - object
+        - "null"
+      description: What a count, a rate or a hazard is of. Overall survival counts deaths, which are unwanted.
+      required:
+        - is
+      properties:
+        name:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: The event, such as "death". Sentences use it.
+        is:
+          $ref: "#/components/schemas/EventValue"
+          description: If it is unwanted, a ratio below 1 favours the intervention.
+      additionalProperties: false
     OutcomeFormat:
       type: string
       description: The numbers in which an outcome is reported.
@@ -47250,6 +47344,23 @@ components:
           maxLength: 2400
           x-max-bytes: 2400
           description: The `cursor` of the next page; null on the last.
+    OutcomeRank:
+      type: string
+      description: An outcome's importance in the review.
+      enum:
+        - primary
+        - secondary
+        - other
+    OutcomeRankOrNull:
+      type:
+        - string
+        - "null"
+      description: An outcome's importance in the review.
+      enum:
+        - primary
+        - secondary
+        - other
+        - null
     OutcomeSorting:
       type: object
       description: How the reported outcomes and times are sorted into the review's own.
@@ -49153,6 +49264,12 @@ components:
           maxLength: 8000
           x-max-bytes: 8000
           description: Which forms, data and code are public, and where.
+        kind:
+          $ref: "#/components/schemas/QuestionType"
+          description: The kind of question. It selects the words of plots and sentences.
+        subjects:
+          $ref: "#/components/schemas/ReviewSubjects"
+          description: Who was studied.
     ProtocolStatementsInput:
       type: object
       description: What only the authors can state.
@@ -49244,6 +49361,12 @@ components:
           maxLength: 8000
           x-max-bytes: 8000
           description: Which forms, data and code are public, and where.
+        kind:
+          $ref: "#/components/schemas/QuestionTypeOrNull"
+          description: The kind of question. It selects the words of plots and sentences.
+        subjects:
+          $ref: "#/components/schemas/ReviewSubjectsOrNull"
+          description: Who was studied.
       additionalProperties: false
     PublicationInProgress:
       type: object
@@ -49927,6 +50050,27 @@ components:
             x-max-bytes: 100
           description: Option ids, `true` or `false`. If empty, any answer to the parent question matches.
       additionalProperties: false
+    QuestionType:
+      type: string
+      description: "The kind of a review's question: the effect of an `intervention`, an `association` with an exposure, a
+        prevalence or another value of a `singleGroup`, or a `scoping` review that pools nothing."
+      enum:
+        - intervention
+        - association
+        - singleGroup
+        - scoping
+    QuestionTypeOrNull:
+      type:
+        - string
+        - "null"
+      description: "The kind of a review's question: the effect of an `intervention`, an `association` with an exposure, a
+        prevalence or another value of a `singleGroup`, or a `scoping` review that pools nothing."
+      enum:
+        - intervention
+        - association
+        - singleGroup
+        - scoping
+        - null
     Quote:
       type: object
       description: A passage of a full text. It is kept when its file is deleted.
@@ -51597,6 +51741,23 @@ components:
           items:
             $ref: "#/components/schemas/TemplateSection"
           description: The parts of its form.
+    ReviewSubjects:
+      type: string
+      description: Who or what was studied.
+      enum:
+        - people
+        - animals
+        - other
+    ReviewSubjectsOrNull:
+      type:
+        - string
+        - "null"
+      description: Who or what was studied.
+      enum:
+        - people
+        - animals
+        - other
+        - null
     ReviewUpdate:
       type: object
       description: The update that is under way.

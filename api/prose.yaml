@@ -399,6 +399,11 @@ enums:
   outcome_format: The numbers in which an outcome is reported.
   blinding_rule: Who may see colleagues' work. `strict` is the only value, and is never turned off.
   benefit_direction: Whether lower or higher values of an outcome are better.
+  event_value: Whether it is good (`wanted`) or bad (`unwanted`) that an event happens.
+  outcome_rank: An outcome's importance in the review.
+  question_type: "The kind of a review's question: the effect of an `intervention`, an `association` with an exposure, a prevalence or another value of a `singleGroup`, or a `scoping` review that pools nothing."
+  review_subjects: Who or what was studied.
+  effect_size: How large a rater judges an effect to be.
   role: "What a person may do: `admin` sets up, `reviewer` extracts, `reconciler` sees all reviewers' work, `queryReviewer` resolves queries on gold, `observer` reads. A person may have several."
   row_result: A row's result.
   session_state: The state of a session.

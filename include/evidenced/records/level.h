@@ -16,6 +16,7 @@ enum {
      * newer settings of an analysis. */
     EVD_LEVEL_DUE_WORK = 7,         /* jobs store their checkpoints, a collection that level 6 does not know */
     EVD_LEVEL_PARALLEL_UPLOADS = 7, /* an upload near the limit conflicts with those that do not write the total */
+    EVD_LEVEL_MEANINGS = 7,         /* level 6 misreads covariates, observational designs and an overall risk */
 
     EVD_RECORDS_LEVEL = 7, /* of this version */
     EVD_RECORDS_FLOOR = 6  /* the lowest level at which this version writes; never above the last release's level */

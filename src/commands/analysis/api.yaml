@@ -190,6 +190,7 @@ types:
     description: What one meta-analysis pools, and how.
     members:
       name: The title of its plots.
+      event: What its counts, rates or hazards are of. Read only for outcomes whose entry in the form's list has no `event`.
       formId: The form whose final answers it reads.
       interventionId: The intervention. Absent for a proportion, a rate or a correlation.
       comparatorId: The comparator, likewise.

@@ -102,6 +102,7 @@ types:
     members:
       label: Its name, such as "Low risk". Each of several needs one.
       per1000: A decimal, per 1,000 people or, for a rate ratio, per 1,000 person-years. Absent for the median of the control arms.
+      overall: Without `per1000`, take the risk in all control arms together instead of their median.
       source: Where a stated risk comes from. It is required then.
   familiar_scale:
     description: A scale that readers know, on which an SMD or a ratio of means is shown.
@@ -145,6 +146,7 @@ types:
     members:
       design: Sets the start level.
       steps: One for each of the five domains that lower the certainty, and any of the others.
+      size: The size of the effect. With the direction and the certainty it gives the sentence.
       statement: Replaces the suggested sentence.
   grade_result:
     description: A row's result at one time.

@@ -53,6 +53,8 @@ types:
   protocol_statements:
     description: What only the authors can state.
     members:
+      kind: The kind of question. It selects the words of plots and sentences.
+      subjects: Who was studied.
       question: The review's question or objective.
       population: Whom it is about.
       intervention: The intervention or exposure.

@@ -191,6 +191,13 @@ types:
       direction: "Which values are better."
       times: "Its usual time points."
       subgroups: "The subgroups by which the review analyses it. The console offers them to reviewers."
+      event: "What its counts, rates and hazards are of. For those it replaces `direction`."
+      rank: "Its importance in the review."
+  outcome_event:
+    description: "What a count, a rate or a hazard is of. Overall survival counts deaths, which are unwanted."
+    members:
+      name: "The event, such as \"death\". Sentences use it."
+      is: "If it is unwanted, a ratio below 1 favours the intervention."
   question_parent:
     description: When a question is asked.
   edit_form_request:

@@ -208,6 +208,14 @@ static double design_effect_of(const struct evd_text *values, struct evd_arena *
     return size >= 1 && icc >= 0 && icc <= 1 ? 1 + (size - 1) * icc : NAN;
 }
 
+static enum evd_study_design design_of(struct evd_text id) {
+    if (id.size_bytes == 0) return EVD_DESIGN_UNSTATED;
+    if (evd_text_equal(id, EVD_TEXT("cohort"))) return EVD_DESIGN_COHORT;
+    if (evd_text_equal(id, EVD_TEXT("caseControl"))) return EVD_DESIGN_CASE_CONTROL;
+    if (evd_text_equal(id, EVD_TEXT("crossSectional"))) return EVD_DESIGN_CROSS_SECTIONAL;
+    return evd_text_equal(id, EVD_TEXT("other")) ? EVD_DESIGN_OTHER : EVD_DESIGN_TRIAL;
+}
+
 static struct evd_study_result copy_result(const struct copying *copying, const struct evd_found_result *found) {
     const struct evd_result *from = &found->result;
     const struct evd_text *values = from->reported->values;
@@ -232,6 +240,7 @@ static struct evd_study_result copy_result(const struct copying *copying, const 
         .is_crossover = evd_text_equal(values[EVD_MEASURE_DESIGN], EVD_TEXT("crossover")),
         .is_from_figure = evd_result_from_figures(from) != 0,
         .is_percent = from->is_percent,
+        .design = design_of(values[EVD_MEASURE_DESIGN]),
         .spread_method = from->method,
         .design_effect = design_effect_of(values, scratch),
         .value = number_of(is_estimate ? from->effect : from->value, scratch),

@@ -328,6 +328,7 @@ static struct evd_pooling *pool(const struct evd_analysis *analysis, const struc
     evd_uuid_map_init(&run.exclusions, arena, definition->exclusions.count + 1);
     for (size_t i = 0; i < definition->exclusions.count; i++)
         evd_uuid_map_put(&run.exclusions, definition->exclusions.items[i].study, &definition->exclusions.items[i]);
+    pooling->scope = data->scope;
     pooling->subgroup_by = subgroup_heading(&run);
     pooling->view = (struct evd_analysis_result){
         .analysis = evd_arena_copy(arena, analysis, sizeof *analysis),

@@ -99,6 +99,19 @@ static void add_arms(struct evd_pooled_row *detail, const struct evd_candidate *
     }
 }
 
+/* 0 unless the row has a reported estimate, and each of its experiments has a size. */
+static double stated_size_of(const struct source *source) {
+    double size = 0;
+    bool has_estimate = false;
+    for (size_t i = 0; i < source->count; i++) {
+        const double each = evd_candidate_size(source->items[i]);
+        if (!(each > 0) || source->items[i]->data.kind == EVD_META_PERSON_TIME) return 0;
+        has_estimate |= source->items[i]->data.kind == EVD_META_ESTIMATE;
+        size += each;
+    }
+    return has_estimate ? size : 0;
+}
+
 static struct evd_pooled_row detail_of(struct evd_analysis_rows *rows, const struct source *source) {
     struct evd_arena *arena = rows->rules->arena;
     struct evd_pooled_row detail = {.year = source->study->year,
@@ -109,6 +122,7 @@ static struct evd_pooled_row detail_of(struct evd_analysis_rows *rows, const str
         detail.is_change_negated |= each->is_change_negated;
         detail.shares_control |= each->shares_control;
         detail.is_crossover |= each->first->is_crossover;
+        detail.design = each->first->design;
         add_arms(&detail, each, arena);
         if (evd_term_is_empty(each->time.term)) continue;
         if (evd_uuid_map_get(&rows->spellings, each->time.term.key) == NULL)
@@ -119,6 +133,7 @@ static struct evd_pooled_row detail_of(struct evd_analysis_rows *rows, const str
             is_new &= !evd_text_equal(detail.times.items[at], *name);
         if (is_new) detail.times.items[detail.times.count++] = *name;
     }
+    detail.stated_size = stated_size_of(source);
     return detail;
 }
 

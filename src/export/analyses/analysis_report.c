@@ -62,6 +62,8 @@ struct evd_meta_report evd_analysis_report(const struct evd_pooling *pooling, st
                                      .unit = pooling->unit,
                                      .subgroup_by = pooling->subgroup_by,
                                      .direction = directions[pooling->better],
+                                     .event = pooling->event,
+                                     .scope = pooling->scope,
                                      .omits_high_risk = definition->without_high_risk,
                                      .bias_columns = pooling->bias_columns,
                                      .bias_column_count = pooling->bias_column_count,

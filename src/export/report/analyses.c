@@ -1,5 +1,6 @@
 #include "export/analyses/analyses.h"
 #include "evidenced/workflow/analysis_plan.h"
+#include "evidenced/workflow/protocol.h"
 #include "export/versions/parts.h"
 #include "export/versions/versions.h"
 
@@ -13,6 +14,11 @@ struct evd_outcome evd_report_analyses_read(struct evd_call *call, struct evd_re
     if (plan == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     *analyses = (struct evd_report_analyses){
         .plan = plan, .items = plan->analyses.items, .count = plan->analyses.count, .data.arena = report->totals};
+    struct evd_protocol protocol;
+    const struct evd_outcome read = evd_protocol_read(call, report->request.stamp, EVD_PROTOCOL_STATEMENTS, &protocol);
+    if (read.code != EVD_OK) return read;
+    analyses->data.scope = (struct evd_review_scope){.kind = protocol.statements->kind.value,
+                                                     .subjects = protocol.statements->subjects.value};
     if ((report->request.parts & EVD_REPORT_ONE_ANALYSIS) != 0) {
         analyses->items = evd_analysis_find(plan, call->ids.analysis);
         analyses->count = 1;

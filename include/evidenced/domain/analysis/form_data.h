@@ -5,6 +5,7 @@
 #include "evidenced/domain/analysis/plan.h"
 #include "evidenced/domain/analysis/views.h"
 #include "evidenced/domain/results/form_study.h"
+#include "evidenced/domain/wording/review_words.h"
 
 /* The list of the two arms that stand in for those that an estimate does not name. */
 #define EVD_UNNAMED_ARMS SIZE_MAX
@@ -18,6 +19,16 @@ struct evd_study_arm {
     struct evd_text *traits; /* its own answers to the form's `moderators`, and its experiment's; may be NULL */
 };
 
+/* Of a study, as far as the analyses tell designs apart. */
+enum evd_study_design {
+    EVD_DESIGN_UNSTATED,
+    EVD_DESIGN_TRIAL, /* parallel, cluster or crossover */
+    EVD_DESIGN_COHORT,
+    EVD_DESIGN_CASE_CONTROL,
+    EVD_DESIGN_CROSS_SECTIONAL,
+    EVD_DESIGN_OTHER
+};
+
 struct evd_study_result {
     enum evd_result_type type;
     enum evd_omission_reason reason;
@@ -29,6 +40,7 @@ struct evd_study_result {
     int estimate_type, score, better; /* effect_measure, score_type and benefit_direction; 0: unknown */
     bool states_better;               /* a reviewer answered it, so it is not only the outcome list's */
     bool is_crossover, is_from_figure, is_percent;
+    enum evd_study_design design;
     enum evd_spread_method spread_method;
     double design_effect; /* 1 without clusters; NaN if their size or ICC is missing */
     double value, spread; /* of an estimate: on the scale of the analysis, and its SE */
@@ -75,6 +87,7 @@ struct evd_review_data {
     struct evd_uuid_map previous_reports; /* that the version being updated included; without an arena: no update */
     struct evd_text previous_name;
     int64_t previous_until_ms; /* if that version screened nothing in: its end, up to which every record is its own */
+    struct evd_review_scope scope;
     bool keeps_sources;
     size_t item_count; /* past EVD_MOST_ANALYSED_ITEMS nothing more is added, and the data must not be used */
 };

@@ -20,6 +20,8 @@ struct evd_pooled_row {
     struct evd_text new_since;    /* of its study */
     struct evd_texts arms[2];     /* of the intervention and of the comparator, as the study names them */
     int year;
+    enum evd_study_design design;
+    double stated_size; /* of an estimate: the n beside it; 0: unknown */
     bool is_change_negated, shares_control, is_crossover;
 };
 
@@ -27,8 +29,10 @@ struct evd_pooling {
     struct evd_analysis_result view; /* without what the writers of the plots and the methods give */
     struct evd_meta_result meta;
     const struct evd_pooled_row *details; /* one for each row */
-    int better;                           /* a benefit_direction; 0: unknown */
-    struct evd_text outcome, unit;        /* of the rows */
+    int better;                           /* the benefit_direction of the effect as it is shown; 0: unconfirmed */
+    struct evd_text event;                /* what the rows count, such as "death"; may be empty */
+    struct evd_review_scope scope;
+    struct evd_text outcome, unit; /* of the rows */
     struct evd_text subgroup_by;
     struct evd_texts subgroup_order;
     enum evd_analysis_overlap overlap;

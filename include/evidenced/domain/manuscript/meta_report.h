@@ -5,6 +5,7 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/analysis/meta.h"
 #include "evidenced/domain/analysis/time_words.h"
+#include "evidenced/domain/wording/review_words.h"
 
 enum evd_meta_direction { EVD_META_DIRECTION_UNKNOWN, EVD_META_LOWER_IS_BETTER, EVD_META_HIGHER_IS_BETTER };
 
@@ -46,6 +47,8 @@ struct evd_meta_report {
     const struct evd_meta_result *result;
     struct evd_text title, intervention, comparator, outcome, unit, subgroup_by;
     enum evd_meta_direction direction;
+    struct evd_text event; /* what the rows count, such as "death" */
+    struct evd_review_scope scope;
     bool omits_high_risk, omits_by_choice;
     const struct evd_text *bias_columns; /* the names of the rows' judgements, such as "Overall" */
     size_t bias_column_count;
