@@ -2489,6 +2489,7 @@ paths:
       description: |-
         The questions of a template can be sent to CreateForm as they are. The form for a kind of review is the questions of its
         sections, with each section's title as the `section` of its first question. Personal tokens may call it.
+        Until an upgrade is activated, it leaves out the questions and options that a form may not have yet.
       parameters:
         - $ref: "#/components/parameters/IfNoneMatch"
       responses:
@@ -23788,7 +23789,7 @@ paths:
         - Protocol
       summary: Replace the protocol's statements
       description: |-
-        A member that is left out or blank is cleared. Exports as of an earlier time keep the earlier statements.
+        A member that is left out or blank is cleared, but `kind` and `subjects` are kept. Exports as of an earlier time keep the earlier statements.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -37962,6 +37963,12 @@ components:
           $ref: "#/components/schemas/BlindingRuleOrNull"
           description: "`strict` hides colleagues' open work from every role that could still do it. Without it, blinding follows
             roles."
+        kind:
+          $ref: "#/components/schemas/QuestionTypeOrNull"
+          description: The kind of question, which is stored in the protocol's first statements.
+        subjects:
+          $ref: "#/components/schemas/ReviewSubjectsOrNull"
+          description: Who was studied, likewise.
       additionalProperties: false
     CreateStageRequest:
       type: object
@@ -51732,6 +51739,12 @@ components:
           maxLength: 400
           x-max-bytes: 400
           description: What its form asks.
+        kind:
+          $ref: "#/components/schemas/QuestionType"
+          description: Its kind of question. Absent if it suits several.
+        subjects:
+          $ref: "#/components/schemas/ReviewSubjects"
+          description: Who was studied. Absent if it suits any.
         usualFormat:
           $ref: "#/components/schemas/OutcomeFormat"
           description: Of a newly listed outcome. Absent if the form has no outcome tables.
@@ -55633,6 +55646,20 @@ components:
           items:
             $ref: "#/components/schemas/Question"
           description: Its own questions.
+        replacements:
+          type: array
+          maxItems: 5000
+          items:
+            $ref: "#/components/schemas/Question"
+          description: Questions that take the place of the template's with the same id.
+        omitted:
+          type: array
+          maxItems: 100
+          items:
+            type: string
+            maxLength: 100
+            x-max-bytes: 100
+          description: The ids of the template's questions that it leaves out.
     TicketReceipt:
       type: object
       description: A ticket for the event stream.

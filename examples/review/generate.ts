@@ -18,10 +18,21 @@ import {
 import type { Paper } from './typesetter';
 import { commands, FINDINGS, type Command } from './work';
 
+const SERVED = templates as Templates;
+const OBSERVATIONAL = ['cohort', 'caseControl', 'crossSectional'];
+
+/** Trials need neither covariates nor these designs. Without them, the example loads before an upgrade is activated. */
+const forTrials = (template: Templates['items'][number]) => ({
+  ...template,
+  questions: template.questions
+    .filter(({ measures }) => measures !== 'adjustedFor')
+    .map((question) => ({ ...question, options: question.options?.filter(({ id }) => !OBSERVATIONAL.includes(id)) })),
+});
+
 const PROJECT = newReview({
   name: 'Self-management for adults with asthma (fictional example)',
   roles: ['admin', 'reviewer'],
-  templates: templates as Templates,
+  templates: { ...SERVED, items: SERVED.items.map(forTrials) },
   kind: 'trials',
   team: TEAM_SIZES.pair,
   criteria: 'Randomised trials in adults with asthma that compare a self-management programme with usual care.',

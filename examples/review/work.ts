@@ -91,7 +91,7 @@ const find = (path: string, name: string, before: string): Command => ({
 });
 
 const PROTOCOL = [
-  post('protocol', { baseVersion: 0, statements: STATEMENTS }),
+  post('protocol', { baseVersion: 1, statements: STATEMENTS }),
   ...Object.entries(SEARCHES).flatMap(([source, details]) => [
     find('protocol', source, `[^{}]*"source":"${source}"`),
     post('protocol/searches', { searchId: `<<${source}>>`, baseVersion: 0, details }),
@@ -99,7 +99,7 @@ const PROTOCOL = [
 ];
 
 const AMENDMENT = [
-  post('protocol', { baseVersion: 1, statements: AMENDED.statements }),
+  post('protocol', { baseVersion: 2, statements: AMENDED.statements }),
   find('protocol', 'amendment', ',"kind":"question"'),
   post('protocol/reasons', { amendmentId: '<<amendment>>', baseVersion: 0, reason: AMENDED.reason }),
 ];

@@ -276,7 +276,7 @@ test('every template is a valid form, and so is every kind of review', async () 
   const questionsOf = (section: any) =>
     section.templateId ? items.find(({ id }: any) => id === section.templateId).questions : section.questions;
   const forms = [...items.map(questionsOf), ...reviewKinds.map(({ sections }: any) => sections.flatMap(questionsOf))];
-  assert.equal(forms.length, 8);
+  assert.equal(forms.length, 11);
   for (const questions of forms)
     await body(review.admin.post(`${review.path}/forms`, { name: 'Form', capacity: { target: 1 }, questions }));
 });

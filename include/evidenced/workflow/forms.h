@@ -10,7 +10,8 @@
 /** In the order of their names, in the attempt's arena. Fetches. */
 struct evd_published_forms evd_published_forms_read(struct evd_call *call);
 
-/** ValidationFailed, with pointers below /capacity and /questions. capacity: NULL when it does not change. */
+/** ValidationFailed, with pointers below /capacity and /questions, or Refused (notActivated). capacity: NULL when it
+ * does not change. */
 struct evd_outcome evd_form_refuse(struct evd_call *call, const struct evd_capacity *capacity,
                                    const struct evd_question *questions, size_t count);
 

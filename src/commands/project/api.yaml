@@ -19,6 +19,7 @@ operations:
     description: |
       The questions of a template can be sent to CreateForm as they are. The form for a kind of review is the questions of its
       sections, with each section's title as the `section` of its first question. Personal tokens may call it.
+      Until an upgrade is activated, it leaves out the questions and options that a form may not have yet.
     response:
       items: [{id: outcomes, name: Outcomes, description: List your outcomes once., questions: [{id: arm, label: Arms, kind: unit, measures: arm}]}]
       reviewKinds: [{id: trials, name: Trials, description: A table for each outcome., usualFormat: events, sections: [{title: Arms and results, templateId: outcomes}]}]
@@ -110,7 +111,7 @@ types:
     members: {enrolled: False archives the project; true unarchives it.}
   create_project_request:
     description: A project.
-    members: {roles: "The caller's roles, which must include `admin`. The default is only that.", setup: The stages to begin with., blinding: "`strict` hides colleagues' open work from every role that could still do it. Without it, blinding follows roles."}
+    members: {roles: "The caller's roles, which must include `admin`. The default is only that.", setup: The stages to begin with., kind: "The kind of question, which is stored in the protocol's first statements.", subjects: "Who was studied, likewise.", blinding: "`strict` hides colleagues' open work from every role that could still do it. Without it, blinding follows roles."}
     names: {roles: role}
   setup_request:
     description: A project's first stages.
@@ -156,10 +157,10 @@ types:
     members: {id: The template's id., name: Its name., description: What it is for., guidance: "Of a risk-of-bias tool: where its guidance is published.", questions: Its questions.}
   review_kind:
     description: A kind of review, and the form that it starts with.
-    members: {id: The kind's id., name: Its name., description: What its form asks., usualFormat: Of a newly listed outcome. Absent if the form has no outcome tables., sections: The parts of its form.}
+    members: {id: The kind's id., name: Its name., description: What its form asks., kind: Its kind of question. Absent if it suits several., subjects: Who was studied. Absent if it suits any., usualFormat: Of a newly listed outcome. Absent if the form has no outcome tables., sections: The parts of its form.}
   template_section:
     description: A part of a form, which has its own questions or those of a template.
-    members: {title: Its heading., templateId: The template whose questions it has., questions: Its own questions.}
+    members: {title: Its heading., templateId: The template whose questions it has., questions: Its own questions., replacements: Questions that take the place of the template's with the same id., omitted: The ids of the template's questions that it leaves out.}
   project_view:
     description: A project.
     members: {origin: Only of a project that was imported from a file., roles: The caller's roles., blinding: "`strict`, or absent while blinding follows roles.", archived: True while the project is read-only., memberId: "The caller's id in this project, if it is not the account's."}

@@ -1,6 +1,8 @@
 #include "commands/project/templates.h"
 
+#include "evidenced/domain/results/form_level.h"
 #include "evidenced/records/json.h"
+#include "evidenced/runtime/level.h"
 
 #include <assert.h>
 
@@ -9,12 +11,29 @@ static const unsigned char data[] = {
 #include "form_templates.inc"
 };
 
-const struct evd_form_templates *evd_form_templates_load(struct evd_arena *arena) {
+static void keep_usable(struct evd_form_templates *templates, int level) {
+    for (size_t i = 0; i < templates->items.count; i++) {
+        struct evd_form_template *each = &templates->items.items[i];
+        each->questions.count = evd_questions_keep_usable(each->questions.items, each->questions.count, level);
+    }
+    for (size_t i = 0; i < templates->review_kinds.count; i++) {
+        const struct evd_review_kind *kind = &templates->review_kinds.items[i];
+        for (struct evd_template_section *each = kind->sections.items;
+             each < kind->sections.items + kind->sections.count; each++) {
+            each->questions.count = evd_questions_keep_usable(each->questions.items, each->questions.count, level);
+            each->replacements.count =
+                evd_questions_keep_usable(each->replacements.items, each->replacements.count, level);
+        }
+    }
+}
+
+const struct evd_form_templates *evd_form_templates_load(int level, struct evd_arena *arena) {
     struct evd_form_templates *templates = EVD_NEW(arena, struct evd_form_templates);
     struct evd_json_fault fault;
     const struct json_t *json = evd_json_parse((struct evd_text){(const char *)data, sizeof data}, arena, &fault);
     bool is_read = json != NULL && evd_json_read(&evd_type_form_templates, json, arena, templates, &fault);
     assert(is_read);
+    keep_usable(templates, level);
     return templates;
 }
 
@@ -27,7 +46,8 @@ const struct evd_form_template *evd_form_template_get(const struct evd_form_temp
 }
 
 static void list_derive(struct evd_call *call) {
-    evd_call_receipt(call, &evd_type_form_templates, evd_form_templates_load(evd_call_arena(call)));
+    evd_call_receipt(call, &evd_type_form_templates,
+                     evd_form_templates_load(evd_call_level(call), evd_call_arena(call)));
 }
 
 const struct evd_command evd_command_list_form_templates = {

@@ -6,6 +6,7 @@
 #include "evidenced/formats/input/imported_review.h"
 #include "evidenced/records/json.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/level.h"
 
 #include <assert.h>
 
@@ -79,7 +80,7 @@ void evd_review_source_read(struct evd_call *call) {
     source->refusal = read_review(call, source, arena, scratch, review);
     evd_call_evict_body(call);
     if (source->refusal.code == EVD_OK) {
-        source->templates = evd_form_templates_load(arena);
+        source->templates = evd_form_templates_load(evd_call_level(call), arena);
         const struct evd_form_template *tables = evd_form_template_get(source->templates, EVD_TEXT("outcomes"));
         source->project = evd_imported_project_plan(review, tables->questions.items, tables->questions.count,
                                                     evd_setup_form_id(call, EVD_IMPORTED_EXTRACTION), arena, scratch);

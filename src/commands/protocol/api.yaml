@@ -23,7 +23,7 @@ operations:
   SetProtocol:
     tag: Protocol
     summary: Replace the protocol's statements
-    description: A member that is left out or blank is cleared. Exports as of an earlier time keep the earlier statements.
+    description: A member that is left out or blank is cleared, but `kind` and `subjects` are kept. Exports as of an earlier time keep the earlier statements.
     request: {baseVersion: 0, statements: *statements}
     response: &stored {commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d, stamp: "117203451199488002", id: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f, version: 1}
   DescribeSearch:

@@ -4,9 +4,7 @@
 #include "commands/support.h"
 #include "evidenced/domain/protocol/protocol.h"
 #include "evidenced/records/keys.h"
-#include "evidenced/records/list.h"
-
-#include <assert.h>
+#include "evidenced/workflow/protocol_write.h"
 
 #define PROTOCOL_PATH "/v1/projects/{project}/protocol"
 
@@ -15,7 +13,7 @@ enum { MOST_CORRECTIONS = 100 };
 struct edit {
     const char *base; /* its name in StaleBase */
     int64_t base_version;
-    struct evd_protocol_entry entry; /* without its key, number and author */
+    struct evd_protocol_entry entry; /* without its key and author */
     struct evd_outcome refusal;      /* of the subject */
     const struct evd_protocol_head *head;
 };
@@ -23,21 +21,13 @@ struct edit {
 static struct edit *edit_begin(struct evd_call *call, const char *base, int64_t base_version) {
     struct edit *edit = EVD_CALL_STATE(call, edit);
     *edit = (struct edit){.base = base, .base_version = base_version, .entry.at = call->now_ms};
+    edit->entry.seq = base_version < INT64_MAX ? base_version + 1 : base_version; /* which is stale */
     EVD_WANT(call, PROTOCOL_HEAD, call->ids.project, &edit->head);
     return edit;
 }
 
-static struct evd_protocol_head next_head(struct evd_call *call, const struct edit *edit) {
-    struct evd_protocol_head head = {.base.id = call->ids.project};
-    const struct evd_protocol_subject subject = {
-        .id = edit->entry.subject, .seq = edit->base_version + 1, .size_bytes = evd_protocol_entry_size(&edit->entry)};
-    if (edit->head != NULL) head = *edit->head;
-    EVD_LIST_PUT(evd_call_arena(call), head.subjects, evd_protocol_subject_find(edit->head, subject.id), &subject);
-    return head;
-}
-
 static struct evd_outcome refuse_size(struct evd_call *call, const struct edit *edit) {
-    const struct evd_protocol_head head = next_head(call, edit);
+    const struct evd_protocol_head head = evd_protocol_head_with(call, edit->head, &edit->entry);
     int64_t size_bytes = 0;
     for (size_t i = 0; i < head.subjects.count; i++)
         size_bytes += head.subjects.items[i].size_bytes;
@@ -65,16 +55,9 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
 
 static void edit_derive(struct evd_call *call) {
     const struct edit *edit = call->state;
-    struct evd_protocol_head head = next_head(call, edit);
-    struct evd_protocol_entry entry = edit->entry;
-    assert(!evd_uuid_is_nil(entry.subject));
-    entry.seq = edit->base_version + 1;
-    entry.base.id = evd_protocol_entry_id(call->ids.project, entry.subject, entry.seq);
-    entry.actor = call->caller;
-    EVD_INSERT_RECORD(call, protocol_entry, &entry);
-    EVD_PUT_RECORD(call, protocol_head, &head);
+    evd_protocol_entry_write(call, edit->head, edit->entry);
     const struct evd_record_receipt receipt = {
-        .command_id = call->command_id, .stamp = call->stamp, .id = entry.subject, .version = entry.seq};
+        .command_id = call->command_id, .stamp = call->stamp, .id = edit->entry.subject, .version = edit->entry.seq};
     evd_call_receipt(call, &evd_type_record_receipt, &receipt);
 }
 
@@ -98,8 +81,17 @@ static void *trimmed_copy(struct evd_call *call, const struct evd_type *type, co
 static void set_protocol_read(struct evd_call *call) {
     const struct evd_set_protocol_request *request = call->request;
     struct edit *edit = edit_begin(call, "protocol", request->base_version);
+    struct evd_protocol_statements *statements = trimmed_copy(call, &evd_type_protocol_statements, request->statements);
+    const struct evd_protocol_entry *base;
+    EVD_WANT(call, PROTOCOL_ENTRY, evd_protocol_entry_id(call->ids.project, call->ids.project, request->base_version),
+             &base);
+    evd_reader_fetch(call);
     edit->entry.subject = call->ids.project;
-    edit->entry.statements = trimmed_copy(call, &evd_type_protocol_statements, request->statements);
+    edit->entry.statements = statements;
+    if (base == NULL || base->statements == NULL) return;
+    /* Clients of release 0.6.0 do not know these two. */
+    if (statements->kind.value == 0) statements->kind = base->statements->kind;
+    if (statements->subjects.value == 0) statements->subjects = base->statements->subjects;
 }
 
 /* A search. */

@@ -20,6 +20,15 @@ export type Edits = Record<string, { seen: string | boolean; value: string | boo
 const LINE = { kind: 'line', maxBytes: 400 } as const;
 const STATEMENT = { kind: 'text', maxBytes: 8000 } as const;
 
+export const QUESTION_KINDS = {
+  intervention: 'The effects of an intervention',
+  association: 'An association with an exposure',
+  singleGroup: 'A prevalence, or other single groups',
+  scoping: 'What has been studied (scoping or mapping)',
+};
+
+export const SUBJECTS = { people: 'People', animals: 'Animals', other: 'Other, such as cells or plots of land' };
+
 export const QUESTION_FIELDS: TextField[] = [
   { ...STATEMENT, name: 'question', label: 'Review question' },
   { ...STATEMENT, name: 'population', label: 'Population' },

@@ -23,18 +23,37 @@ export const withIds = <Q extends QuestionInput>(questions: Q[], idOf: (id: stri
     };
   });
 
-/** The form that a kind of review starts with. */
-export const questionsOf = (templates: Templates, kind: string): QuestionInput[] =>
-  templates.reviewKinds
+type Section = Schemas['TemplateSection'];
+/** A review's kind of question, and who was studied. */
+export type Scope = Pick<Schemas['ReviewKind'], 'kind' | 'subjects'>;
+
+function sectionQuestions(templates: Templates, section: Section): QuestionInput[] {
+  const { templateId, questions = [], replacements = [], omitted = [] } = section;
+  if (!templateId) return questions;
+  return templateOf(templates, templateId)
+    .questions.filter(({ id }) => !omitted.includes(id))
+    .map((question) => replacements.find(({ id }) => id === question.id) ?? question);
+}
+
+const judgesBias = ({ questions = [] }: Section) => questions.some(({ measures }) => measures === 'biasDomain');
+
+/** The form that a kind of review starts with. Comparisons of animals are judged with SYRCLE's tool. */
+export function questionsOf(templates: Templates, kind: string, scope: Scope = {}): QuestionInput[] {
+  const comparesAnimals = scope.subjects === 'animals' && scope.kind !== 'singleGroup';
+  return templates.reviewKinds
     .find(({ id }) => id === kind)!
-    .sections.flatMap(({ title, templateId, questions = [] }) =>
-      withFirst({ section: title }, templateId ? templateOf(templates, templateId).questions : questions),
-    );
+    .sections.map((section) =>
+      comparesAnimals && judgesBias(section) ? { ...section, templateId: 'syrcle' } : section,
+    )
+    .flatMap((section) => withFirst({ section: section.title }, sectionQuestions(templates, section)));
+}
 
 export type Plan = {
   templates: Templates;
   /** The id of one of their kinds of review. */
   kind: string;
+  /** Read where that kind leaves it open. */
+  scope?: Scope;
   /** One or two for each study, and whether they may settle their own differences. */
   team: { reviewers: number; consensus: boolean };
   criteria?: string;
@@ -42,16 +61,37 @@ export type Plan = {
   outcomes?: NonNullable<QuestionInput['options']>;
 };
 
+export function scopeOf({ templates, kind, scope }: Plan): Scope {
+  const fixed = templates.reviewKinds.find(({ id }) => id === kind)!;
+  return { kind: fixed.kind ?? scope?.kind, subjects: fixed.subjects ?? scope?.subjects };
+}
+
+const REASON_LABELS: Record<string, Record<string, string | null>> = {
+  association: { intervention: 'Wrong exposure' },
+  singleGroup: { intervention: null, comparator: null },
+  scoping: { intervention: 'Wrong concept', comparator: 'Wrong context', outcome: null },
+};
+
+/** The reasons for exclusion that suit the kind of question. */
+function reasonsOf({ exclusionReasons }: Templates, { kind }: Scope) {
+  const labels = (kind && REASON_LABELS[kind]) ?? {};
+  return exclusionReasons
+    .filter(({ id }) => labels[id] !== null)
+    .map((reason) => ({ ...reason, label: labels[reason.id] ?? reason.label }));
+}
+
 /** The body of `POST …/setup`: two screening stages, and one extraction form. */
-export function reviewSetup({ templates, kind, team, criteria, outcomes = [] }: Plan): Schemas['SetupRequest'] {
+export function reviewSetup(plan: Plan): Schemas['SetupRequest'] {
+  const { templates, kind, team, criteria, outcomes = [] } = plan;
+  const scope = scopeOf(plan);
   const { reviewers, consensus } = team;
   const profile = (isFullText: boolean): Schemas['ProfileDefinitionInput'] => ({
     criteria: criteria || undefined,
     agreement: { mode: reviewers === 1 ? 'single' : 'dual', consensus, unsureIsConflict: isFullText },
-    exclusionReasons: templates.exclusionReasons,
+    exclusionReasons: reasonsOf(templates, scope),
     reasonRequired: isFullText,
   });
-  const questions = questionsOf(templates, kind).map((question) =>
+  const questions = questionsOf(templates, kind, scope).map((question) =>
     question.measures === 'listedOutcome' ? { ...question, options: [...outcomes, ...question.options!] } : question,
   );
   return {
@@ -66,8 +106,9 @@ export function reviewSetup({ templates, kind, team, criteria, outcomes = [] }: 
 type Request = Schemas['CreateProjectRequest'];
 
 /** The body of `POST /v1/projects`. */
-export const newReview = ({ name, roles, ...plan }: Plan & Omit<Request, 'setup'>): Request => ({
+export const newReview = ({ name, roles, ...plan }: Plan & Pick<Request, 'name' | 'roles'>): Request => ({
   name,
   roles,
+  ...scopeOf(plan),
   setup: reviewSetup(plan),
 });

@@ -1,12 +1,14 @@
 // The questions that decide a review's first stages and form.
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import { QUESTION_KINDS, SUBJECTS } from '../../rules/protocol';
 import { TEAM_SIZES, type TeamSize } from '../../rules/team-size';
-import type { Plan, Templates } from '../../rules/templates';
+import type { Plan, Scope, Templates } from '../../rules/templates';
 import { Field, Form, textOf } from '../../ui/controls';
 import { firstOutcomes, type ListedOutcome } from '../outcome-list/listed-outcome';
 import { OutcomeList } from '../outcome-list/outcome-list';
 import { Picker } from './picker';
+import { ScopeSelect } from './scope-select';
 
 type Props = {
   templates: Templates;
@@ -34,13 +36,15 @@ export function ReviewForm({ templates, submit, onSubmit, first, forLargeTeam, c
   const [kind, setKind] = useState('trials');
   const [size, setSize] = useState<TeamSize>('pair');
   const [rows, setRows] = useState<ListedOutcome[]>();
-  const { usualFormat } = templates.reviewKinds.find(({ id }) => id === kind)!;
+  const chosen = templates.reviewKinds.find(({ id }) => id === kind)!;
+  const { usualFormat } = chosen;
   const kinds = Object.fromEntries(
     templates.reviewKinds.map(({ id, name, description }) => [id, { label: name, about: description }]),
   );
   const planOf = (data: FormData): Plan => ({
     templates,
     kind,
+    scope: { kind: textOf(data, 'kind') || undefined, subjects: textOf(data, 'subjects') || undefined } as Scope,
     team: TEAM_SIZES[size],
     criteria: textOf(data, 'criteria'),
     outcomes: usualFormat && rows && firstOutcomes(rows),
@@ -53,7 +57,11 @@ export function ReviewForm({ templates, submit, onSubmit, first, forLargeTeam, c
           <Picker legend="Who will do the review?" options={WHO} chosen={size} onChange={setSize} />
           {size === 'team' && forLargeTeam}
         </div>
-        <Picker legend="What kind of review is it?" options={kinds} chosen={kind} onChange={setKind} />
+        <div class="stack tight">
+          <Picker legend="What kind of review is it?" options={kinds} chosen={kind} onChange={setKind} />
+          {!chosen.kind && <ScopeSelect name="kind" label="What does it ask about?" options={QUESTION_KINDS} />}
+          {!chosen.subjects && <ScopeSelect name="subjects" label="Who was studied?" options={SUBJECTS} />}
+        </div>
       </div>
       <Field label="Eligibility criteria" hint="Shown beside every study during screening.">
         <textarea name="criteria" rows={4} />

@@ -1,0 +1,16 @@
+/* The level of the store (records/level.h) that a form's questions need. Pure. */
+#ifndef EVIDENCED_DOMAIN_RESULTS_FORM_LEVEL_H
+#define EVIDENCED_DOMAIN_RESULTS_FORM_LEVEL_H
+
+#include "evidenced/records/dictionary.h"
+
+/** EVD_LEVEL_MEANINGS if one measures `adjustedFor` or offers an observational design, else EVD_RECORDS_FLOOR. */
+int evd_questions_level(const struct evd_question *questions, size_t count);
+
+/**
+ * Removes, in place, the questions and options that need more than `level`, and a question that this leaves without a
+ * choice. None of them may be another's parent. Returns how many questions remain.
+ */
+size_t evd_questions_keep_usable(struct evd_question *questions, size_t count, int level);
+
+#endif

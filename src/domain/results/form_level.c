@@ -1,0 +1,48 @@
+#include "evidenced/domain/results/form_level.h"
+
+#include "evidenced/records/level.h"
+
+static int option_level(const struct evd_question *question, const struct evd_question_option *option) {
+    const bool is_observational = evd_text_equal(option->id, EVD_TEXT("cohort")) ||
+                                  evd_text_equal(option->id, EVD_TEXT("caseControl")) ||
+                                  evd_text_equal(option->id, EVD_TEXT("crossSectional"));
+    return question->measures.value == EVD_MEASURE_DESIGN && is_observational ? EVD_LEVEL_MEANINGS : EVD_RECORDS_FLOOR;
+}
+
+static int question_level(const struct evd_question *question) {
+    int level = question->measures.value == EVD_MEASURE_ADJUSTED_FOR ? EVD_LEVEL_MEANINGS : EVD_RECORDS_FLOOR;
+    for (size_t i = 0; i < question->options.count; i++) {
+        const int each = option_level(question, &question->options.items[i]);
+        if (each > level) level = each;
+    }
+    return level;
+}
+
+int evd_questions_level(const struct evd_question *questions, size_t count) {
+    int level = EVD_RECORDS_FLOOR;
+    for (size_t i = 0; i < count; i++) {
+        const int each = question_level(&questions[i]);
+        if (each > level) level = each;
+    }
+    return level;
+}
+
+static void keep_options(struct evd_question *question, int level) {
+    size_t kept = 0;
+    for (size_t i = 0; i < question->options.count; i++)
+        if (option_level(question, &question->options.items[i]) <= level)
+            question->options.items[kept++] = question->options.items[i];
+    question->options.count = kept;
+}
+
+size_t evd_questions_keep_usable(struct evd_question *questions, size_t count, int level) {
+    size_t kept = 0;
+    for (size_t i = 0; i < count; i++) {
+        if (question_level(&questions[i]) > level) {
+            keep_options(&questions[i], level);
+            if (questions[i].options.count < 2) continue;
+        }
+        questions[kept++] = questions[i];
+    }
+    return kept;
+}

@@ -1,0 +1,72 @@
+// A review's kind of question and its subjects, from the templates to the protocol.
+import assert from 'node:assert/strict';
+import { test, type TestContext } from 'node:test';
+import { asOperator } from './support/caller.js';
+import { Daemon } from './support/daemon.js';
+import { Review } from './support/review.js';
+import { body } from './support/screening.js';
+
+async function start(context: TestContext, options: Record<string, string> = {}) {
+  const daemon = await Daemon.start(options);
+  context.after(() => daemon.done());
+  const { admin, path } = await Review.create(daemon);
+  const templates = () => body(admin.get('/v1/form-templates'));
+  return { daemon, admin, path, templates };
+}
+
+const formOf = (questions: unknown[]) => ({ name: 'Form', capacity: { target: 1 }, questions });
+
+test('covariates and observational designs wait for the activation', async (context) => {
+  const { daemon, admin, path, templates } = await start(context, { activation: 'hold' });
+  const held = await templates();
+  for (const { questions } of held.items) await body(admin.post(`${path}/forms`, formOf(questions)));
+  for (const { sections } of held.reviewKinds) {
+    const questions = sections.flatMap(
+      ({ templateId, questions }: any) => questions ?? held.items.find(({ id }: any) => id === templateId).questions,
+    );
+    await body(admin.post(`${path}/forms`, formOf(questions)));
+    assert.doesNotMatch(JSON.stringify(sections.map((section: any) => section.replacements)), /caseControl/);
+  }
+
+  const released: any[] = held.items[0].questions;
+  const adjusted = [
+    ...released,
+    { ...released.find(({ id }) => id === 'estimate'), id: 'covariates', kind: 'text', measures: 'adjustedFor' },
+  ];
+  const observational = released.map((question) =>
+    question.id === 'design'
+      ? { ...question, options: [...question.options!, { id: 'cohort', label: 'C' }] }
+      : question,
+  );
+  const form = await body(admin.post(`${path}/forms`, formOf(released)));
+  for (const questions of [adjusted, observational]) {
+    const setup = { stages: [{ name: 'Extraction', form: { capacity: { target: 1 }, questions } }] };
+    const responses = [
+      await admin.post(`${path}/forms`, formOf(questions)),
+      await admin.post(`${path}/forms/${form.id}/draft`, { baseVersion: form.version, questions }),
+      await admin.post('/v1/projects', { name: 'Cohorts', setup }),
+    ];
+    for (const { json } of responses) assert.equal(json.reason, 'notActivated');
+  }
+
+  await body(asOperator(daemon, 'POST', '/v1/operator/upgrade/activation'));
+  for (const questions of [adjusted, observational]) await body(admin.post(`${path}/forms`, formOf(questions)));
+  const { questions } = (await templates()).items[0];
+  const designs = questions[0].options.map(({ id }: any) => id);
+  assert.deepEqual(designs, ['parallel', 'cluster', 'crossover', 'cohort', 'caseControl', 'crossSectional', 'other']);
+  assert.ok(questions.some(({ measures }: any) => measures === 'adjustedFor'));
+});
+
+test('a new review states its scope, and a client that leaves it out does not erase it', async (context) => {
+  const { admin } = await start(context);
+  const scope = { kind: 'association', subjects: 'animals' };
+  const path = `/v1/projects/${(await body(admin.post('/v1/projects', { name: 'Lead', ...scope }))).id}/protocol`;
+  const first = await body(admin.get(path));
+  assert.equal(first.version, 1);
+  assert.deepEqual(first.statements, scope);
+
+  await body(admin.post(path, { baseVersion: 1, statements: { question: 'Why?' } }));
+  assert.deepEqual((await body(admin.get(path))).statements, { ...scope, question: 'Why?' });
+  await body(admin.post(path, { baseVersion: 2, statements: { subjects: 'people' } }));
+  assert.deepEqual((await body(admin.get(path))).statements, { kind: 'association', subjects: 'people' });
+});
