@@ -34713,7 +34713,12 @@ components:
           description: The test for differences between them.
         egger:
           $ref: "#/components/schemas/AnalysisTest"
-          description: Egger's test, from ten studies.
+          description: The test of the funnel plot's asymmetry, from ten studies.
+        asymmetryTest:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: "Which test `egger` holds: `egger`, or for SMDs `pustejovskyRodgers`."
         suggestsHartungKnapp:
           type: boolean
           description: τ² is above 0 with more than two studies, so the Wald interval may be too narrow.
@@ -34992,7 +34997,7 @@ components:
           type: string
           maxLength: 40
           x-max-bytes: 40
-          description: Q, or t for Egger's test.
+          description: Q, or t for the test of asymmetry.
         df:
           type: integer
           format: int64

@@ -65,6 +65,8 @@ check_total <- function(script, ours) {
   agree_intervals(ours$fit, script$fit, script$profile)
   if (is.null(script$fit$sigma2) || nrow(script$total) <= 30) agree_fits("without", ours$without_total, script$without)
   if (!is.null(script$egger)) agree("Egger", ours$egger, with(script$egger, c(coef(fit)[2], zval, pval, dfs)))
+  if (!is.null(script$asymmetry)) agree("asymmetry", ours$egger, with(script$asymmetry, c(coefficients[2, -2], df[2])))
+  count("corrected_tests", !is.null(script$asymmetry))
   count("egger_tests", !is.null(script$egger))
   if (isTRUE(ours$regression$fitted == 1) && is.null(script$regression$sigma2)) {
     agree_regression(ours$regression, script$regression, 6)
@@ -143,5 +145,10 @@ for (format in c("forest", "funnel", "csv", "methods")) {
   stopifnot(!grepl("(?<![a-z])(nan|inf)(?![a-z])", unlist(drive(format, scripted)), perl = TRUE, useBytes = TRUE))
 }
 for (i in seq_along(cases)) checked(cases[[i]], check_case(cases[[i]], plans[[i]], numbers[[i]], scripts[[i]]))
+if (given[1] == "published") {
+  # meta's metabias gives this for the 102 experiments, where Egger's test gives 0.0001.
+  curtis <- new_case("curtis1998", "SMD", with(metadat::dat.curtis1998, data.frame(m1 = m1i, s1 = sd1i, n1 = n1i, m2 = m2i, s2 = sd2i, n2 = n2i)))
+  checked(curtis, agree("asymmetry", our_numbers(list(as_json(curtis, "FE")))[[1]][[1]]$egger[3], 0.4494401))
+}
 count("sets", length(unique(sapply(cases, `[[`, "name"))))
 print_counts()

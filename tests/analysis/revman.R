@@ -20,12 +20,38 @@ agree_meta <- function(common, random, m, has_common_q = TRUE) {
   if (has_common_q) agree("Q", common$fit[c("QE", "QEp", "I2")], with(m, c(Q, pval.Q, 100 * I2)))
 }
 
+# meta adds 0.5 to the weights of a risk difference too. RevMan 5 adds it only in the numerator of the variance.
+with_plain_weights <- function(m) {
+  size <- function(added) with(m, (n.e + added) * (n.c + added) / (n.e + n.c + 2 * added))
+  has_zero <- with(m, event.e == 0 | event.c == 0 | event.e == n.e | event.c == n.c)
+  if (m$k < 2 || !any(has_zero)) return(m)
+  w <- size(0)
+  common <- metagen(weighted.mean(m$TE, w), sqrt(sum((size(has_zero) * m$seTE)^2)) / sum(w))
+  q <- sum(((m$TE - common$TE) / m$seTE)^2)
+  precision <- 1 / m$seTE^2
+  tau2 <- max(0, (q - m$k + 1) / (sum(precision) - sum(precision^2) / sum(precision)))
+  random <- metagen(m$TE, sqrt(m$seTE^2 + tau2), method.tau.ci = "")
+  parts <- c("TE.", "seTE.", "statistic.", "pval.", "lower.", "upper.", "w.")
+  m[paste0(parts, "common")] <- common[paste0(parts, "common")]
+  m[paste0(parts, "random")] <- random[paste0(parts, "common")]
+  m[c("w.common", "Q", "pval.Q", "I2", "tau2")] <- list(w, q, pchisq(q, m$k - 1, lower.tail = FALSE), max(0, 1 - (m$k - 1) / q), tau2)
+  m
+}
+
+# meta's exact SMD has the unbiased variance, which weights the test.
+agree_asymmetry <- function(d, ours) {
+  if (ours$egger[4] == 0) return()
+  m <- with(d, metacont(n1, m1, s1, n2, m2, s2, sm = "SMD", exact.smd = TRUE, method.tau.ci = ""))
+  agree("asymmetry", ours$egger[-1], with(metabias(m, method.bias = "Pustejovsky"), c(statistic, pval, df)))
+  count("corrected_tests")
+}
+
 counts <- function(measure, models, ...) list(
   case = function(seed) random_case(seed, measure, is_plain = TRUE),
   json = function(case) as_json(case, models, revman = TRUE),
   check = function(case, ours) {
     m <- with(case$d, metabin(e1, n1, e2, n2, method.tau.ci = "", ...))
-    agree_meta(ours[[1]], ours[[2]], m)
+    agree_meta(ours[[1]], ours[[2]], if (measure == "RD") with_plain_weights(m) else m)
     agree("totals", ours[[1]]$fit[c("events1", "events2", "n1", "n2")], colSums(case$d[c("e1", "e2", "n1", "n2")]))
     count("zero_cells", any(case$d$e1 == 0))
     count("full_cells", any(case$d$e1 == case$d$n1))
@@ -37,8 +63,9 @@ means <- function(measure) list(
     case$d <- transform(case$d, sign = 1, m1 = abs(m1))
     case
   },
-  json = function(case) as_json(case, c("FE", "DL"), revman = TRUE),
+  json = function(case) c(as_json(case, c("FE", "DL"), revman = TRUE), as_json(case, "FE")),
   check = function(case, ours) {
+    if (measure == "SMD") agree_asymmetry(case$d, ours[[3]])
     agree_meta(ours[[1]], ours[[2]], with(case$d, metacont(n1, m1, s1, n2, m2, s2, sm = measure, method.tau.ci = "")))
   })
 

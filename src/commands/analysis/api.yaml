@@ -260,7 +260,7 @@ types:
   analysis_test:
     description: A significance test.
     members:
-      statistic: Q, or t for Egger's test.
+      statistic: Q, or t for the test of asymmetry.
       df: Its degrees of freedom.
       p: The p value.
   analysis_fit:
@@ -356,7 +356,8 @@ types:
       pooled: Absent if nothing can be pooled, or if `totals` is not `all`.
       subgroups: The subgroups in the order of the plot, if the definition asks for them.
       subgroupTest: The test for differences between them.
-      egger: Egger's test, from ten studies.
+      egger: The test of the funnel plot's asymmetry, from ten studies.
+      asymmetryTest: "Which test `egger` holds: `egger`, or for SMDs `pustejovskyRodgers`."
       suggestsHartungKnapp: τ² is above 0 with more than two studies, so the Wald interval may be too narrow.
       warning: What is wrong with the analysis as a whole.
       methods: A paragraph for the methods section.

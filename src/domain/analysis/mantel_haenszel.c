@@ -1,6 +1,7 @@
 /*
  * The variances are Greenland and Robins's (RR, IRR), Robins, Breslow and Greenland's (OR), and Sato's (RD).
- * With corrected sums, an RD is the weighted mean of the rows' own, and has the variance of that mean.
+ * With corrected sums, an RD is the weighted mean of the rows' own, and has the variance of that mean. RevMan 5
+ * corrects the weights only in the numerator of that variance.
  */
 #include "domain/analysis/mantel_haenszel.h"
 
@@ -62,9 +63,11 @@ double evd_mantel_haenszel_pool(struct evd_mantel_haenszel *sums, const struct e
     assert(effect.estimability == EVD_META_ESTIMABLE);
     bool is_corrected = sums->is_corrected && effect.is_corrected;
     if (sums->measure != EVD_META_RD || !sums->is_corrected) return add_strata(sums, row, is_corrected);
-    double weight = add_strata(&(struct evd_mantel_haenszel){.measure = EVD_META_RD}, row, is_corrected);
+    const double corrected = add_strata(&(struct evd_mantel_haenszel){.measure = EVD_META_RD}, row, is_corrected);
+    const double weight =
+        sums->keeps_weights ? add_strata(&(struct evd_mantel_haenszel){.measure = EVD_META_RD}, row, false) : corrected;
     sums->numerator += weight * effect.estimate;
-    sums->variance_terms[0] += weight * weight * effect.variance;
+    sums->variance_terms[0] += corrected * corrected * effect.variance;
     sums->weight += weight;
     sums->has_corrected_row |= is_corrected;
     return weight;

@@ -14,10 +14,11 @@ struct evd_meta_effect evd_mantel_haenszel_row(const struct evd_meta_row *row, e
 /** The row's estimate with nothing added. It is not finite if a ratio would be 0 or infinite. */
 double evd_mantel_haenszel_observed(const struct evd_meta_row *row, enum evd_meta_measure measure);
 
-/* Running sums over rows. Start with only the first two members set. */
+/* Running sums over rows. Start with only the first three members set. */
 struct evd_mantel_haenszel {
     enum evd_meta_measure measure;
-    bool is_corrected; /* as in RevMan 5, a row whose effect took 0.5 also takes it in the sums */
+    bool is_corrected;  /* as in RevMan 5, a row whose effect took 0.5 also takes it in the sums */
+    bool keeps_weights; /* as in RevMan 5, the weights of a risk difference take no 0.5 */
     bool has_corrected_row;
     double numerator, weight, variance_terms[3];
 };

@@ -10,33 +10,44 @@
 #include <math.h>
 
 /* Fitted as the weighted regression of the effect on its standard error, whose slope is Egger's intercept. */
-static struct evd_meta_egger egger_test(const struct evd_meta_sample *sample) {
-    assert(sample->count > 2);
-    struct evd_meta_sums sums = evd_meta_sample_sums(sample, 0);
-    double mean_se = 0, sxx = 0, sxy = 0;
-    for (size_t i = 0; i < sample->count; i++)
-        mean_se += 1 / sqrt(sample->effects[i].variance) / sums.weight;
-    for (size_t i = 0; i < sample->count; i++) {
-        const struct evd_meta_effect *effect = &sample->effects[i];
-        double x = sqrt(effect->variance) - mean_se;
-        sxx += x * x / effect->variance;
-        sxy += x * (effect->estimate - sums.mean) / effect->variance;
+static struct evd_meta_egger egger_test(const struct evd_funnel_point *points, size_t count) {
+    assert(count > 2);
+    double weight = 0, mean_se = 0, mean = 0, sxx = 0, sxy = 0, syy = 0;
+    for (size_t i = 0; i < count; i++)
+        weight += 1 / points[i].variance;
+    for (size_t i = 0; i < count; i++) {
+        mean_se += points[i].se / points[i].variance / weight;
+        mean += points[i].estimate / points[i].variance / weight;
+    }
+    for (size_t i = 0; i < count; i++) {
+        const double x = points[i].se - mean_se, y = points[i].estimate - mean;
+        sxx += x * x / points[i].variance;
+        sxy += x * y / points[i].variance;
+        syy += y * y / points[i].variance;
     }
     if (sxx <= EVD_META_NEGLIGIBLE_Q) return (struct evd_meta_egger){0}; /* equal standard errors */
-    double slope = sxy / sxx, residual = sums.q - slope * sxy;
-    if (residual <= EVD_META_NEGLIGIBLE_Q * (1 + sums.q)) return (struct evd_meta_egger){0};
-    size_t df = sample->count - 2;
+    double slope = sxy / sxx, residual = syy - slope * sxy;
+    if (residual <= EVD_META_NEGLIGIBLE_Q * (1 + syy)) return (struct evd_meta_egger){0};
+    size_t df = count - 2;
     double t = slope / sqrt(residual / (double)df / sxx);
     return (struct evd_meta_egger){.intercept = slope, .t = t, .p = evd_t_p_value(t, (int64_t)df), .df = df};
 }
 
-static void add_funnel(struct evd_meta_result *result, struct evd_meta_table *table) {
+static void add_funnel(struct evd_meta_result *result, struct evd_meta_table *table, struct evd_arena *arena) {
     const struct evd_meta_fit *overall = &result->overall;
+    const enum evd_meta_measure measure = result->settings.measure;
     result->has_funnel = overall->status == EVD_META_FITTED && !overall->shown.is_exact &&
                          overall->study_count >= EVD_META_FUNNEL_MIN_STUDIES;
     if (!result->has_funnel) return;
     evd_meta_table_count(table, EVD_META_ALL); /* selects the sample */
-    result->egger = egger_test(&table->sample);
+    struct evd_funnel_point *points = EVD_NEW_ARRAY(arena, struct evd_funnel_point, table->sample.count);
+    for (size_t i = 0; i < table->sample.count; i++) {
+        const size_t row = table->selected[i];
+        points[i] = evd_funnel_point_of(&table->rows[row].data, table->sample.effects[i], measure);
+        table->results[row].funnel_se = points[i].se;
+    }
+    result->egger = egger_test(points, table->sample.count);
+    result->egger.is_corrected = evd_meta_measure_info(measure)->is_standardised;
 }
 
 static void add_subgroups(struct evd_meta_result *result, struct evd_meta_table *table, struct evd_arena *arena) {
@@ -154,7 +165,7 @@ struct evd_meta_result evd_meta_analyse(struct evd_meta_settings settings, const
         result.subgroup_test = result.settings.model == EVD_META_THREE_LEVEL ? test_by_regression(&result, shown, arena)
                                                                              : test_subtotals(&result, arena);
     weigh_rows(&result, &shown, total);
-    add_funnel(&result, total);
+    add_funnel(&result, total, arena);
     if (settings.moderator_count > 0) add_regression(&result, total, arena);
     result.suggests_hartung_knapp = !settings.is_hartung_knapp && settings.model != EVD_META_THREE_LEVEL &&
                                     result.overall.tau2 > 0 && result.overall.study_count > 2;

@@ -2,6 +2,7 @@
 #include "evidenced/domain/analysis/meta_row.h"
 
 #include "domain/analysis/mantel_haenszel.h"
+#include "domain/analysis/meta_fit.h"
 
 #include <assert.h>
 #include <math.h>
@@ -119,6 +120,24 @@ static struct evd_meta_effect hedges_g(const struct evd_meta_arm *a, const struc
     double pooled_sd = sqrt(((a->n - 1) * a->sd * a->sd + (b->n - 1) * b->sd * b->sd) / df);
     double g = (is_revman ? 1 - 3 / (4 * n - 9) : small_sample_factor(df)) * (a->mean - b->mean) / pooled_sd;
     return (struct evd_meta_effect){.estimate = g, .variance = 1 / a->n + 1 / b->n + g * g / divisor};
+}
+
+struct evd_funnel_point evd_funnel_point_of(const struct evd_meta_data *data, struct evd_meta_effect effect,
+                                            enum evd_meta_measure measure) {
+    assert(effect.estimability == EVD_META_ESTIMABLE);
+    const double g = effect.estimate;
+    struct evd_funnel_point point = {.estimate = g, .se = sqrt(effect.variance), .variance = effect.variance};
+    if (!evd_meta_measure_info(measure)->is_standardised) return point;
+    if (data->kind != EVD_META_MEANS) {
+        /* A reported SMD has no arms. With two equal ones, its variance is (1/n1 + 1/n2)(1 + g^2/8). */
+        point.se = sqrt(effect.variance / (1 + g * g / 8));
+        return point;
+    }
+    /* The weight is that of meta's metabias: Hedges' unbiased estimate of the variance. */
+    const double n1 = data->intervention.n, n2 = data->comparator.n, df = n1 + n2 - 2, j = small_sample_factor(df);
+    point.se = sqrt(1 / n1 + 1 / n2);
+    point.variance = 1 / n1 + 1 / n2 + (1 - (df - 2) / (df * j * j)) * g * g;
+    return point;
 }
 
 static struct evd_meta_effect compare_means(const struct evd_meta_data *data, enum evd_meta_measure measure,

@@ -154,8 +154,16 @@ static const struct evd_meta_row *selected_row(const struct evd_meta_table *tabl
 
 /* Mantel-Haenszel. */
 
+/* A total of one row keeps that row's interval. */
+static struct evd_mantel_haenszel empty_sums(const struct evd_meta_table *table, bool is_corrected) {
+    return (struct evd_mantel_haenszel){.measure = table->settings->measure,
+                                        .is_corrected = is_corrected,
+                                        .keeps_weights =
+                                            evd_meta_follows_revman(table->settings) && table->sample.count > 1};
+}
+
 static struct evd_meta_effect sum_strata(const struct evd_meta_table *table, bool is_corrected) {
-    struct evd_mantel_haenszel sums = {.measure = table->settings->measure, .is_corrected = is_corrected};
+    struct evd_mantel_haenszel sums = empty_sums(table, is_corrected);
     for (size_t i = 0; i < table->sample.count; i++)
         evd_mantel_haenszel_pool(&sums, selected_row(table, i), table->sample.effects[i]);
     return evd_mantel_haenszel_pooled(&sums);
@@ -404,7 +412,7 @@ static double weight_of(const struct evd_meta_table *table, size_t at, const str
     if (total->shown.is_exact)
         return row->data.kind == EVD_META_EVENTS ? row->data.intervention.n : row->data.intervention.time;
     if (table->settings->model == EVD_META_MANTEL_HAENSZEL) {
-        struct evd_mantel_haenszel sums = {.measure = table->settings->measure, .is_corrected = total->is_corrected};
+        struct evd_mantel_haenszel sums = empty_sums(table, total->is_corrected);
         return evd_mantel_haenszel_pool(&sums, row, effects[at]);
     }
     if (!total->has_levels) return 1 / (effects[at].variance + total->tau2);

@@ -40,6 +40,15 @@ void evd_meta_table_weigh(struct evd_meta_table *table, size_t subgroup, const s
 /** The meta-regression on the settings' moderators. */
 struct evd_meta_regression evd_meta_regress(const struct evd_meta_table *table, struct evd_arena *arena);
 
+/* A row in the test of asymmetry: its predictor, and the variance that weights it. */
+struct evd_funnel_point {
+    double estimate, se, variance;
+};
+
+/** Of an estimable row. */
+struct evd_funnel_point evd_funnel_point_of(const struct evd_meta_data *data, struct evd_meta_effect effect,
+                                            enum evd_meta_measure measure);
+
 static inline struct evd_meta_interval evd_meta_around(double centre, double margin) {
     return (struct evd_meta_interval){.lower = centre - margin, .upper = centre + margin};
 }

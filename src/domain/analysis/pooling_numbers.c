@@ -197,5 +197,7 @@ void evd_pooling_show_numbers(struct evd_pooling *pooling, struct evd_arena *are
     show_settings(pooling, arena);
     if (meta->regression != NULL) view->regression = regression_of(meta, arena);
     view->egger = test_of(meta->egger.t, meta->egger.df, meta->egger.p, arena);
+    if (view->egger != NULL)
+        view->asymmetry_test = evd_text_from(meta->egger.is_corrected ? "pustejovskyRodgers" : "egger");
     view->suggests_hartung_knapp = meta->suggests_hartung_knapp;
 }

@@ -3,6 +3,7 @@
 #include "evidenced/domain/imported/origin.h"
 #include "evidenced/domain/manuscript/grade/section.h"
 #include "evidenced/domain/manuscript/prose.h"
+#include "evidenced/domain/manuscript/results/plot_notes.h"
 #include "evidenced/domain/wording/lists.h"
 
 #include <string.h>
@@ -11,6 +12,11 @@ static const struct evd_manuscript_reference egger_paper = {
     .text = EVD_TEXT_INIT("Egger M, Davey Smith G, Schneider M, Minder C. Bias in meta-analysis detected by a simple, "
                           "graphical test. BMJ. 1997;315(7109):629-34."),
     .doi = EVD_TEXT_INIT("10.1136/bmj.315.7109.629")};
+
+static const struct evd_manuscript_reference pustejovsky_paper = {
+    .text = EVD_TEXT_INIT("Pustejovsky JE, Rodgers MA. Testing for funnel plot asymmetry of standardized mean "
+                          "differences. Res Synth Methods. 2019;10(1):57-71."),
+    .doi = EVD_TEXT_INIT("10.1002/jrsm.1332")};
 
 /* The "1.2" of "1.2 Pain". Empty for another title. */
 static struct evd_text number_in(struct evd_text title) {
@@ -110,7 +116,8 @@ static void add_topic(struct evd_written_analyses analyses, enum evd_meta_topic 
                 scope_set(&scope, at, has_sentence(analyses.items[at].topics[topic], sentence));
             if (!starts_at(scope, i)) continue;
             evd_builder_text(builder, sentence);
-            if (topic == EVD_META_SMALL_STUDIES) evd_builder_cite(builder, egger_paper);
+            if (topic == EVD_META_SMALL_STUDIES)
+                evd_builder_cite(builder, analyses.items[i].has_corrected_test ? pustejovsky_paper : egger_paper);
             add_scope(scope, builder);
             evd_builder_print(builder, ". ");
         }
@@ -284,6 +291,9 @@ static void add_asymmetry(struct evd_written_analyses analyses, struct evd_build
 }
 
 static void add_reporting_bias(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    bool names_tests = false;
+    for (size_t i = 0; i < analyses.count; i++)
+        names_tests |= analyses.items[i].has_corrected_test;
     evd_prose_section(builder, 2, "reporting-bias", "Reporting bias");
     evd_builder_refer(builder, "reporting-bias-table");
     evd_builder_print(builder, " shows how many of the included studies each analysis lacks, and the test for funnel "
@@ -294,7 +304,8 @@ static void add_reporting_bias(struct evd_written_analyses analyses, struct evd_
     evd_builder_headings(builder, (const char *const[]){"Analysis", "Studies with a result",
                                                         analyses.are_imported ? "Studies without a result"
                                                                               : "Studies without this outcome",
-                                                        "Studies left out for other reasons", "Egger's test", NULL});
+                                                        "Studies left out for other reasons",
+                                                        names_tests ? "Test of asymmetry" : "Egger's test", NULL});
     for (size_t i = 0; i < analyses.count; i++) {
         const struct evd_written_analysis *analysis = &analyses.items[i];
         const int64_t counts[] = {analysis->with_rows, analysis->without_outcome, analysis->left_out};
@@ -304,6 +315,8 @@ static void add_reporting_bias(struct evd_written_analyses analyses, struct evd_
             evd_builder_print(builder, "%lld", (long long)counts[at]);
         }
         evd_builder_cell(builder);
+        if (names_tests && analysis->funnel.count > 0)
+            evd_builder_print(builder, "%s: ", evd_asymmetry_test_name(analysis->has_corrected_test));
         evd_builder_text(builder, analysis->funnel.count > 0 ? analysis->small_studies : EVD_TEXT("Not done"));
         if (analysis->funnel.count == 0) continue;
         evd_builder_print(builder, " (");

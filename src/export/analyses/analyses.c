@@ -216,7 +216,7 @@ void evd_paper_add_analyses(struct evd_paper *paper) {
     } files[] = {
         {evd_meta_write_forest,
          {.name = "forest.svg", .about = "The forest plot, with the studies that it leaves out."}},
-        {evd_meta_write_funnel, {.name = "funnel.svg", .about = "The funnel plot, with Egger's test."}},
+        {evd_meta_write_funnel, {.name = "funnel.svg", .about = "The funnel plot, with its test of asymmetry."}},
         {evd_meta_write_bubble, {.name = "bubble.svg", .about = "The meta-regression on its first numeric moderator."}},
         {evd_meta_write_methods, {.name = "methods.txt", .about = "How this analysis was pooled.", .has_bom = true}},
         {evd_meta_write_csv, {.name = "rows.csv", .about = "The numbers, effect and weight of each row."}},

@@ -31,20 +31,25 @@ static struct axes choose_axes(const struct evd_meta_result *result, int top) {
                    .is_logarithmic = evd_meta_measure_info(result->settings.measure)->scale == EVD_META_LOG},
         .se = {.start = top, .length = PLOT_HEIGHT},
     };
-    double centre = result->overall.estimate, largest_variance = 0, reach = 0;
+    double centre = result->overall.estimate, largest_se = 0, reach = 0;
     for (size_t i = 0; i < result->total_row_count; i++) {
         const struct evd_meta_effect *effect = &result->total_row_results[i].effect;
         if (effect->estimability != EVD_META_ESTIMABLE) continue;
-        largest_variance = fmax(largest_variance, effect->variance);
+        largest_se = fmax(largest_se, result->total_row_results[i].funnel_se);
         reach = fmax(reach, fabs(effect->estimate - centre));
     }
-    evd_axis_cover(&axes.se, 0, sqrt(largest_variance));
+    evd_axis_cover(&axes.se, 0, largest_se);
     reach = fmax(reach, EVD_META_Z_95 * axes.se.ticks[axes.se.tick_count - 1]);
     evd_axis_cover_all(&axes.effect, centre - reach, centre + reach);
     return axes;
 }
 
-static void draw_frame(const struct axes *axes, double centre, struct evd_buffer *out) {
+static const char *se_title(const struct evd_meta_result *result, const struct axes *axes) {
+    if (result->egger.is_corrected) return "Standard error from the group sizes";
+    return axes->effect.is_logarithmic ? "Standard error of the logarithm" : "Standard error";
+}
+
+static void draw_frame(const struct axes *axes, double centre, const char *title, struct evd_buffer *out) {
     int top = axes->se.start, bottom = top + PLOT_HEIGHT;
     double margin = EVD_META_Z_95 * axes->se.ticks[axes->se.tick_count - 1],
            x = evd_axis_position(&axes->effect, centre);
@@ -53,8 +58,7 @@ static void draw_frame(const struct axes *axes, double centre, struct evd_buffer
         evd_axis_position(&axes->effect, centre - margin), bottom, x, top,
         evd_axis_position(&axes->effect, centre + margin), bottom);
     evd_buffer_print(out, "<path d=\"M%.1f %dV%d\" stroke=\"#000\"/>\n", x, top, bottom);
-    evd_axis_draw_vertical(&axes->se, LEFT,
-                           axes->effect.is_logarithmic ? "Standard error of the logarithm" : "Standard error", out);
+    evd_axis_draw_vertical(&axes->se, LEFT, title, out);
     evd_axis_draw(&axes->effect, bottom, out);
 }
 
@@ -63,14 +67,14 @@ static int draw_plot(const struct evd_meta_report *report, int top, struct evd_b
     const struct evd_meta_result *result = report->result;
     assert(result->overall.status == EVD_META_FITTED);
     const struct axes axes = choose_axes(result, top);
-    draw_frame(&axes, result->overall.estimate, out);
+    draw_frame(&axes, result->overall.estimate, se_title(result, &axes), out);
     for (size_t i = 0; i < result->total_row_count; i++) {
         const struct evd_meta_effect *effect = &result->total_row_results[i].effect;
         if (effect->estimability != EVD_META_ESTIMABLE) continue;
         evd_plot_point(out, result->total_rows == result->rows ? i : SIZE_MAX,
                        evd_meta_name(result->total_rows[i].label, "", out->arena),
                        evd_axis_position(&axes.effect, effect->estimate),
-                       evd_axis_position(&axes.se, sqrt(effect->variance)), RADIUS);
+                       evd_axis_position(&axes.se, result->total_row_results[i].funnel_se), RADIUS);
     }
     const char *title = evd_meta_scale_title(report, axes.effect.is_logarithmic, out->arena);
     int y = top + PLOT_HEIGHT + EVD_AXIS_HEIGHT;

@@ -84,6 +84,28 @@ static void write_subgroups(const struct evd_meta_script *script) {
     if (result->subgroup_test.df > 0) write_subgroup_test(script);
 }
 
+static void write_asymmetry(const struct evd_meta_script *script) {
+    if (!script->result->egger.is_corrected) {
+        evd_meta_script_add(script, "print(egger <- regtest(total$yi, total$vi, model = \"lm\"))\n");
+        return;
+    }
+    evd_meta_script_add(script, "# The Pustejovsky-Rodgers test of asymmetry regresses on the root of 1/n1 + 1/n2.\n"
+                                "# A reported SMD is taken to have two equal arms.\n"
+                                "funnel <- with(total, data.frame(yi, vi, root = sqrt(vi / (1 + yi^2 / 8))))\n");
+    if (script->has_raw)
+        evd_meta_script_add(script, "arms <- rowsum(raw[c(\"n1i\", \"n2i\")], raw$row)[as.character(total$row), ]\n"
+                                    "sized <- rep(TRUE, nrow(total))\n");
+    if (script->has_raw && script->has_reported)
+        evd_meta_script_add(script, "sized[total$row %in% raw$row[!is.na(raw$se)]] <- FALSE\n");
+    if (script->has_raw)
+        evd_meta_script_add(script, "inverse <- with(arms[sized, ], 1 / n1i + 1 / n2i)\n"
+                                    "df <- with(arms[sized, ], n1i + n2i - 2)\n"
+                                    "j <- exp(0.5 * log(2 * pi / df) - lbeta((df - 1) / 2, 0.5))\n"
+                                    "funnel$root[sized] <- sqrt(inverse)\n"
+                                    "funnel$vi[sized] <- inverse + (1 - (df - 2) / (df * j^2)) * funnel$yi[sized]^2\n");
+    evd_meta_script_add(script, "print(asymmetry <- summary(lm(yi ~ root, funnel, weights = 1 / vi)))\n");
+}
+
 static void write_total(const struct evd_meta_script *script) {
     const struct evd_meta_fit *overall = &script->result->overall;
     evd_meta_script_add(script, "\nfit <- pool(total)\nreport(\"Total\", list(fit))\n");
@@ -97,8 +119,7 @@ static void write_total(const struct evd_meta_script *script) {
         evd_meta_script_add(
             script, "limits <- list(tau2.max = 1e4 * (var(total$yi) + min(total$vi)), tol = 1e-10 * min(total$vi))\n"
                     "print(profile <- confint(fit, control = limits))\n");
-    if (script->result->egger.df > 0)
-        evd_meta_script_add(script, "print(egger <- regtest(total$yi, total$vi, model = \"lm\"))\n");
+    if (script->result->egger.df > 0) write_asymmetry(script);
 }
 
 static void write_leave_one_out(const struct evd_meta_script *script) {

@@ -108,10 +108,18 @@ static void write_mantel_haenszel(const struct evd_meta_script *script) {
                          "  if (isTRUE(plain$se > 1e-9)) return(plain)\n"
                          "  # It is undefined, so add 0.5 to the rows that have a zero cell.\n",
                          script->inputs);
+    const bool is_difference = script->info->correction == EVD_CORRECTS_VARIANCE;
+    if (is_difference)
+        evd_meta_script_add(script, "  size <- function(s) with(s, c(rowsum(n1i * n2i / (n1i + n2i), row)))\n");
+    if (is_difference && follows_revman) evd_meta_script_add(script, "  sizes <- size(strata)\n");
     evd_meta_script_add(script, "  strata <- do.call(rbind, lapply(split(strata, strata$row), corrected))\n");
-    if (script->info->correction == EVD_CORRECTS_VARIANCE)
-        evd_meta_script_add(script, "  sizes <- with(strata, c(rowsum(n1i * n2i / (n1i + n2i), row)))\n"
-                                    "  m <- rma(yi, vi, weights = sizes, data = x, slab = study, method = \"FE\")\n");
+    if (is_difference && follows_revman)
+        evd_meta_script_add(script, "  # Only the variance takes it. A total of one row keeps that row's interval.\n"
+                                    "  scaled <- if (nrow(x) > 1) x$vi * (size(strata) / sizes)^2 else x$vi\n"
+                                    "  m <- rma(x$yi, scaled, weights = sizes, slab = x$study, method = \"FE\")\n");
+    else if (is_difference)
+        evd_meta_script_add(script,
+                            "  m <- rma(yi, vi, weights = size(strata), data = x, slab = study, method = \"FE\")\n");
     else
         evd_buffer_print(script->out, "  m <- rma.mh(%s, data = strata, slab = study, drop00 = FALSE)\n",
                          script->inputs);

@@ -123,6 +123,7 @@ struct evd_meta_row_result {
     struct evd_meta_shown shown; /* exact for the counts of a proportion, and for a rate without events */
     bool has_weight;             /* it is estimable, and its total is fitted */
     double weight;               /* percent of the overall total, or of its subtotal: see is_within_subgroups */
+    double funnel_se;            /* with a funnel plot, what it and its test take for the standard error */
     size_t subgroup;             /* index into the result's subgroups, if it has any */
     struct evd_meta_fit without; /* leave-one-out, of the same total as the weight */
 };
@@ -134,8 +135,14 @@ struct evd_meta_subgroup {
     double weight;           /* the sum of its rows' */
 };
 
-/* Egger's regression of the standardised effect on precision. There is none if df is 0. */
+/*
+ * Egger's regression of the standardised effect on precision. There is none if df is 0.
+ *
+ * An SMD's standard error grows with the SMD, which alone makes a funnel asymmetric. SMDs therefore have the corrected
+ * test of Pustejovsky and Rodgers, which regresses on the root of 1/n1 + 1/n2.
+ */
 struct evd_meta_egger {
+    bool is_corrected;
     double intercept, t, p;
     size_t df;
 };

@@ -15,11 +15,12 @@ struct evd_written_analysis {
     struct evd_text title, comparison, outcome, measure;
     struct evd_text topics[EVD_META_TOPICS];        /* of the methods */
     struct evd_text results;                        /* a line for each paragraph */
-    struct evd_text small_studies;                  /* Egger's test; empty without a funnel plot */
+    struct evd_text small_studies;                  /* the test of asymmetry; empty without a funnel plot */
     struct evd_figure_pages forest, funnel, bubble; /* without pages if there is no such plot */
     struct evd_uuids row_studies, total_row_studies;
     int64_t with_rows, without_outcome, left_out; /* included studies, apart from those of other comparisons */
-    bool is_tested, is_asymmetric;                /* by Egger's test, at p < 0.05 */
+    bool is_tested, is_asymmetric;                /* at p < 0.05 */
+    bool has_corrected_test;                      /* Pustejovsky and Rodgers's instead of Egger's */
     size_t size_bytes;
     /* The caller's: */
     int64_t open_findings;

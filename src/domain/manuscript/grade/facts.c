@@ -1,6 +1,7 @@
 /* The facts that bear on each GRADE domain. They judge nothing. */
 #include "domain/manuscript/grade/text.h"
 #include "evidenced/domain/grade/certainty.h"
+#include "evidenced/domain/manuscript/results/plot_notes.h"
 #include "evidenced/domain/wording/counts.h"
 #include "evidenced/domain/wording/name_list.h"
 
@@ -210,7 +211,8 @@ static void add_publication_bias(struct facts *facts) {
     if (!facts->alone.has_funnel && facts->evidence->fit->study_count < EVD_META_FUNNEL_MIN_STUDIES)
         ADD(facts, "There is no funnel plot, because fewer than ten studies give an estimate.");
     if (egger->df > 0)
-        ADD(facts, "Egger's test of the funnel plot's asymmetry: %s.", evd_meta_p(egger->p, facts->arena));
+        ADD(facts, "%s of the funnel plot's asymmetry: %s.", evd_asymmetry_test_name(egger->is_corrected),
+            evd_meta_p(egger->p, facts->arena));
     for (size_t i = 0; i < view->studies.count; i++) {
         const struct evd_analysis_study *study = &view->studies.items[i];
         if (evd_text_equal(study->reason, EVD_TEXT("notReported")))

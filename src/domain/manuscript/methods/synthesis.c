@@ -255,7 +255,11 @@ void evd_meta_write_topic(const struct evd_meta_report *report, enum evd_meta_to
     case EVD_META_HETEROGENEITY: write_heterogeneity(result, &survey, out); break;
     case EVD_META_SENSITIVITY: write_sensitivity(result, &survey, out); break;
     case EVD_META_SMALL_STUDIES:
-        evd_meta_add_if(result->egger.df > 0,
+        evd_meta_add_if(result->egger.df > 0 && result->egger.is_corrected,
+                        "We examined small-study effects with a funnel plot and the Pustejovsky–Rodgers test, which "
+                        "regresses the SMD on the square root of 1/n₁ + 1/n₂ instead of its standard error.",
+                        out);
+        evd_meta_add_if(result->egger.df > 0 && !result->egger.is_corrected,
                         "We examined small-study effects with a funnel plot and Egger's regression test.", out);
         evd_meta_add_if(result->has_funnel && result->egger.df == 0,
                         "We drew a funnel plot, whose points left the test for asymmetry undefined.", out);

@@ -365,6 +365,7 @@ static void keep_plots(struct keeping keeping, const struct evd_meta_report *rep
     written->funnel = keep_pages(keeping, plots.funnel);
     if (!result->has_funnel) return;
     written->is_tested = egger->df > 0;
+    written->has_corrected_test = egger->is_corrected;
     written->is_asymmetric = egger->df > 0 && egger->p < 0.05;
     written->small_studies =
         egger->df == 0

@@ -90,15 +90,22 @@ struct evd_text evd_meta_forest_description(const struct evd_meta_report *report
                           evd_meta_measure_info(result->settings.measure)->name, total);
 }
 
+const char *evd_asymmetry_test_name(bool is_corrected) {
+    return is_corrected ? "Pustejovsky–Rodgers test" : "Egger's test";
+}
+
 struct evd_text evd_meta_funnel_note(const struct evd_meta_result *result, struct evd_arena *arena) {
     const char *count = evd_meta_count(result->overall.row_count, result->overall.study_count, arena);
     const struct evd_meta_egger *egger = &result->egger;
     if (!result->has_funnel)
         return evd_text_print(arena, "A funnel plot needs a pooled estimate from at least %d studies.",
                               EVD_META_FUNNEL_MIN_STUDIES);
+    if (egger->df == 0 && egger->is_corrected)
+        return evd_text_print(arena, "%s. The %s is undefined, because the studies have one size or lie on a line.",
+                              count, evd_asymmetry_test_name(true));
     if (egger->df == 0)
         return evd_text_print(arena, "%s. Egger's test is undefined, because the points lie on a line.", count);
-    return evd_text_print(arena, "%s. Egger's test: intercept = %s, t(%zu) = %s, %s.", count,
-                          evd_meta_fixed(egger->intercept, 2, arena), egger->df, evd_meta_fixed(egger->t, 2, arena),
-                          evd_meta_p(egger->p, arena));
+    return evd_text_print(arena, "%s. %s: intercept = %s, t(%zu) = %s, %s.", count,
+                          evd_asymmetry_test_name(egger->is_corrected), evd_meta_fixed(egger->intercept, 2, arena),
+                          egger->df, evd_meta_fixed(egger->t, 2, arena), evd_meta_p(egger->p, arena));
 }

@@ -58,6 +58,19 @@ START_TEST(mantel_haenszel_adds_a_half_only_where_it_is_undefined) {
 }
 END_TEST
 
+START_TEST(a_risk_difference_of_zeros_has_the_interval_that_revman_prints) {
+    struct evd_meta_row rows[] = {table(0, 11, 0, 12), table(0, 14, 0, 9)};
+    const struct evd_meta_settings settings = {
+        .measure = EVD_META_RD, .model = EVD_META_MANTEL_HAENSZEL, .conventions = EVD_META_REVMAN_5};
+    const struct evd_meta_result both = analyse(settings, rows, 2), one = analyse(settings, rows, 1);
+    ck_assert_double_eq(both.overall.estimate, 0);
+    ck_assert_double_eq_tol(both.overall.interval.upper, 0.122142, 1e-6);
+    NEAR(both.row_results[0].weight, 100 * 132.0 / (132 + 126));
+    NEAR(one.overall.interval.upper, one.row_results[0].interval.upper);
+}
+END_TEST
+
+/* The risk difference is by the formula in docs/api/statistics.md, because meta corrects its weights too. */
 START_TEST(revman_conventions_give_the_values_of_meta) {
     struct evd_meta_row rows[] = {table(0, 12, 0, 4),  table(0, 100, 5, 100), table(100, 100, 20, 20),
                                   table(5, 50, 9, 55), table(12, 12, 3, 10),  table(3, 40, 0, 44),
@@ -67,7 +80,7 @@ START_TEST(revman_conventions_give_the_values_of_meta) {
         double common, se, q, tau2, random;
     } cases[] = {{EVD_META_RR, 0.20583859, 0.11062760, 42.98494190, 1.88615204, 0.43428770},
                  {EVD_META_OR, 0.60314313, 0.32208725, 20.22943806, 6.85574472, 1.50975215},
-                 {EVD_META_RD, 0.050274863, 0.020368523, 134.607020106, 0.054628498, 0.212969874}};
+                 {EVD_META_RD, 0.044727761, 0.020905454, 133.445533085, 0.054135132, 0.212778799}};
     for (size_t i = 0; i < COUNT(cases); i++) {
         struct evd_meta_settings settings = {
             .measure = cases[i].measure, .model = EVD_META_MANTEL_HAENSZEL, .conventions = EVD_META_REVMAN_5};
@@ -151,6 +164,7 @@ END_TEST
 EVD_TEST_MAIN("domain: meta-analysis of extreme data", an_odds_ratio_leaves_out_trials_in_which_everybody_was_cured,
               a_risk_difference_takes_the_correction_only_for_its_variance,
               mantel_haenszel_adds_a_half_only_where_it_is_undefined, revman_conventions_give_the_values_of_meta,
+              a_risk_difference_of_zeros_has_the_interval_that_revman_prints,
               peto_and_the_ratio_of_means_give_the_values_of_metafor,
               a_result_that_depends_on_the_model_names_the_other, an_interval_narrower_than_walds_comes_with_walds,
               no_cases_are_not_shown_as_a_risk)

@@ -24,7 +24,10 @@ const char *evd_meta_left_out_note(const struct evd_meta_result *result, struct 
 struct evd_text evd_meta_forest_description(const struct evd_meta_report *report, const char *total,
                                             struct evd_arena *arena);
 
-/** Egger's test, or why there is no funnel plot. */
+/** "Egger's test" or "Pustejovsky–Rodgers test". */
+const char *evd_asymmetry_test_name(bool is_corrected);
+
+/** The test of asymmetry, or why there is no funnel plot. */
 struct evd_text evd_meta_funnel_note(const struct evd_meta_result *result, struct evd_arena *arena);
 
 #endif

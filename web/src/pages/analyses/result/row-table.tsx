@@ -17,7 +17,7 @@ import {
 import { Facts } from './facts';
 import { inPlotOrder, isWithinSubgroups, useSourceLink, type Result, type Row } from './use-result';
 
-function statisticsOf({ pooled, subgroupTest, egger, testsEffect }: Result, format: EffectFormat) {
+function statisticsOf({ pooled, subgroupTest, egger, asymmetryTest, testsEffect }: Result, format: EffectFormat) {
   const { p, i2, heterogeneity, tau2, tau2Interval, tau2Between, tau2Within, prediction, rowCount = 0 } = pooled ?? {};
   const range = tau2Interval ? ` (${numberText(tau2Interval.lower, 3)} to ${numberText(tau2Interval.upper, 3)})` : '';
   return {
@@ -27,7 +27,8 @@ function statisticsOf({ pooled, subgroupTest, egger, testsEffect }: Result, form
     'Variance within studies': tau2Within && `τ² = ${numberText(tau2Within, 3)}`,
     'Prediction interval': prediction && rowCount > 2 && intervalText(format, prediction),
     'Subgroup differences': subgroupTest && testText('Q', subgroupTest),
-    'Egger’s test': egger && testText('t', egger),
+    [asymmetryTest === 'pustejovskyRodgers' ? 'Pustejovsky–Rodgers test' : 'Egger’s test']:
+      egger && testText('t', egger),
   };
 }
 
