@@ -70,7 +70,8 @@ size_t evd_bias_rows(const struct evd_bias_form *form, const struct evd_elements
     for (size_t i = 0; i < elements->count; i++)
         count += is_judged(form, &elements->items[i]);
     struct evd_bias_row *rows = *ret_rows = EVD_NEW_ARRAY(arena, struct evd_bias_row, count + 1), *row = rows;
-    enum evd_judgement *judgements = EVD_NEW_ARRAY(arena, enum evd_judgement, count * form->count);
+    enum evd_judgement *judgements = EVD_NEW_ARRAY(arena, enum evd_judgement, (count + 1) * form->count);
+    row->judgements = judgements; /* a study without any result to judge gets one empty row */
     for (const struct evd_element *element = elements->items; element < elements->items + elements->count; element++) {
         if (!is_judged(form, element)) continue;
         *row = (struct evd_bias_row){.name = full_name(element, arena), .judgements = judgements, .is_complete = true};
