@@ -34676,7 +34676,7 @@ components:
       properties:
         analysis:
           $ref: "#/components/schemas/Analysis"
-          description: The version that was used.
+          description: The version that was used, with the present names of its outcomes.
         intervention:
           type: string
           maxLength: 2000
@@ -34777,6 +34777,18 @@ components:
           maxLength: 67108864
           x-max-bytes: 67108864
           description: The bubble plot, for a regression with a numeric moderator.
+        better:
+          $ref: "#/components/schemas/BenefitDirection"
+          description: Whether a lower or a higher effect favours the intervention. Absent if that is not known, or differs
+            between rows.
+        event:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: What the rows count, such as "death".
+        unconfirmed:
+          type: boolean
+          description: Nobody has said which side is better. A hazard ratio needs an `event` for that.
     AnalysisRow:
       type: object
       description: A row of the forest plot.

@@ -1,7 +1,7 @@
 /* The amendments: first every change in the definitions' histories, then as much of the work as it takes to date them.
  */
 #include "evidenced/base/buffer.h"
-#include "evidenced/domain/analysis/plan.h"
+#include "evidenced/domain/analysis/outcome_history.h"
 #include "evidenced/domain/protocol/amendment.h"
 #include "evidenced/domain/protocol/protocol.h"
 #include "evidenced/domain/screening/blinding.h"
@@ -21,6 +21,7 @@ struct changes {
     struct evd_buffer found; /* struct evd_protocol_change */
     unsigned stated;
     evd_stamp planned;
+    struct evd_outcome_history outcomes;
     struct evd_uuid_map began; /* evd_stamp of the earliest work found, by profile or form; nil: by any */
 };
 
@@ -64,7 +65,10 @@ static struct evd_protocol_change compare(struct changes *changes, const struct 
     if (history->in == EVD_IN_FORM_VERSION) return evd_outcomes_change(before, after, history->name, arena);
     const struct evd_analysis_plan *plan = after;
     if (plan->analyses.count > 0 && plan->base.stamp < changes->planned) changes->planned = plan->base.stamp;
-    return evd_analyses_change(before, after, arena);
+    /* An analysis that is saved again under its outcome's new name has not changed. */
+    const int64_t at_ms = evd_stamp_ms(plan->base.stamp);
+    return evd_analyses_change(evd_plan_renamed(before, &changes->outcomes, at_ms, arena),
+                               evd_plan_renamed(after, &changes->outcomes, at_ms, arena), arena);
 }
 
 static void keep(struct changes *changes, struct evd_protocol_change change) {
@@ -87,6 +91,9 @@ static bool read_versions(struct changes *changes, const struct history *history
     for (size_t i = 0; i < count; i++) {
         reading->is_corrupt |= !is_whole(history->in, versions[i]);
         if (reading->is_corrupt || versions[i]->stamp > reading->cut) return false;
+        if (history->in == EVD_IN_FORM_VERSION && (i > 0 || first == 1))
+            evd_outcome_history_add(&changes->outcomes, (const struct evd_form_version *)versions[i],
+                                    evd_call_arena(reading->call));
         if (i > 0)
             keep(changes, compare(changes, history, versions[i - 1], versions[i]));
         else if (first == 1 && history->in == EVD_IN_ANALYSIS_PLAN)
@@ -188,6 +195,7 @@ static void read_changes(struct changes *changes) {
     const struct evd_analysis_head *analyses;
     const struct evd_profile *const *profiles;
     const struct evd_form *const *forms;
+    evd_outcome_history_init(&changes->outcomes, changes->reading->kept);
     EVD_WANT(call, ANALYSIS_HEAD, call->ids.project, &analyses);
     evd_reader_fetch(call);
     struct evd_scan scan = {.index = EVD_INDEX_profiles, .limit = EVD_LIMIT_PAGE_DEFAULT};
@@ -198,13 +206,14 @@ static void read_changes(struct changes *changes) {
     if (stated != NULL)
         read_history(changes,
                      (struct history){.in = EVD_IN_PROTOCOL_ENTRY, .subject = stated->id, .last_seq = stated->seq});
-    if (analyses != NULL)
-        read_history(changes, (struct history){.in = EVD_IN_ANALYSIS_PLAN, .last_seq = analyses->seq});
     for (size_t i = 0; i < form_count; i++)
         read_history(changes, (struct history){.in = EVD_IN_FORM_VERSION,
                                                .subject = forms[i]->base.id,
                                                .name = forms[i]->name,
                                                .last_seq = forms[i]->published_seq});
+    /* After the forms, which say what its outcomes were called. */
+    if (analyses != NULL)
+        read_history(changes, (struct history){.in = EVD_IN_ANALYSIS_PLAN, .last_seq = analyses->seq});
     for (size_t i = 0; i < profile_count; i++)
         read_history(changes, (struct history){.in = EVD_IN_PROFILE_VERSION,
                                                .subject = profiles[i]->base.id,

@@ -4,6 +4,7 @@ import { after, before, test } from 'node:test';
 import { pooled } from './support/analyses.js';
 import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
+import { generator } from './support/random.js';
 import { expectFlow } from './support/flow.js';
 import { merge } from './support/merging.js';
 import { verified } from './support/upgrade.js';
@@ -23,14 +24,6 @@ const VARIANCE = 2; // two arms of 100 with an SD of 10
 
 type Trial = { id: string; mean: number; published?: number; isIncluded: boolean; isRetracted?: true };
 type Definition = { model: 'inverseVariance' | 'derSimonianLaird'; leftOut?: Trial };
-
-function generator(seed: number) {
-  let state = seed;
-  return (below: number) => {
-    state = (state * 48271) % 2147483647;
-    return Math.floor(state / 7) % below;
-  };
-}
 
 /** The estimate and its limits. All trials have one variance, and so one weight. */
 function fromScratch(means: number[], model: Definition['model']): number[] {

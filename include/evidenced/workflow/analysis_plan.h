@@ -2,7 +2,7 @@
 #ifndef EVIDENCED_WORKFLOW_ANALYSIS_PLAN_H
 #define EVIDENCED_WORKFLOW_ANALYSIS_PLAN_H
 
-#include "evidenced/domain/analysis/plan.h"
+#include "evidenced/domain/analysis/outcome_history.h"
 #include "evidenced/runtime/reader.h"
 
 /**
@@ -15,5 +15,13 @@ const struct evd_analysis_plan *evd_analysis_plan_at(struct evd_call *call, cons
 
 /** The same, after fetching the head. */
 const struct evd_analysis_plan *evd_analysis_plan_read(struct evd_call *call, evd_stamp cut);
+
+/**
+ * The plan at `cut`, with the names that its outcomes have then. It reads every version of the plan's forms and of
+ * `forms`, so it is for views, and may begin a long read. NULL if the store has lost a record.
+ */
+const struct evd_analysis_plan *evd_analysis_plan_read_named(struct evd_call *call, evd_stamp cut,
+                                                             struct evd_uuids forms,
+                                                             struct evd_outcome_history *ret_history);
 
 #endif

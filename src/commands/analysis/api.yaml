@@ -348,7 +348,10 @@ types:
   analysis_result:
     description: An analysis, derived from the final answers.
     members:
-      analysis: The version that was used.
+      analysis: The version that was used, with the present names of its outcomes.
+      better: Whether a lower or a higher effect favours the intervention. Absent if that is not known, or differs between rows.
+      event: What the rows count, such as "death".
+      unconfirmed: Nobody has said which side is better. A hazard ratio needs an `event` for that.
       intervention: The intervention's name.
       comparator: The comparator's name.
       studies: Every included study of the form. Each has either rows or a reason.

@@ -33,6 +33,9 @@ static void edit_read(struct evd_call *call, struct edit request) {
     }
     evd_reader_fetch(call);
     edit->plan = evd_analysis_plan_at(call, edit->head, INT64_MAX);
+    const struct evd_analysis *stored = edit->plan == NULL ? NULL : evd_analysis_find(edit->plan, call->ids.analysis);
+    if (stored != NULL && edit->definition != NULL && !edit->resets_omitted)
+        edit->definition = evd_analysis_with_kept_event(stored->definition, edit->definition, evd_call_arena(call));
 }
 
 static evd_uuid analysis_id(const struct evd_call *call, const struct edit *edit) {
@@ -62,6 +65,8 @@ static struct evd_analysis_plan next_plan(struct evd_call *call, const struct ed
         next.outcome_sorting = evd_arena_copy(arena, edit->outcome_sorting, sizeof *edit->outcome_sorting);
         next.outcome_sorting->version++;
     }
+    if (next.outcome_sorting != NULL)
+        next.outcomes_sorted_at = edit->outcome_sorting != NULL ? call->now_ms : evd_outcomes_sorted_ms(edit->plan);
     if (!is_only_sorting(edit))
         EVD_LIST_PUT(arena, next.analyses, evd_analysis_find(edit->plan, analysis.id),
                      edit->definition == NULL ? NULL : &analysis);
@@ -178,7 +183,9 @@ EDIT(sort_arms, "SortArms", "/v1/projects/{project}/interventions", REFUSALS);
 EDIT(sort_outcomes, "SortOutcomes", "/v1/projects/{project}/outcome-sorting", REFUSALS);
 
 static void list_read(struct evd_call *call) {
-    edit_read(call, (struct edit){0});
+    struct evd_outcome_history history;
+    struct edit *edit = EVD_CALL_STATE(call, edit);
+    edit->plan = evd_analysis_plan_read_named(call, INT64_MAX, (struct evd_uuids){0}, &history);
 }
 
 static struct evd_outcome list_refuse(struct evd_call *call) {

@@ -8,7 +8,7 @@
 #ifndef DOMAIN_ANALYSIS_CANDIDATE_H
 #define DOMAIN_ANALYSIS_CANDIDATE_H
 
-#include "domain/analysis/rules.h"
+#include "domain/analysis/direction.h"
 
 /* Of a study's unusable candidates at one time, the reason that comes first here is given. */
 enum evd_unpooled {
@@ -77,6 +77,9 @@ struct evd_candidates {
 struct evd_candidates evd_candidates_find(const struct evd_analysis_rules *rules, const struct evd_study_data *study,
                                           const struct evd_uuid_map *subgroups);
 
+/** Sets its name, its participants and its label, which must be empty. */
+void evd_candidate_describe(struct evd_candidate *candidate, struct evd_arena *arena);
+
 /** Sets the data or the obstacle, and drops the members that cannot be used. */
 void evd_candidate_derive(struct evd_candidate *candidate, const struct evd_analysis_rules *rules);
 
@@ -91,6 +94,13 @@ void evd_candidates_note_unsorted_times(struct evd_candidates candidates, struct
 /** NULL if the study has none. */
 const struct evd_analysis_choice *evd_analysis_choice_of(const struct evd_analysis_definition *definition,
                                                          evd_uuid study);
+
+/** Is this its label, or the one that it had before an arm's name was corrected? */
+bool evd_candidate_has_label(const struct evd_candidate *candidate, struct evd_text label, struct evd_arena *scratch);
+
+/** Says which of its arms are sorted by a former name. */
+void evd_candidate_note_renamed_arms(const struct evd_candidate *candidate, const struct evd_analysis_rules *rules,
+                                     struct evd_analysis_study *study);
 
 /** Might a participant be in both? */
 bool evd_candidates_overlap(const struct evd_candidate *a, const struct evd_candidate *b);

@@ -29,7 +29,7 @@ static struct placement *placement_of(const struct search *search, const struct 
 
 enum evd_side evd_arm_side(const struct evd_analysis_rules *rules, evd_uuid study, const struct evd_study_arm *arm) {
     const struct evd_analysis_definition *definition = rules->definition;
-    const struct evd_arm_assignment *sorted = evd_arm_assignment_find(&rules->arms, study, arm->name);
+    const struct evd_arm_assignment *sorted = evd_study_arm_assignment(&rules->arms, study, arm);
     if (sorted == NULL) return EVD_SIDE_UNSORTED;
     if (evd_text_equal(sorted->intervention, definition->intervention)) return EVD_SIDE_INTERVENTION;
     return evd_text_equal(sorted->intervention, definition->comparator) ? EVD_SIDE_COMPARATOR : EVD_SIDE_NEITHER;
@@ -117,17 +117,45 @@ static bool may_compare(const struct search *search) {
     return (has_side[EVD_SIDE_INTERVENTION] && has_side[EVD_SIDE_COMPARATOR]) || has_side[EVD_SIDE_UNSORTED];
 }
 
-/* A study is only said not to report the outcome once all of its names are sorted. */
+/* Were its reviewers asked for one of the outcomes? Nobody was for imported data, unless the outcome came later. */
+static bool was_sought(const struct search *search) {
+    const struct evd_analysis_rules *rules = search->rules;
+    const struct evd_study_data *study = search->study;
+    for (size_t i = 0; i < study->result_count; i++)
+        if (evd_analysis_has_outcome(rules, study->id, study->results[i].outcome)) return true;
+    for (size_t i = 0; i < rules->definition->outcomes.count; i++) {
+        const struct evd_term name = evd_term_of(rules->definition->outcomes.items[i], rules->arena);
+        const int64_t since = evd_outcome_asked_since(rules->history, rules->form->id, name);
+        if (since <= study->form_seq && (!study->is_imported || since > 1)) return true;
+    }
+    return false;
+}
+
+static struct evd_obstacle unsorted_arms(const struct search *search) {
+    struct evd_obstacle unsorted = {.reason = EVD_UNPOOLED_UNSORTED_ARM};
+    bool has_side[EVD_SIDE_UNSORTED + 1] = {0};
+    for (size_t i = 0; search->placements != NULL && i < search->study->arm_count; i++) {
+        has_side[search->placements[i].side] = true;
+        if (search->placements[i].side == EVD_SIDE_UNSORTED)
+            evd_obstacle_add_name(&unsorted, search->study->arms[i].name, search->rules->arena);
+    }
+    return has_side[EVD_SIDE_INTERVENTION] && has_side[EVD_SIDE_COMPARATOR] ? ((struct evd_obstacle){0}) : unsorted;
+}
+
+/* "Not reported" counts towards reporting bias, so it is said only once the study's outcomes and arms are sorted. */
 static struct evd_obstacle lack_of_outcome(const struct search *search) {
     const struct evd_study_data *study = search->study;
     struct evd_obstacle unsorted = {.reason = EVD_UNPOOLED_UNSORTED_OUTCOME};
+    /* An estimate that is not kept may have arms that are not listed. */
+    if (study->arm_count >= 2 && !may_compare(search))
+        return (struct evd_obstacle){.reason = EVD_UNPOOLED_OTHER_COMPARISON};
     for (size_t i = 0; i < study->typed_outcome_count; i++)
         if (!evd_sorted_name_find(&search->rules->names.outcomes, study->id, study->typed_outcomes[i]).is_sorted)
             evd_obstacle_add_name(&unsorted, study->typed_outcomes[i], search->rules->arena);
-    if (unsorted.name_count == 0) return (struct evd_obstacle){.reason = EVD_UNPOOLED_NOT_REPORTED};
-    /* An estimate that is not kept may have arms that are not listed. */
-    return study->arm_count < 2 || may_compare(search) ? unsorted
-                                                       : (struct evd_obstacle){.reason = EVD_UNPOOLED_OTHER_COMPARISON};
+    if (unsorted.name_count > 0) return unsorted;
+    if (!was_sought(search)) return (struct evd_obstacle){.reason = EVD_UNPOOLED_NOT_SOUGHT};
+    unsorted = unsorted_arms(search);
+    return unsorted.name_count > 0 ? unsorted : (struct evd_obstacle){.reason = EVD_UNPOOLED_NOT_REPORTED};
 }
 
 static struct evd_obstacle obstacle_of_study(const struct search *search) {
@@ -208,7 +236,7 @@ struct evd_text evd_study_result_kind(const struct evd_study_result *result, str
 }
 
 /* Stored choices name a candidate by its label, so this wording is part of the stored format. */
-static void describe(struct evd_candidate *candidate, struct evd_arena *arena) {
+void evd_candidate_describe(struct evd_candidate *candidate, struct evd_arena *arena) {
     const struct evd_study_result *result = candidate->first;
     const struct evd_text none = EVD_TEXT("");
     candidate->participants = evd_study_result_participants(result, arena);
@@ -299,7 +327,7 @@ struct evd_candidates evd_candidates_find(const struct evd_analysis_rules *rules
     for (size_t i = 0; i < search.found.count; i++) {
         struct evd_candidate *candidate = search.found.items[i];
         if (is_other_experiment(&search, candidate)) continue;
-        describe(candidate, rules->arena);
+        evd_candidate_describe(candidate, rules->arena);
         candidate->is_beside_lower_scale = has_lower_scale;
         evd_candidate_derive(candidate, rules);
         if (candidate->obstacle.reason == EVD_POOLED) find_missing_arms(&search, candidate);

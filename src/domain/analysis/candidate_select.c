@@ -88,10 +88,12 @@ const struct evd_analysis_choice *evd_analysis_choice_of(const struct evd_analys
     return NULL;
 }
 
-static void apply_choice(struct evd_candidates eligible, const struct evd_analysis_choice *choice) {
+static void apply_choice(struct evd_candidates eligible, const struct evd_analysis_choice *choice,
+                         struct evd_arena *arena) {
     for (size_t at = 0; choice != NULL && at < choice->results.count; at++)
         for (size_t i = 0; i < eligible.count; i++)
-            eligible.items[i]->is_selected |= evd_text_equal(eligible.items[i]->label, choice->results.items[at]);
+            eligible.items[i]->is_selected |=
+                evd_candidate_has_label(eligible.items[i], choice->results.items[at], arena);
 }
 
 /* A named result of the same size may be another analysis of everybody, such as an adjusted one. */
@@ -252,6 +254,7 @@ static void note_selected(const struct evd_candidate *candidate, struct evd_cand
     struct evd_arena *arena = rules->arena;
     evd_analysis_study_note(study, candidate->conversion_note, arena);
     note_controls(candidate, study, arena);
+    evd_candidate_note_renamed_arms(candidate, rules, study);
     note_subgroups(candidate, all, study, arena);
     if (candidate->missing_arms.size_bytes > 0)
         evd_analysis_study_warn(study,
@@ -287,7 +290,7 @@ struct evd_obstacle evd_candidates_select(struct evd_candidates candidates, cons
     const struct evd_candidates eligible = eligible_among(candidates, rules);
     if (eligible.count == 0) return nearest_obstacle(candidates);
     struct evd_texts options = {.items = EVD_NEW_ARRAY(rules->arena, struct evd_text, eligible.count)};
-    apply_choice(eligible, evd_analysis_choice_of(rules->definition, study->id));
+    apply_choice(eligible, evd_analysis_choice_of(rules->definition, study->id), rules->arena);
     for (size_t i = 0; i < eligible.count; i++)
         select_everybody(eligible.items[i], eligible);
     bool is_settled = settle(eligible, &options);

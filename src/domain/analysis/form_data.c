@@ -19,7 +19,8 @@ struct copying {
     const struct evd_review_data *data;
     const struct evd_form_data *form;
     const struct evd_elements *elements;
-    const struct evd_waiting *waiting; /* may be NULL */
+    const struct evd_waiting *waiting;    /* may be NULL */
+    const struct evd_texts *former_names; /* by element; may be NULL */
     struct evd_study_data *study;
     struct evd_study_arm **arm_of; /* by element; NULL for one that is no arm */
     struct evd_arena *arena, *scratch;
@@ -94,6 +95,12 @@ static const struct evd_study_arm *referenced_arm(const struct copying *copying,
     return arm_of(copying, evd_elements_find(copying->elements, value->texts.items[0]));
 }
 
+static void copy_former_names(const struct copying *copying, struct evd_texts names, struct evd_study_arm *arm) {
+    if (names.count > 0) arm->former = EVD_NEW_ARRAY(copying->arena, struct evd_term, names.count);
+    for (; arm->former_count < names.count; arm->former_count++)
+        arm->former[arm->former_count] = copy_name(copying, names.items[arm->former_count]);
+}
+
 static void copy_arms(struct copying *copying) {
     const struct evd_elements *elements = copying->elements;
     struct evd_study_data *study = copying->study;
@@ -109,6 +116,8 @@ static void copy_arms(struct copying *copying) {
         const struct evd_answer_value *value = NULL;
         if (arm == NULL) continue;
         arm->name = copy_name(copying, element->name);
+        if (copying->former_names != NULL)
+            copy_former_names(copying, copying->former_names[element - elements->items], arm);
         arm->experiment = copy_name(copying, experiment_of(element, copying->scratch));
         arm->list = (size_t)(element->parent - elements->items);
         if (copying->form->has_arm_moderators) arm->traits = traits_of(copying, element);
@@ -258,10 +267,14 @@ static void copy_results(const struct copying *copying, const struct evd_effect_
     struct evd_found_result *found;
     size_t count = evd_arm_results_find(form, copying->elements, copying->scratch, &found);
     struct evd_term *typed = EVD_NEW_ARRAY(copying->scratch, struct evd_term, count);
+    /* For a name that a reviewer typed before the list's outcome of that name was renamed. */
+    const struct evd_naming naming = {
+        .history = &copying->data->history, .form = copying->form->id, .written_ms = EVD_TODAY, .read_ms = EVD_TODAY};
     struct evd_uuid_map seen;
     evd_uuid_map_init(&seen, copying->scratch, count + 1);
     for (size_t i = 0; i < count; i++) {
-        const struct evd_result *result = &found[i].result;
+        struct evd_result *result = &found[i].result;
+        result->subject.outcome = evd_outcome_name(naming, result->subject.outcome, copying->scratch);
         const struct evd_term outcome = evd_term_of(result->subject.outcome, copying->scratch);
         bool is_typed = result->value.size_bytes > 0 && !evd_term_is_empty(outcome) &&
                         evd_uuid_map_get(&copying->form->offered_outcomes, outcome.key) == NULL;
@@ -282,17 +295,23 @@ static void copy_results(const struct copying *copying, const struct evd_effect_
 
 /* Studies and forms. */
 
-static void copy_bias(const struct copying *copying, const struct evd_result_study *from, size_t column_count) {
+static void copy_bias(const struct copying *copying, const struct evd_result_study *from,
+                      const struct evd_bias_form *form) {
     struct evd_study_data *study = copying->study;
+    const bool is_typed =
+        from->gold != NULL && form->within != NULL && evd_question_measure(form->within) == EVD_NONE_OF_measure;
+    const struct evd_naming naming = {.history = &copying->data->history,
+                                      .written_ms = is_typed ? from->gold->published_at : EVD_TODAY,
+                                      .read_ms = EVD_TODAY};
     study->bias_rows = EVD_NEW_ARRAY(copying->arena, struct evd_bias_row, from->bias_count);
     for (size_t i = 0; i < from->bias_count; i++) {
         struct evd_bias_row row = from->bias_rows[i];
         row.name.size_bytes -= row.number_bytes; /* every judgement of a repeated result applies */
         study->has_waiting_bias |= from->waiting != NULL && from->waiting->bias_rows[i];
         if (!row.is_complete) continue;
-        row.name = copy_name(copying, row.name).name;
+        row.name = copy_name(copying, evd_outcome_title(naming, row.name, copying->scratch)).name;
         row.own_name = (struct evd_text){0}; /* no analysis reads it */
-        row.judgements = evd_arena_copy(copying->arena, row.judgements, column_count * sizeof *row.judgements);
+        row.judgements = evd_arena_copy(copying->arena, row.judgements, form->count * sizeof *row.judgements);
         study->bias_rows[study->bias_count++] = row;
     }
 }
@@ -357,6 +376,7 @@ void evd_review_data_add(struct evd_review_data *data, const struct evd_result_f
                               .form = to,
                               .elements = &study->elements,
                               .waiting = study->waiting,
+                              .former_names = study->former_names,
                               .study = copy,
                               .arena = data->arena,
                               .scratch = scratch};
@@ -364,9 +384,11 @@ void evd_review_data_add(struct evd_review_data *data, const struct evd_result_f
     copy->label = evd_text_copy(data->arena, study->labelled->label);
     copy->reason = study->waiting != NULL ? EVD_NOT_OMITTED : study->reason;
     if (is_new(data, study->study)) copy->new_since = evd_text_copy(data->arena, data->previous_name);
+    copy->form_seq = study->answered_seq != 0 ? study->answered_seq : study->elements.form_seq;
+    copy->is_imported = study->study != NULL && study->study->origin != NULL && study->study->origin->has_answers;
     if (study->study != NULL) copy->year = (int)study->study->year;
     if (copy->reason == EVD_NOT_OMITTED) {
-        copy_bias(&copying, study, form->bias.count);
+        copy_bias(&copying, study, &form->bias);
         if (evd_reported_is_superseded(form->definition, &study->elements)) copy->reason = EVD_OMITTED_FORM_CHANGED;
     }
     if (copy->reason == EVD_NOT_OMITTED && to->has_results) {

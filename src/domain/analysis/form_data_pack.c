@@ -81,6 +81,9 @@ static void transfer_study(struct transfer *transfer, const struct evd_form_data
     for (size_t i = 0; i < study->arm_count; i++) {
         transfer_texts(transfer, &study->arms[i].name.name, 1);
         transfer_texts(transfer, &study->arms[i].experiment.name, 1);
+        TRANSFER(transfer, study->arms[i].former, study->arms[i].former_count);
+        for (size_t at = 0; at < study->arms[i].former_count; at++)
+            transfer_texts(transfer, &study->arms[i].former[at].name, 1);
         transfer_arm(transfer, study, &study->arms[i].control);
         TRANSFER(transfer, study->arms[i].traits, form->moderator_count);
         transfer_texts(transfer, study->arms[i].traits, form->moderator_count);
@@ -103,6 +106,9 @@ static void transfer_form(struct transfer *transfer, struct evd_form_data *form)
     transfer_texts(transfer, &form->name, 1);
     TRANSFER(transfer, form->bias_columns, form->bias_column_count);
     transfer_texts(transfer, form->bias_columns, form->bias_column_count);
+    TRANSFER(transfer, form->events, form->event_count);
+    for (size_t i = 0; i < form->event_count; i++)
+        transfer_texts(transfer, &form->events[i].meaning.name, 1);
     TRANSFER(transfer, form->moderators, form->moderator_count);
     for (size_t i = 0; i < form->moderator_count; i++)
         transfer_view(transfer, &evd_type_moderator_question, &form->moderators[i]);

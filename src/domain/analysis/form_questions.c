@@ -51,6 +51,23 @@ static void add_offered_outcomes(struct evd_form_data *form, const struct evd_qu
         evd_uuid_map_put(&form->offered_outcomes, evd_term_of(question->options.items[i].label, arena).key, form);
 }
 
+static void add_events(struct evd_form_data *form, const struct evd_question *question, struct evd_arena *arena) {
+    if (evd_question_measure(question) != EVD_MEASURE_LISTED_OUTCOME) return;
+    struct evd_listed_event *events =
+        EVD_NEW_ARRAY(arena, struct evd_listed_event, form->event_count + question->options.count);
+    for (size_t i = 0; i < form->event_count; i++)
+        events[i] = form->events[i];
+    form->events = events;
+    for (size_t i = 0; i < question->options.count; i++) {
+        const struct evd_question_option *option = &question->options.items[i];
+        if (option->outcome == NULL || option->outcome->event == NULL) continue;
+        events[form->event_count++] = (struct evd_listed_event){
+            .outcome = evd_term_of(option->label, arena).key,
+            .meaning = {.name = evd_text_copy(arena, evd_text_trim(option->outcome->event->name)),
+                        .value = option->outcome->event->is.value}};
+    }
+}
+
 void evd_form_data_add_questions(struct evd_form_data *form, const struct evd_definition *definition,
                                  struct evd_arena *arena) {
     const struct evd_form_version *version = evd_definition_version(definition);
@@ -59,5 +76,6 @@ void evd_form_data_add_questions(struct evd_form_data *form, const struct evd_de
     for (size_t i = 0; i < version->questions.count; i++) {
         add_moderator(form, definition, &version->questions.items[i], arena);
         add_offered_outcomes(form, &version->questions.items[i], arena);
+        add_events(form, &version->questions.items[i], arena);
     }
 }

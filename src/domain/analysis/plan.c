@@ -70,3 +70,14 @@ const struct evd_arm_assignment *evd_arm_assignment_find(const struct evd_uuid_m
     const struct evd_arm_assignment *exception = evd_uuid_map_get(index, evd_assignment_key(study, arm));
     return exception != NULL ? exception : evd_uuid_map_get(index, arm.key);
 }
+
+struct evd_analysis_definition *evd_analysis_with_kept_event(const struct evd_analysis_definition *stored,
+                                                             const struct evd_analysis_definition *next,
+                                                             struct evd_arena *arena) {
+    struct evd_analysis_definition *copy = evd_arena_copy(arena, next, sizeof *next);
+    bool is_same = stored->outcomes.count == next->outcomes.count && stored->better.value == next->better.value;
+    for (size_t i = 0; is_same && i < next->outcomes.count; i++)
+        is_same = evd_text_equal(stored->outcomes.items[i], next->outcomes.items[i]);
+    if (is_same && next->event == NULL) copy->event = stored->event;
+    return copy;
+}

@@ -178,9 +178,22 @@ static bool mixes_directions(const struct run *run) {
 }
 
 /* The direction that holds for every row as it is shown, or 0. */
-static int shown_direction(const struct run *run) {
-    if (run->has_unknown_change || mixes_directions(run)) return 0;
-    return run->has_opposed ? evd_direction_reversed(run->rules.better) : run->rules.better;
+static int shown_direction(const struct run *run, int of_aligned) {
+    if (of_aligned == 0 || run->has_unknown_change || mixes_directions(run)) return 0;
+    return run->has_opposed ? evd_direction_reversed(of_aligned) : of_aligned;
+}
+
+static void take_direction(const struct run *run) {
+    const struct evd_analysis_rules *rules = &run->rules;
+    struct evd_pooling *pooling = run->pooling;
+    const int favoured = evd_analysis_favoured_side(rules), kind = pooling->scope.kind;
+    pooling->better = shown_direction(run, favoured);
+    pooling->rated_better = shown_direction(run, favoured != 0 ? favoured : rules->better);
+    pooling->view.better = evd_name_of(pooling->better);
+    if (rules->event.name.size_bytes > 0) pooling->view.event = pooling->event = rules->event.name;
+    /* An exposure is not for or against anybody. */
+    pooling->view.is_unconfirmed =
+        favoured == 0 && run->rows.count > 0 && rules->measure->has_comparator && kind != EVD_REVIEW_OF_ASSOCIATION;
 }
 
 static void take_rows(const struct run *run) {
@@ -190,7 +203,7 @@ static void take_rows(const struct run *run) {
     pooling->view.rows.items = rows->views;
     pooling->view.rows.count = rows->count;
     pooling->details = rows->details;
-    pooling->better = shown_direction(run);
+    take_direction(run);
     pooling->subgroup_order = evd_analysis_rows_subgroup_order(rows);
     pooling->unit = run->rules.measure->has_unit && !rows->has_other_unit ? definition->unit : EVD_TEXT("");
     pooling->outcome = rows->outcome;
@@ -321,7 +334,7 @@ static struct evd_pooling *pool(const struct evd_analysis *analysis, const struc
     struct evd_pooling *pooling = EVD_NEW(arena, struct evd_pooling);
     assert(data->item_count <= EVD_MOST_ANALYSED_ITEMS);
     if (form == NULL) form = &no_studies;
-    struct run run = {.rules = evd_analysis_rules_of(definition, plan, form, arena),
+    struct run run = {.rules = evd_analysis_rules_of(definition, plan, form, &data->history, arena),
                       .form = form,
                       .bias_form = evd_review_data_form(data, definition->bias_form),
                       .pooling = pooling};

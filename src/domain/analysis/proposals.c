@@ -66,7 +66,7 @@ static evd_uuid comparison_key(const struct evd_analysis_definition *definition,
 static struct evd_text intervention_of(const struct survey *survey, const struct evd_study_data *study,
                                        const struct evd_study_arm *arm) {
     const struct evd_arm_assignment *sorted =
-        arm == NULL ? NULL : evd_arm_assignment_find(&survey->arms, study->id, arm->name);
+        arm == NULL ? NULL : evd_study_arm_assignment(&survey->arms, study->id, arm);
     return sorted == NULL ? ((struct evd_text){0}) : sorted->intervention;
 }
 

@@ -1,6 +1,6 @@
 #include "domain/analysis/rules.h"
 
-#include "domain/analysis/candidate.h"
+#include "domain/analysis/direction.h"
 #include "domain/results/vocabulary.h"
 #include "evidenced/domain/analysis/method.h"
 
@@ -36,17 +36,6 @@ bool evd_analysis_has_same_scale(const struct evd_analysis_rules *rules, struct 
     if (evd_terms_equal(unit, rules->unit)) return true;
     return !rules->measure->is_standardised && !evd_term_is_empty(unit) && !evd_term_is_empty(rules->unit) &&
            is_physical(unit.name) && is_physical(rules->unit.name);
-}
-
-/* A reviewer's answer comes first, then the lead's word on the scale, then the review's list of outcomes. */
-int evd_analysis_direction(const struct evd_analysis_rules *rules, const struct evd_study_result *result) {
-    const struct evd_analysis_scale *scale = evd_uuid_map_get(&rules->scales, result->unit.key);
-    bool is_main_scale = evd_terms_equal(result->unit, rules->unit);
-    int stated = is_main_scale ? rules->definition->better.value : scale == NULL ? 0 : scale->better.value;
-    /* Two listed outcomes, such as death and survival, may share a unit and run in opposite directions. */
-    bool may_override =
-        !result->states_better && (!is_main_scale || evd_terms_equal(result->outcome, rules->only_outcome));
-    return stated != 0 && may_override ? stated : result->better;
 }
 
 /* Times. */
@@ -185,6 +174,10 @@ struct evd_subgroup evd_subgroup_of_arm(const struct evd_analysis_rules *rules, 
         return evd_subgroup_named(
             rules, evd_term_of(arm->traits == NULL ? EVD_TEXT("") : arm->traits[rules->question], rules->arena));
     struct evd_subgroup subgroup = evd_subgroup_named(rules, arm->name);
+    for (size_t i = 0; subgroup.listed == EVD_NOT_LISTED && i < arm->former_count; i++) {
+        const struct evd_subgroup former = evd_subgroup_named(rules, arm->former[i]);
+        if (former.listed != EVD_NOT_LISTED) subgroup = former;
+    }
     const char *name = evd_text_copy(rules->arena, subgroup.term.name).bytes;
     subgroup.size = strtod(name + strcspn(name, "0123456789"), NULL);
     return subgroup;
@@ -220,18 +213,6 @@ struct evd_subgroup evd_subgroup_of_result(const struct evd_analysis_rules *rule
     return (struct evd_subgroup){.term = time.term,
                                  .listed = EVD_NOT_LISTED,
                                  .size = follow_up.kind == EVD_FOLLOW_UP_UNKNOWN ? INFINITY : follow_up.length};
-}
-
-static bool has_own_directions(const struct evd_analysis_rules *rules) {
-    int within = rules->definition->subgroups_within.value;
-    return rules->better != 0 && (within == EVD_WITHIN_OUTCOME || within == EVD_WITHIN_SCALE);
-}
-
-bool evd_subgroup_is_opposed(const struct evd_analysis_rules *rules, evd_uuid study,
-                             const struct evd_study_result *result) {
-    if (!has_own_directions(rules)) return false;
-    const int *better = evd_uuid_map_get(&rules->directions, evd_subgroup_of_result(rules, study, result).term.key);
-    return better != NULL && *better != rules->better;
 }
 
 /* Preparing the look-ups. Of equal names, the first wins. */
@@ -295,44 +276,6 @@ static void index_lists(struct evd_analysis_rules *rules) {
     }
 }
 
-/*
- * The first direction that a result states. Results on the analysis's own scale are pooled as they are, so another
- * scale gives it only if there are none. A change gives it last, because it may be printed as an improvement.
- */
-static int first_direction(const struct evd_analysis_rules *rules, const struct evd_form_data *form) {
-    bool has_scales = rules->measure->kind == EVD_META_MEANS, has_own_scale = false;
-    int of_change = 0, of_other_scale = 0;
-    for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next)
-        for (size_t i = 0; i < study->result_count; i++) {
-            const struct evd_study_result *result = &study->results[i];
-            if (!evd_study_result_gives(result, rules->definition->measure.value) ||
-                !evd_analysis_has_outcome(rules, study->id, result->outcome))
-                continue;
-            bool is_own = !has_scales || evd_analysis_has_same_scale(rules, result->unit);
-            if (is_own && result->better != 0 && result->score != EVD_SCORE_CHANGE) return result->better;
-            has_own_scale |= is_own;
-            if (is_own && of_change == 0) of_change = result->better;
-            if (of_other_scale == 0) of_other_scale = result->better;
-        }
-    return has_own_scale ? of_change : of_other_scale;
-}
-
-static void index_directions(struct evd_analysis_rules *rules, const struct evd_form_data *form) {
-    rules->directions = map_for(EVD_LIMIT_ANALYSIS_NAMES, rules->arena);
-    for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next)
-        for (size_t i = 0; i < study->result_count; i++) {
-            const struct evd_study_result *each = &study->results[i];
-            const int better = evd_analysis_direction(rules, each);
-            if (better == 0 || !evd_study_result_is_of_outcome(rules, study->id, each)) continue;
-            struct evd_arena_mark mark = evd_arena_mark(rules->arena);
-            const evd_uuid key = evd_subgroup_of_result(rules, study->id, each).term.key;
-            evd_arena_rewind(rules->arena, mark);
-            const int *known = evd_uuid_map_get(&rules->directions, key);
-            if (known == NULL || (*known != better && better == rules->better))
-                evd_uuid_map_put(&rules->directions, key, evd_arena_copy(rules->arena, &better, sizeof better));
-        }
-}
-
 static void find_subgroup_question(struct evd_analysis_rules *rules, const struct evd_form_data *form) {
     const struct evd_analysis_definition *definition = rules->definition;
     for (size_t i = 0; i < form->moderator_count; i++) {
@@ -347,9 +290,11 @@ static void find_subgroup_question(struct evd_analysis_rules *rules, const struc
 
 struct evd_analysis_rules evd_analysis_rules_of(const struct evd_analysis_definition *definition,
                                                 const struct evd_analysis_plan *plan, const struct evd_form_data *form,
-                                                struct evd_arena *arena) {
+                                                const struct evd_outcome_history *history, struct evd_arena *arena) {
     int within = definition->subgroups_within.value;
     struct evd_analysis_rules rules = {.definition = definition,
+                                       .form = form,
+                                       .history = history,
                                        .names = evd_sorted_names_of(plan, arena),
                                        .arms = evd_arm_sorting_index(plan->sorting, arena),
                                        .unit = evd_term_of(definition->unit, arena),
@@ -363,7 +308,6 @@ struct evd_analysis_rules evd_analysis_rules_of(const struct evd_analysis_defini
     rules.times = index_of(definition->times, &rules.names.times, evd_term_of_time, arena);
     index_lists(&rules);
     find_subgroup_question(&rules, form);
-    if (rules.better == 0) rules.better = first_direction(&rules, form);
-    if (has_own_directions(&rules)) index_directions(&rules, form);
+    evd_analysis_rules_add_directions(&rules);
     return rules;
 }

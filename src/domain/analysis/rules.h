@@ -18,6 +18,8 @@ enum evd_split { EVD_SPLIT_NONE, EVD_SPLIT_RESULTS, EVD_SPLIT_ARMS };
 
 struct evd_analysis_rules {
     const struct evd_analysis_definition *definition;
+    const struct evd_form_data *form;
+    const struct evd_outcome_history *history;
     struct evd_sorted_names names;
     /* To the items of the sorting and the definition. Outcomes and times have the keys of the review's own names. */
     struct evd_uuid_map arms, outcomes, times, scales, changes, subgroups, bias_results;
@@ -25,8 +27,11 @@ struct evd_analysis_rules {
     struct evd_term unit;
     struct evd_term only_outcome; /* empty if the definition names several */
     const struct evd_meta_measure_info *measure;
-    int better;      /* a benefit_direction; 0: unknown */
-    size_t question; /* the form's moderator that forms the subgroups */
+    int better; /* the benefit_direction to which results are aligned; 0: unknown. It may be in an outcome's own words
+                 */
+    struct evd_event_meaning event; /* of the first outcome that has one; none unless the measure is of events */
+    struct evd_term event_outcome;  /* that outcome */
+    size_t question;                /* the form's moderator that forms the subgroups */
     enum evd_split split;
     bool asks_change; /* beside the other rows, a change whose direction nobody has stated must wait */
     struct evd_arena *arena;
@@ -35,19 +40,12 @@ struct evd_analysis_rules {
 /** Borrows its arguments. */
 struct evd_analysis_rules evd_analysis_rules_of(const struct evd_analysis_definition *definition,
                                                 const struct evd_analysis_plan *plan, const struct evd_form_data *form,
-                                                struct evd_arena *arena);
+                                                const struct evd_outcome_history *history, struct evd_arena *arena);
 
 bool evd_analysis_has_outcome(const struct evd_analysis_rules *rules, evd_uuid study, struct evd_term outcome);
 
-static inline int evd_direction_reversed(int better) {
-    return better == EVD_BENEFIT_LOWER ? EVD_BENEFIT_HIGHER : EVD_BENEFIT_LOWER;
-}
-
 /** Is it the analysis's unit, or a physical unit like it, so that it runs in the same direction? */
 bool evd_analysis_has_same_scale(const struct evd_analysis_rules *rules, struct evd_term unit);
-
-/** The benefit_direction of its outcome on its scale, or 0. */
-int evd_analysis_direction(const struct evd_analysis_rules *rules, const struct evd_study_result *result);
 
 /* Of a study's times that do not count, the one that comes first here is reported. */
 enum evd_time_status {
@@ -84,10 +82,6 @@ struct evd_subgroup evd_subgroup_named(const struct evd_analysis_rules *rules, s
 struct evd_subgroup evd_subgroup_of_arm(const struct evd_analysis_rules *rules, const struct evd_study_arm *arm);
 struct evd_subgroup evd_subgroup_of_result(const struct evd_analysis_rules *rules, evd_uuid study,
                                            const struct evd_study_result *result);
-
-/** Is it in a subgroup by outcome or scale in which every known direction is the opposite of the analysis's? */
-bool evd_subgroup_is_opposed(const struct evd_analysis_rules *rules, evd_uuid study,
-                             const struct evd_study_result *result);
 
 /** The name of its participants without that of its experiment. Empty for everybody. */
 struct evd_term evd_study_result_participants(const struct evd_study_result *result, struct evd_arena *arena);

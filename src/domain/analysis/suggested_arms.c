@@ -32,13 +32,46 @@ static struct evd_term stem_of(const struct evd_reported_arm *arm, const struct 
     return arm->is_control && evd_uuid_map_get(treatments, stem.key) != NULL ? evd_term_of(arm->name, arena) : stem;
 }
 
+static size_t count_renamed(const struct evd_review_data *data) {
+    size_t count = 0;
+    for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next)
+        for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next)
+            for (size_t i = 0; i < study->arm_count; i++)
+                count += study->arms[i].former_count > 0;
+    return count;
+}
+
+/* A corrected name takes over the intervention of the former one: as a rule, or as an exception to another study's. */
+static void carry_renamed(struct evd_arm_sorting *sorting, const struct evd_review_data *data,
+                          struct evd_arena *arena) {
+    const struct evd_uuid_map stored = evd_arm_sorting_index(sorting, arena);
+    struct evd_uuid_map added;
+    evd_uuid_map_init(&added, arena, count_renamed(data) + 1);
+    for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next)
+        for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next)
+            for (const struct evd_study_arm *arm = study->arms; arm < study->arms + study->arm_count; arm++) {
+                if (arm->former_count == 0 || evd_arm_assignment_find(&stored, study->id, arm->name) != NULL) continue;
+                const struct evd_arm_assignment *former = evd_study_arm_assignment(&stored, study->id, arm),
+                                                *rule = evd_uuid_map_get(&added, arm->name.key);
+                if (former == NULL || (rule != NULL && evd_text_equal(rule->intervention, former->intervention)))
+                    continue;
+                const evd_uuid owner = rule == NULL ? evd_uuid_nil() : study->id;
+                if (evd_uuid_map_get(&added, evd_assignment_key(owner, arm->name)) != NULL) continue;
+                struct evd_arm_assignment *next = &sorting->arms.items[sorting->arms.count++];
+                *next = (struct evd_arm_assignment){
+                    .arm = arm->name.name, .study = owner, .intervention = former->intervention};
+                evd_uuid_map_put(&added, evd_assignment_key(owner, arm->name), next);
+            }
+}
+
 /* With room for the new names, and with the names spelt as in the tally. */
 static struct evd_arm_sorting *copy_sorting(const struct evd_arm_sorting *stored, const struct evd_name_tally *tally,
-                                            struct evd_arena *arena) {
+                                            size_t renamed_count, struct evd_arena *arena) {
     struct evd_arm_sorting *copy = evd_arena_copy(arena, stored, sizeof *stored);
     copy->interventions.items =
         EVD_NEW_ARRAY(arena, struct evd_intervention, stored->interventions.count + tally->count);
-    copy->arms.items = EVD_NEW_ARRAY(arena, struct evd_arm_assignment, stored->arms.count + tally->count);
+    copy->arms.items =
+        EVD_NEW_ARRAY(arena, struct evd_arm_assignment, stored->arms.count + tally->count + renamed_count);
     for (size_t i = 0; i < stored->interventions.count; i++)
         copy->interventions.items[i] = stored->interventions.items[i];
     for (size_t i = 0; i < stored->arms.count; i++) {
@@ -65,7 +98,8 @@ static struct evd_text *add_intervention(struct evd_arm_sorting *sorting, struct
 void evd_arms_suggest(const struct evd_arm_sorting *stored, const struct evd_review_data *data,
                       struct evd_analysis_proposals *view, struct evd_arena *arena) {
     const struct evd_name_tally tally = tally_arms(data, arena);
-    struct evd_arm_sorting *sorting = view->sorting = copy_sorting(stored, &tally, arena);
+    struct evd_arm_sorting *sorting = view->sorting = copy_sorting(stored, &tally, count_renamed(data), arena);
+    carry_renamed(sorting, data, arena);
     struct evd_reported_arm *arms = view->arms.items = EVD_NEW_ARRAY(arena, struct evd_reported_arm, tally.count);
     struct evd_uuid_map sorted = evd_arm_sorting_index(sorting, arena), treatments, ids; /* the last two by stem */
     evd_uuid_map_init(&treatments, arena, tally.count + 1);

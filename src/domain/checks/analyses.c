@@ -1,5 +1,6 @@
 #include "evidenced/domain/checks/analyses.h"
 
+#include "evidenced/domain/analysis/method.h"
 #include "evidenced/domain/analysis/pooling.h"
 
 static void note(struct evd_checks *checks, const struct evd_analysis *analysis, evd_uuid study,
@@ -13,7 +14,20 @@ static void note(struct evd_checks *checks, const struct evd_analysis *analysis,
                           .detail = evd_names_join(analysis->definition->name, ": ", sentence, checks->scratch)});
 }
 
+static void ask_direction(struct evd_checks *checks, const struct evd_analysis *analysis) {
+    const struct evd_text question = evd_analysis_measure(analysis->definition)->kind == EVD_META_MEANS
+                                         ? EVD_TEXT("State whether lower or higher values are better.")
+                                         : EVD_TEXT("State which event it counts, and whether that event is wanted.");
+    evd_checklist_add(checks->checklist,
+                      (struct evd_checklist_case){
+                          .kind = EVD_CHECKLIST_UNCLEAR_DIRECTION,
+                          .form = analysis->definition->form,
+                          .analysis = analysis->id,
+                          .detail = evd_names_join(analysis->definition->name, ": ", question, checks->scratch)});
+}
+
 static void check_result(struct evd_checks *checks, const struct evd_analysis_result *result) {
+    if (result->is_unconfirmed) ask_direction(checks, result->analysis);
     if (result->warning.size_bytes > 0) note(checks, result->analysis, evd_uuid_nil(), result->warning);
     for (size_t i = 0; i < result->studies.count; i++) {
         const struct evd_analysis_study *study = &result->studies.items[i];

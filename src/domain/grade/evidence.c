@@ -256,8 +256,8 @@ evd_uuid evd_evidence_digest(const struct evd_evidence *evidence, struct evd_are
     assert(evidence->problem == NULL);
     struct evd_arena_mark mark = evd_arena_mark(scratch);
     const struct evd_meta_shown *shown = &evidence->fit->shown;
-    const double pooled[] = {shown->estimate,           shown->lower,        shown->upper,
-                             evidence->pooling->better, evidence->important, evidence->is_event_free};
+    const double pooled[] = {shown->estimate,     shown->lower,           shown->upper, evidence->pooling->rated_better,
+                             evidence->important, evidence->is_event_free};
     evd_uuid digest = evd_uuid_nil();
     add_numbers(&digest, evd_meta_measure_info(evidence->measure)->metafor, pooled, sizeof pooled / sizeof *pooled,
                 scratch);

@@ -200,8 +200,8 @@ static void add_reporting_bias_methods(struct evd_written_analyses analyses, str
     for (size_t i = 0; i < analyses.count; i++)
         funnels += analyses.items[i].funnel.count > 0;
     evd_prose_section(builder, 2, "reporting-bias-methods", "Assessment of reporting bias");
-    evd_builder_print(builder, "For each analysis, we counted the included studies that had no result %s. ",
-                      analyses.are_imported ? "in it" : "for its outcome");
+    evd_builder_print(
+        builder, "For each analysis, we counted the included studies in which its outcome was sought and not found. ");
     add_topic(analyses, EVD_META_SMALL_STUDIES, builder);
     if (funnels < analyses.count)
         evd_builder_print(builder, "%s, because we required at least %d studies pooled in one model. ",
@@ -294,6 +294,7 @@ static void add_reporting_bias(struct evd_written_analyses analyses, struct evd_
     bool names_tests = false;
     for (size_t i = 0; i < analyses.count; i++)
         names_tests |= analyses.items[i].has_corrected_test;
+    bool has_unsought = false;
     evd_prose_section(builder, 2, "reporting-bias", "Reporting bias");
     evd_builder_refer(builder, "reporting-bias-table");
     evd_builder_print(builder, " shows how many of the included studies each analysis lacks, and the test for funnel "
@@ -301,14 +302,14 @@ static void add_reporting_bias(struct evd_written_analyses analyses, struct evd_
     add_asymmetry(analyses, builder);
     evd_builder_table(builder, "reporting-bias-table");
     evd_builder_print(builder, "Missing results and small-study effects");
-    evd_builder_headings(builder, (const char *const[]){"Analysis", "Studies with a result",
-                                                        analyses.are_imported ? "Studies without a result"
-                                                                              : "Studies without this outcome",
-                                                        "Studies left out for other reasons",
-                                                        names_tests ? "Test of asymmetry" : "Egger's test", NULL});
+    evd_builder_headings(builder,
+                         (const char *const[]){"Analysis", "Studies with a result", "Studies without this outcome",
+                                               "Studies left out for other reasons",
+                                               names_tests ? "Test of asymmetry" : "Egger's test", NULL});
     for (size_t i = 0; i < analyses.count; i++) {
         const struct evd_written_analysis *analysis = &analyses.items[i];
         const int64_t counts[] = {analysis->with_rows, analysis->without_outcome, analysis->left_out};
+        has_unsought |= analysis->has_unsought;
         begin_row(analysis, builder);
         for (size_t at = 0; at < sizeof counts / sizeof *counts; at++) {
             evd_builder_cell(builder);
@@ -325,9 +326,9 @@ static void add_reporting_bias(struct evd_written_analyses analyses, struct evd_
     }
     evd_builder_table_note(builder);
     evd_builder_print(builder, "Studies that are known to make only other comparisons are not counted.");
-    if (analyses.are_imported)
-        evd_builder_print(builder, " An imported analysis holds the results that its authors entered, so a study "
-                                   "without a result in it may have reported the outcome.");
+    if (has_unsought)
+        evd_builder_print(builder, " Nor are those in which the outcome was not sought, because it was added to the "
+                                   "review later or their data were imported without it. They may have reported it.");
     for (size_t i = 0; i < analyses.count; i++)
         add_plot(&analyses.items[i], EVD_FIGURE_FUNNEL, builder);
 }

@@ -137,13 +137,16 @@ static struct evd_analysis_definition *carry_definition(const struct evd_form_pa
 struct evd_analysis_plan *evd_form_pairing_carry(const struct evd_form_pairing *pairing,
                                                  const struct evd_review_pair *pair, struct evd_analysis *analysis,
                                                  struct evd_arena *arena) {
-    const struct evd_analysis_plan *before = pair->before.plan, *after = pair->after.plan;
+    const struct evd_analysis_plan *before = evd_plan_renamed(pair->before.plan, &pair->after.data->history, EVD_TODAY,
+                                                              arena),
+                                   *after = pair->after.plan;
     const struct evd_outcome_sorting *earlier = evd_outcome_sorting_of(before), *later = evd_outcome_sorting_of(after);
     const struct evd_analysis *successor = evd_analysis_find(after, analysis->id);
     struct evd_analysis_plan *plan = evd_arena_copy(arena, before, sizeof *before);
     struct reported_names names = reported_names_of(pairing->before, arena);
     assert(successor != NULL);
-    analysis->definition = carry_definition(pairing, analysis->definition, successor->definition, arena);
+    analysis->definition =
+        carry_definition(pairing, evd_analysis_find(before, analysis->id)->definition, successor->definition, arena);
     plan->sorting = evd_arena_copy(arena, before->sorting, sizeof *before->sorting);
     plan->outcome_sorting = evd_arena_copy(arena, earlier, sizeof *earlier);
     CARRY(plan->sorting->arms, pairing, arena,
@@ -161,6 +164,7 @@ struct evd_analysis_plan *evd_form_pairing_carry(const struct evd_form_pairing *
 void evd_review_data_widen(struct evd_review_data *data, const struct evd_analysis_plan *plan) {
     struct evd_arena *arena = data->outcomes.arena;
     assert(data->forms == NULL && arena != NULL);
+    plan = evd_plan_renamed(plan, &data->history, EVD_TODAY, arena);
     const struct evd_sorted_names sorted = evd_sorted_names_of(plan, arena);
     for (size_t i = 0; i < plan->analyses.count; i++) {
         const struct evd_texts names = evd_analysis_outcome_names(&sorted, plan->analyses.items[i].definition, arena);

@@ -62,6 +62,7 @@ struct evd_meta_report evd_analysis_report(const struct evd_pooling *pooling, st
                                      .unit = pooling->unit,
                                      .subgroup_by = pooling->subgroup_by,
                                      .direction = directions[pooling->better],
+                                     .is_unconfirmed = view->is_unconfirmed,
                                      .event = pooling->event,
                                      .scope = pooling->scope,
                                      .omits_high_risk = definition->without_high_risk,

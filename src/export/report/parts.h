@@ -27,6 +27,10 @@ struct evd_outcome evd_report_forms_read(struct evd_call *call, struct evd_repor
 void evd_report_gold_heads_read(struct evd_call *call, struct evd_report *report);
 void evd_report_forms_add(struct evd_call *call, struct evd_report *report, struct evd_cut_studies studies);
 
+/** Sets the members of its studies that only analyses read. */
+void evd_gold_batch_add_history(struct evd_call *call, const struct evd_result_form *form,
+                                const struct evd_gold_batch *batch);
+
 void evd_report_lists_begin(struct evd_report *report);
 void evd_report_lists_add(struct evd_report *report, struct evd_cut_studies studies);
 void evd_report_lists_finish(struct evd_call *call, struct evd_report *report);

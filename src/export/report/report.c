@@ -249,6 +249,7 @@ struct evd_outcome evd_report_visit(struct evd_call *call, const struct evd_repo
     while (batch.outcome.code == EVD_OK && batch.after.next < form->studies.count) {
         struct evd_reader_scope scope = evd_reader_scope_inherit(call);
         batch = evd_gold_batch_read(call, report, form, batch.after);
+        if (evd_report_analyses_need(report, &form->results)) evd_gold_batch_add_history(call, &form->results, &batch);
         if (checks != NULL) evd_gold_checks_add(call, checks, &batch);
         visit_batch(evd_call_arena(call), report, form, &batch, visitor);
         evd_reader_scope_end(call, &scope);

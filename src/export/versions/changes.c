@@ -25,6 +25,7 @@ struct side {
     const struct evd_flow_report *version; /* NULL: the present */
     evd_stamp stamp;
     struct evd_review_state state;
+    struct evd_outcome_history history;
     struct evd_version_summary summary;
 };
 
@@ -75,7 +76,9 @@ static struct evd_outcome read_side(const struct comparison *comparison, struct 
         stored != NULL ? read_stored_summary(call, side, stored) : read_included(comparison, side, &included);
     if (outcome.code == EVD_OK) outcome = evd_analysed_report_read(call, request, &report);
     if (outcome.code != EVD_OK) return outcome;
-    side->state.data = evd_arena_copy(comparison->arena, &report->analyses->data, sizeof *side->state.data);
+    struct evd_review_data *data = evd_arena_copy(comparison->arena, &report->analyses->data, sizeof *data);
+    data->history = side->history; /* the report's is freed with it */
+    side->state.data = data;
     if (stored != NULL) return outcome;
     outcome = evd_report_grade(call, report, &findings);
     if (outcome.code != EVD_OK) return outcome;
@@ -160,8 +163,8 @@ static struct evd_outcome read_amendments(const struct comparison *comparison, s
 static struct evd_outcome read_sides(struct comparison *comparison) {
     struct evd_call *call = comparison->call;
     struct side *before = &comparison->before, *after = &comparison->after;
-    before->state.plan = evd_analysis_plan_read(call, before->stamp);
-    after->state.plan = evd_analysis_plan_read(call, after->stamp);
+    before->state.plan = evd_analysis_plan_read_named(call, before->stamp, (struct evd_uuids){0}, &before->history);
+    after->state.plan = evd_analysis_plan_read_named(call, after->stamp, (struct evd_uuids){0}, &after->history);
     if (before->state.plan == NULL || after->state.plan == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     comparison->has_rules = evd_flow_rules_read(call, after->stamp, &comparison->rules);
     if (comparison->has_rules.code != EVD_OK)

@@ -156,6 +156,7 @@ void evd_forest_draw_notes(const struct evd_meta_report *report, int width, stru
     struct evd_buffer *out = &strip->markup;
     struct notes notes = {.strip = strip, .out = out, .y = strip->height, .width = width};
     draw_cautions(&notes, report);
+    draw_any(&notes, evd_meta_direction_note(report));
     draw_any(&notes, evd_meta_time_note(report, !strip->is_paged, out->arena));
     draw_any(&notes, evd_meta_model_note(report->result, out->arena));
     draw_any(&notes, evd_meta_heterogeneity_note(report->result));

@@ -50,8 +50,16 @@ export function outcomeTables(tables: OutcomeTable[], study: Tree = {}): Tree {
   return { design: 'parallel', arm: { instances: arms }, outcome: { instances }, ...study };
 }
 
-export async function complete(review: Review, person: Caller, study: string, tree: Tree): Promise<void> {
-  await body(person.post(`${review.session(study)}/complete`, review.body({}, { answers: flatten(tree) })));
+export async function complete(
+  review: Review,
+  person: Caller,
+  study: string,
+  tree: Tree,
+  formVersion = 1,
+): Promise<void> {
+  await body(
+    person.post(`${review.session(study)}/complete`, review.body({}, { answers: flatten(tree), formVersion })),
+  );
 }
 
 export async function exported(review: Review, name: string, query = ''): Promise<string> {

@@ -2,7 +2,7 @@
 #ifndef EVIDENCED_DOMAIN_ANALYSIS_FORM_DATA_H
 #define EVIDENCED_DOMAIN_ANALYSIS_FORM_DATA_H
 
-#include "evidenced/domain/analysis/plan.h"
+#include "evidenced/domain/analysis/outcome_history.h"
 #include "evidenced/domain/analysis/views.h"
 #include "evidenced/domain/results/form_study.h"
 #include "evidenced/domain/wording/review_words.h"
@@ -12,12 +12,18 @@
 
 struct evd_study_arm {
     struct evd_term name;
+    struct evd_term *former; /* its names in earlier final answers, the newest first */
+    size_t former_count;
     struct evd_term experiment;          /* empty: the study as a whole */
     size_t list;                         /* only arms of one list are compared */
     const struct evd_study_arm *control; /* the one that it names, or NULL */
     bool is_control;
     struct evd_text *traits; /* its own answers to the form's `moderators`, and its experiment's; may be NULL */
 };
+
+/** By its name, or else by a former one. `index` is that of evd_arm_sorting_index. NULL: nobody has sorted it. */
+const struct evd_arm_assignment *evd_study_arm_assignment(const struct evd_uuid_map *index, evd_uuid study,
+                                                          const struct evd_study_arm *arm);
 
 /* Of a study, as far as the analyses tell designs apart. */
 enum evd_study_design {
@@ -63,8 +69,20 @@ struct evd_study_data {
     bool *waiting_traits;            /* by moderator: a reviewer has changed an answer since; may be NULL */
     struct evd_term *typed_outcomes; /* the names that the form does not offer, also of results that are not kept */
     size_t typed_outcome_count;
+    int64_t form_seq;      /* the version of the form that its reviewers answered */
+    bool is_imported;      /* its first final answers came from a file */
     int year;              /* of publication, or 0 */
     bool has_waiting_bias; /* a changed judgement is missing from its rows */
+};
+
+struct evd_event_meaning {
+    struct evd_text name; /* may be empty */
+    int value;            /* an event_value; 0: nobody has stated the event */
+};
+
+struct evd_listed_event {
+    evd_uuid outcome; /* the key of its name */
+    struct evd_event_meaning meaning;
 };
 
 struct evd_form_data {
@@ -74,6 +92,8 @@ struct evd_form_data {
     struct evd_study_data *studies, *last_study; /* in the order of their labels */
     struct evd_uuid_map by_study;
     struct evd_moderator_question *moderators;
+    struct evd_listed_event *events;
+    size_t event_count;
     struct evd_uuid_map offered_outcomes; /* only while studies are added */
     struct evd_text *bias_columns;        /* the domains, then the overall judgement if there is one */
     size_t study_count, moderator_count, bias_column_count;
@@ -88,6 +108,7 @@ struct evd_review_data {
     struct evd_text previous_name;
     int64_t previous_until_ms; /* if that version screened nothing in: its end, up to which every record is its own */
     struct evd_review_scope scope;
+    struct evd_outcome_history history; /* of the forms, up to the time of the data */
     bool keeps_sources;
     size_t item_count; /* past EVD_MOST_ANALYSED_ITEMS nothing more is added, and the data must not be used */
 };

@@ -60,6 +60,11 @@ void evd_outcome_sorting_check(const struct evd_outcome_sorting *sorting, struct
 void evd_analysis_update_check(const struct evd_analysis_definition *stored, const struct evd_analysis_definition *next,
                                struct evd_errors *errors);
 
+/** A copy of `next`. It keeps the stored event, which a client of release 0.6.0 omits, if it counts the same thing. */
+struct evd_analysis_definition *evd_analysis_with_kept_event(const struct evd_analysis_definition *stored,
+                                                             const struct evd_analysis_definition *next,
+                                                             struct evd_arena *arena);
+
 /** Notes under `/definition` what is wrong with it. */
 void evd_analysis_definition_check(const struct evd_analysis_definition *definition,
                                    const struct evd_arm_sorting *sorting, struct evd_errors *errors);

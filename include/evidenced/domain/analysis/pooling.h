@@ -30,7 +30,8 @@ struct evd_pooling {
     struct evd_meta_result meta;
     const struct evd_pooled_row *details; /* one for each row */
     int better;                           /* the benefit_direction of the effect as it is shown; 0: unconfirmed */
-    struct evd_text event;                /* what the rows count, such as "death"; may be empty */
+    int rated_better;      /* what a rating rests on: `better`, or else a direction that could mean two things */
+    struct evd_text event; /* what the rows count, such as "death"; may be empty */
     struct evd_review_scope scope;
     struct evd_text outcome, unit; /* of the rows */
     struct evd_text subgroup_by;

@@ -47,6 +47,7 @@ struct evd_meta_report {
     const struct evd_meta_result *result;
     struct evd_text title, intervention, comparator, outcome, unit, subgroup_by;
     enum evd_meta_direction direction;
+    bool is_unconfirmed;   /* nobody has said which side is better */
     struct evd_text event; /* what the rows count, such as "death" */
     struct evd_review_scope scope;
     bool omits_high_risk, omits_by_choice;

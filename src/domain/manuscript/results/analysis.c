@@ -381,6 +381,8 @@ static void count_studies(struct evd_written_analysis *written, const struct evd
             written->with_rows++;
         else if (evd_text_equal(reason, EVD_TEXT("notReported")))
             written->without_outcome++;
+        else if (evd_text_equal(reason, EVD_TEXT("notSought")))
+            written->has_unsought = true;
         else if (!evd_text_equal(reason, EVD_TEXT("otherComparison")))
             written->left_out++;
     }

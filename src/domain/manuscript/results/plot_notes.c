@@ -44,6 +44,10 @@ const char *evd_meta_time_note(const struct evd_meta_report *report, bool shows_
     return EVD_META_PRINT(arena, "All results are at %s.", time);
 }
 
+const char *evd_meta_direction_note(const struct evd_meta_report *report) {
+    return report->is_unconfirmed ? "Which side is better has not been confirmed." : "";
+}
+
 const char *evd_meta_model_note(const struct evd_meta_result *result, struct evd_arena *arena) {
     const struct evd_meta_survey survey = evd_meta_survey_of(result);
     if (!survey.has_wald && !survey.has_hartung_knapp) return "";

@@ -11,6 +11,9 @@ const char *evd_meta_mark_note(enum evd_meta_mark mark, enum evd_meta_measure me
 /** The time that all rows share, unless the plot shows a title that names it. */
 const char *evd_meta_time_note(const struct evd_meta_report *report, bool shows_title, struct evd_arena *arena);
 
+/** Empty unless nobody has said which side is better. */
+const char *evd_meta_direction_note(const struct evd_meta_report *report);
+
 /** The model of the weights and totals, and the kind of their intervals. */
 const char *evd_meta_model_note(const struct evd_meta_result *result, struct evd_arena *arena);
 

@@ -1,0 +1,56 @@
+/*
+ * Which outcome a name meant. Pure.
+ *
+ * A form's outcomes have ids, but analyses, sortings and typed answers name them by text. A name means the outcome that
+ * had it when it was written, so it is translated to that outcome's later name where it is read.
+ */
+#ifndef EVIDENCED_DOMAIN_ANALYSIS_OUTCOME_HISTORY_H
+#define EVIDENCED_DOMAIN_ANALYSIS_OUTCOME_HISTORY_H
+
+#include "evidenced/domain/analysis/plan.h"
+
+#define EVD_TODAY INT64_MAX
+
+struct evd_outcome_span;
+
+/* A zeroed one knows no outcome, and changes no name. */
+struct evd_outcome_history {
+    struct evd_outcome_span *newest;
+    struct evd_uuid_map by_outcome, by_name;
+    bool has_renames;
+};
+
+void evd_outcome_history_init(struct evd_outcome_history *history, struct evd_arena *arena);
+
+/** Add each form's versions from the first on. Copies what it keeps. */
+void evd_outcome_history_add(struct evd_outcome_history *history, const struct evd_form_version *version,
+                             struct evd_arena *scratch);
+
+/** From now on, a name that the plan has sorted since its outcome gave it up no longer means that outcome. */
+void evd_outcome_history_release_sorted(struct evd_outcome_history *history, const struct evd_analysis_plan *plan,
+                                        struct evd_arena *scratch);
+
+struct evd_naming {
+    const struct evd_outcome_history *history;
+    evd_uuid form; /* nil: any */
+    int64_t written_ms, read_ms;
+};
+
+/** What the outcome of this name is called when it is read. Any other name is returned as it is. */
+struct evd_text evd_outcome_name(struct evd_naming naming, struct evd_text name, struct evd_arena *scratch);
+
+/** The same for a text that may begin with an outcome, such as "Pain at 6 weeks". In the arena. */
+struct evd_text evd_outcome_title(struct evd_naming naming, struct evd_text title, struct evd_arena *arena);
+
+/** The first version of the form that asked for the outcome of this name. 0 if that is not known. */
+int64_t evd_outcome_asked_since(const struct evd_outcome_history *history, evd_uuid form, struct evd_term name);
+
+/** When the names in the plan's sorting of outcomes were written. */
+int64_t evd_outcomes_sorted_ms(const struct evd_analysis_plan *plan);
+
+/** The plan with the names that its outcomes have at `read_ms`. Borrows from both. */
+const struct evd_analysis_plan *evd_plan_renamed(const struct evd_analysis_plan *plan,
+                                                 const struct evd_outcome_history *history, int64_t read_ms,
+                                                 struct evd_arena *arena);
+
+#endif

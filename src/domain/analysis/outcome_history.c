@@ -1,0 +1,214 @@
+#include "evidenced/domain/analysis/outcome_history.h"
+
+#include "evidenced/domain/results/measure.h"
+
+#include <assert.h>
+
+enum { EXPECTED_OUTCOMES = 256 };
+
+/* A time during which an outcome had one name. */
+struct evd_outcome_span {
+    struct evd_outcome_span *older;    /* of any outcome */
+    struct evd_outcome_span *namesake; /* the one before with this name */
+    struct evd_outcome_span *next;     /* of this outcome */
+    evd_uuid form;
+    struct evd_term name;
+    int64_t from_ms, until_ms;
+    int64_t first_seq, last_seq; /* the versions that first had the outcome, and last had this name for it */
+    bool is_released;
+};
+
+void evd_outcome_history_init(struct evd_outcome_history *history, struct evd_arena *arena) {
+    *history = (struct evd_outcome_history){0};
+    evd_uuid_map_init(&history->by_outcome, arena, EXPECTED_OUTCOMES);
+    evd_uuid_map_init(&history->by_name, arena, EXPECTED_OUTCOMES);
+}
+
+static void add_outcome(struct evd_outcome_history *history, const struct evd_form_version *version,
+                        const struct evd_question *question, const struct evd_question_option *option,
+                        struct evd_arena *scratch) {
+    struct evd_arena *arena = history->by_name.arena;
+    const struct evd_text parts[] = {evd_uuid_part(&version->form), question->id,
+                                     option == NULL ? EVD_TEXT("") : option->id};
+    const evd_uuid id = evd_uuid_derive("outcome", parts, sizeof parts / sizeof *parts);
+    const struct evd_term name = evd_term_of(option == NULL ? question->label : option->label, scratch);
+    struct evd_outcome_span *last = evd_uuid_map_get(&history->by_outcome, id);
+    if (last != NULL && last->until_ms == EVD_TODAY && evd_text_equal(last->name.name, name.name)) {
+        last->last_seq = version->seq;
+        return;
+    }
+    struct evd_outcome_span *span = EVD_NEW(arena, struct evd_outcome_span);
+    *span = (struct evd_outcome_span){.older = history->newest,
+                                      .namesake = evd_uuid_map_get(&history->by_name, name.key),
+                                      .form = version->form,
+                                      .name = {.name = evd_text_copy(arena, name.name), .key = name.key},
+                                      .from_ms = version->published_at,
+                                      .until_ms = EVD_TODAY,
+                                      .first_seq = last == NULL ? version->seq : last->first_seq,
+                                      .last_seq = version->seq};
+    if (last != NULL) last->next = span;
+    history->has_renames |= last != NULL;
+    history->newest = span;
+    evd_uuid_map_put(&history->by_outcome, id, span);
+    evd_uuid_map_put(&history->by_name, name.key, span);
+}
+
+/* In a form that asks for no outcome, a result takes the label of its question. */
+void evd_outcome_history_add(struct evd_outcome_history *history, const struct evd_form_version *version,
+                             struct evd_arena *scratch) {
+    const struct evd_question *questions = version->questions.items, *end = questions + version->questions.count;
+    bool asks_outcome = false;
+    assert(history->by_name.arena != NULL);
+    for (const struct evd_question *each = questions; each < end; each++)
+        asks_outcome |= evd_question_measure(each) == EVD_MEASURE_OUTCOME;
+    for (const struct evd_question *each = questions; each < end; each++) {
+        const enum evd_measure measure = evd_question_measure(each);
+        if (!asks_outcome && evd_measure_is_in(measure, EVD_ARM_RESULTS | EVD_STUDY_RESULTS))
+            add_outcome(history, version, each, NULL, scratch);
+        for (size_t i = 0; i < each->options.count; i++)
+            if (measure == EVD_MEASURE_OUTCOME ||
+                (measure == EVD_MEASURE_LISTED_OUTCOME && each->options.items[i].outcome != NULL))
+                add_outcome(history, version, each, &each->options.items[i], scratch);
+    }
+    for (struct evd_outcome_span *span = history->newest; span != NULL; span = span->older)
+        if (span->until_ms == EVD_TODAY && span->last_seq < version->seq && evd_uuid_equal(span->form, version->form))
+            span->until_ms = version->published_at;
+}
+
+int64_t evd_outcomes_sorted_ms(const struct evd_analysis_plan *plan) {
+    return plan->outcomes_sorted_at != 0 ? plan->outcomes_sorted_at : evd_stamp_ms(plan->base.stamp);
+}
+
+void evd_outcome_history_release_sorted(struct evd_outcome_history *history, const struct evd_analysis_plan *plan,
+                                        struct evd_arena *scratch) {
+    const struct evd_outcome_sorting *sorting = evd_outcome_sorting_of(plan);
+    for (size_t i = 0; history->has_renames && i < sorting->outcomes.count; i++) {
+        const evd_uuid key = evd_term_of(sorting->outcomes.items[i].name, scratch).key;
+        for (struct evd_outcome_span *span = evd_uuid_map_get(&history->by_name, key); span != NULL;
+             span = span->namesake)
+            span->is_released |= span->until_ms < evd_outcomes_sorted_ms(plan);
+    }
+}
+
+/* The outcome that had the name when it was written. Otherwise the next one to get it, or else the last one to have it.
+ */
+static const struct evd_outcome_span *holder_of(struct evd_naming naming, evd_uuid name) {
+    const struct evd_outcome_span *later = NULL, *earlier = NULL;
+    for (const struct evd_outcome_span *span = evd_uuid_map_get(&naming.history->by_name, name); span != NULL;
+         span = span->namesake) {
+        if (span->from_ms > naming.read_ms) continue;
+        if (!evd_uuid_is_nil(naming.form) && !evd_uuid_equal(span->form, naming.form)) continue;
+        if (span->from_ms >= naming.written_ms)
+            later = span;
+        else if (span->until_ms >= naming.written_ms)
+            return span;
+        else if (earlier == NULL && !span->is_released)
+            earlier = span;
+    }
+    return later != NULL ? later : earlier;
+}
+
+struct evd_text evd_outcome_name(struct evd_naming naming, struct evd_text name, struct evd_arena *scratch) {
+    if (!naming.history->has_renames) return name;
+    const evd_uuid written = evd_term_of(name, scratch).key;
+    const struct evd_outcome_span *first = holder_of(naming, written), *span = first;
+    while (span != NULL) {
+        while (span->next != NULL && span->next->from_ms <= naming.read_ms)
+            span = span->next;
+        if (span->until_ms == EVD_TODAY || span->until_ms > naming.read_ms) break;
+        /* It left the list. Its results count under its name, which a later outcome may have taken. */
+        naming.written_ms = span->until_ms + 1;
+        const struct evd_outcome_span *heir = holder_of(naming, span->name.key);
+        if (heir == NULL || heir->until_ms <= span->until_ms) break;
+        span = heir;
+    }
+    return span == first ? name : span->name.name;
+}
+
+static bool ends_name(struct evd_text rest) {
+    return rest.size_bytes == 0 || rest.bytes[0] == ',' || rest.bytes[0] == ':' ||
+           evd_text_starts_with(rest, EVD_TEXT(" at "));
+}
+
+struct evd_text evd_outcome_title(struct evd_naming naming, struct evd_text title, struct evd_arena *arena) {
+    for (size_t size = title.size_bytes; naming.history->has_renames && size > 0; size--) {
+        const struct evd_text start = {title.bytes, size}, rest = {title.bytes + size, title.size_bytes - size};
+        if (!ends_name(rest) || holder_of(naming, evd_term_of(start, arena).key) == NULL) continue;
+        return evd_names_join(evd_outcome_name(naming, start, arena), "", rest, arena);
+    }
+    return title;
+}
+
+int64_t evd_outcome_asked_since(const struct evd_outcome_history *history, evd_uuid form, struct evd_term name) {
+    int64_t since = 0;
+    if (history->newest == NULL) return 0;
+    for (const struct evd_outcome_span *span = evd_uuid_map_get(&history->by_name, name.key); span != NULL;
+         span = span->namesake)
+        if (span->next == NULL && evd_uuid_equal(span->form, form) && (since == 0 || span->first_seq < since))
+            since = span->first_seq;
+    return since;
+}
+
+/* The plan. */
+
+typedef struct evd_text renamer(struct evd_naming naming, struct evd_text text, struct evd_arena *arena);
+
+static struct evd_texts all_renamed(renamer *rename_one, struct evd_naming naming, struct evd_texts texts,
+                                    struct evd_arena *arena) {
+    if (texts.count == 0) return texts;
+    const struct evd_texts renamed = {EVD_NEW_ARRAY(arena, struct evd_text, texts.count), texts.count};
+    for (size_t i = 0; i < texts.count; i++)
+        renamed.items[i] = rename_one(naming, texts.items[i], arena);
+    return renamed;
+}
+
+#define COPY_LIST(arena, list)                                                                                         \
+    do {                                                                                                               \
+        if ((list).count > 0)                                                                                          \
+            (list).items = evd_arena_copy((arena), (list).items, (list).count * sizeof *(list).items);                 \
+    } while (0)
+
+static struct evd_analysis_definition *definition_renamed(const struct evd_analysis_definition *stored,
+                                                          struct evd_naming naming, struct evd_arena *arena) {
+    struct evd_analysis_definition *to = evd_arena_copy(arena, stored, sizeof *stored);
+    to->name = evd_text_cut(evd_outcome_title(naming, to->name, arena), EVD_LIMIT_NAME_BYTES);
+    to->outcomes = all_renamed(evd_outcome_name, naming, to->outcomes, arena);
+    to->bias_results = all_renamed(evd_outcome_title, naming, to->bias_results, arena);
+    COPY_LIST(arena, to->choices);
+    for (size_t i = 0; i < to->choices.count; i++)
+        to->choices.items[i].results = all_renamed(evd_outcome_title, naming, to->choices.items[i].results, arena);
+    if (to->subgroups_within.value != EVD_WITHIN_OUTCOME) return to;
+    COPY_LIST(arena, to->subgroups);
+    for (size_t i = 0; i < to->subgroups.count; i++) {
+        struct evd_listed_subgroup *each = &to->subgroups.items[i];
+        each->name = evd_outcome_name(naming, each->name, arena);
+        each->includes = all_renamed(evd_outcome_name, naming, each->includes, arena);
+    }
+    return to;
+}
+
+const struct evd_analysis_plan *evd_plan_renamed(const struct evd_analysis_plan *plan,
+                                                 const struct evd_outcome_history *history, int64_t read_ms,
+                                                 struct evd_arena *arena) {
+    if (!history->has_renames) return plan;
+    struct evd_analysis_plan *to = evd_arena_copy(arena, plan, sizeof *plan);
+    struct evd_naming naming = {.history = history, .read_ms = read_ms};
+    COPY_LIST(arena, to->analyses);
+    for (size_t i = 0; i < to->analyses.count; i++) {
+        struct evd_analysis *each = &to->analyses.items[i];
+        naming.form = each->definition->form;
+        naming.written_ms = each->at;
+        each->definition = definition_renamed(each->definition, naming, arena);
+    }
+    if (plan->outcome_sorting == NULL) return to;
+    naming.form = evd_uuid_nil();
+    naming.written_ms = evd_outcomes_sorted_ms(plan);
+    to->outcome_sorting = evd_arena_copy(arena, plan->outcome_sorting, sizeof *plan->outcome_sorting);
+    COPY_LIST(arena, to->outcome_sorting->outcomes);
+    for (size_t i = 0; i < to->outcome_sorting->outcomes.count; i++) {
+        struct evd_name_assignment *each = &to->outcome_sorting->outcomes.items[i];
+        each->name = evd_outcome_name(naming, each->name, arena);
+        each->sorted_as = evd_outcome_name(naming, each->sorted_as, arena);
+    }
+    return to;
+}

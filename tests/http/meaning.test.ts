@@ -1,0 +1,221 @@
+// What an outcome or an arm means comes from the team's records, and survives a change of its name.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { pooled, proposed } from './support/analyses.js';
+import type { Schemas } from './support/caller.js';
+import { Daemon } from './support/daemon.js';
+import { approve } from './support/gold.js';
+import { judgement, seen, summaryOf } from './support/grade.js';
+import { counts, hazardRatio, Meanings, sidesOf, type Listed, type Study } from './support/meaning.js';
+import { verified } from './support/upgrade.js';
+
+let daemon: Daemon;
+before(async () => {
+  daemon = await Daemon.start();
+});
+after(() => daemon.done());
+
+const ARMS = ['Drug', 'Placebo'];
+const DEATH = { name: 'death', is: 'unwanted' } as const;
+const death: Listed = { id: 'a', label: 'Death', outcome: { type: 'events', event: DEATH } };
+const cure: Listed = { id: 'b', label: 'Cure', outcome: { type: 'events', event: { name: 'cure', is: 'wanted' } } };
+const named = (outcome: Listed, label: string) => ({ ...outcome, label });
+const trial = (...tables: Study['tables']): Study => ({ arms: ARMS, tables });
+
+const numbersOf = ({ pooled, rows, better }: Schemas['AnalysisResult']) => ({
+  pooled,
+  better,
+  rows: rows.map(({ studyId, estimate, riskOfBias }) => [studyId, estimate, riskOfBias]),
+});
+const reasonsOf = ({ studies }: Schemas['AnalysisResult']) => studies.map(({ reason }) => reason ?? 'pooled');
+
+test('a hazard ratio favours nobody until its event is stated, and then longer survival is a benefit', async () => {
+  const survival: Listed = { id: 'os', label: 'Overall survival', outcome: { type: 'estimate', direction: 'higher' } };
+  const made = await Meanings.of(daemon, [survival], [trial(hazardRatio({ listed: 'os' }, 0.74))]);
+  const { review } = made;
+  await made.sortArms(['Drug'], ['Placebo']);
+  const id = await made.analyse('Overall survival', 'HR', { better: 'higher' });
+  const asked = await pooled(review, id);
+  assert.deepEqual([asked.unconfirmed, asked.better, asked.pooled!.estimate], [true, undefined, '0.74']);
+  assert.doesNotMatch(asked.forestSvg, /Favours/);
+  assert.match(asked.forestSvg, /Which side is better has not been confirmed/);
+  assert.deepEqual(await made.findings('unclearDirection'), [
+    'unclearDirection: Overall survival at 1 year: State which event it counts, and whether that event is wanted.',
+  ]);
+  const risks = [{ per1000: '500', source: 'A registry' }];
+  const rows = [{ id: 'r', outcome: 'Overall survival', followUp: '5 years', analysisId: id, eventFree: true, risks }];
+  const table = await made.post('grade-tables', { definition: { interventionId: 'i0', comparatorId: 'i1', rows } });
+  const row = async () => (await summaryOf(review)).tables[0]!.rows[0]!;
+  const rate = async () =>
+    made.post(`grade-tables/${table.id}/rate`, {
+      ...seen(await row()),
+      judgement: { ...judgement({ imprecision: [1, 'One trial'] }), size: 'moderate' },
+    });
+  await rate();
+  assert.doesNotMatch((await row()).statement!, /harm|benefi|improve|worse/);
+
+  await made.list([{ ...survival, outcome: { ...survival.outcome, event: DEATH } }]);
+  const answered = await pooled(review, id);
+  assert.deepEqual([answered.unconfirmed, answered.better, answered.event], [undefined, 'lower', 'death']);
+  assert.deepEqual(sidesOf(answered), ['Favours Drug', 'Favours Placebo']);
+  assert.deepEqual(numbersOf(answered).rows, numbersOf(asked).rows);
+  assert.deepEqual(await made.findings('unclearDirection', 'analysis'), []);
+  assert.equal((await row()).state, 'outdated', 'it was rated beside the opposite direction');
+  await rate();
+  assert.match((await row()).cells[5]!.lines[0]!, /^99 more per 1,000/);
+  assert.match((await row()).statement!, /^Drug probably (improves|reduces|has a beneficial)/);
+});
+
+test('the analysis holds the event of an outcome that is not listed, and a client that omits it keeps it', async () => {
+  const typed = { outcome: 'Time to recovery', direction: 'lower' };
+  const made = await Meanings.of(daemon, [death], [trial(hazardRatio(typed, 1.5))]);
+  await made.sortArms(['Drug'], ['Placebo']);
+  const id = await made.analyse('Time to recovery', 'HR', { event: { name: 'recovery', is: 'wanted' } });
+  const { analysis, better, rows } = await pooled(made.review, id);
+  assert.deepEqual([better, rows.length], ['higher', 1]);
+  const definition = { ...analysis.definition, event: undefined, hartungKnapp: true };
+  await made.post(`analyses/${id}`, { baseVersion: 1, definition });
+  assert.equal((await pooled(made.review, id)).better, 'higher');
+  await made.post(`analyses/${id}`, { baseVersion: 2, definition, resetsOmitted: true });
+  assert.equal((await pooled(made.review, id)).unconfirmed, true);
+});
+
+test('two outcomes with one kind of event are pooled, and wanted events never join unwanted ones', async () => {
+  const outcomes: Listed[] = [
+    { id: 'os', label: 'Survival', outcome: { type: 'estimate', direction: 'higher', event: DEATH } },
+    { id: 'm', label: 'Mortality', outcome: { type: 'estimate', direction: 'lower', event: DEATH } },
+    { id: 'r', label: 'Recovery', outcome: { type: 'estimate', direction: 'higher', event: { is: 'wanted' } } },
+  ];
+  const made = await Meanings.of(
+    daemon,
+    outcomes,
+    outcomes.map(({ id }) => trial(hazardRatio({ listed: id }, 0.8))),
+  );
+  await made.sortArms(['Drug'], ['Placebo']);
+  const id = await made.analyse('Survival', 'HR', { outcomes: outcomes.map(({ label }) => label) });
+  const result = await pooled(made.review, id);
+  assert.deepEqual([reasonsOf(result), result.better], [['pooled', 'pooled', 'otherDirection'], 'lower']);
+});
+
+test('nothing moves when outcomes are renamed, even if they swap their names', async () => {
+  const judged = (assessed: string, biasOverall: string) => ({ assessed, biasOverall });
+  const more = { assessed: { instances: [judged('Death at 1 year', 'High'), judged('Cure', 'Low')] } };
+  const twice = [counts({ listed: 'a' }, 12, 30), counts({ listed: 'a', scale: 'Per protocol' }, 9, 28)];
+  const made = await Meanings.of(
+    daemon,
+    [death, cure],
+    [
+      { ...trial(counts({ listed: 'a' }, 20, 30), counts({ listed: 'b' }, 60, 40)), more },
+      trial(counts({ outcome: 'Fatalities' }, 10, 25)),
+      trial(...twice),
+    ],
+  );
+  const { review } = made;
+  await made.sortArms(['Drug'], ['Placebo']);
+  const outcomes = [{ name: 'Fatalities', sortedAs: 'Death' }];
+  await made.post('outcome-sorting', { outcomeSorting: { version: 0, outcomes, times: [] } });
+  const choices = [{ studyId: review.studies[2], results: ['Death, 1 year, events'] }];
+  const ids = [await made.analyse('Death', 'RR', { choices }), await made.analyse('Cure', 'RR')];
+  const numbers = async (query = '') => Promise.all(ids.map(async (id) => numbersOf(await pooled(review, id, query))));
+  const before = await numbers();
+  assert.deepEqual(
+    before.map(({ rows, better }) => [rows.length, rows[0]![2], better]),
+    [
+      [3, 'High', 'lower'],
+      [1, 'Low', 'higher'],
+    ],
+  );
+  // Its manuscript has two studies without any judged result.
+  const version = await made.post('versions', { name: 'First' });
+
+  await made.list([named(death, 'Mortality'), cure]);
+  assert.deepEqual(await numbers(), before);
+  await made.list([named(death, 'Cure'), named(cure, 'Death')]);
+  assert.deepEqual(await numbers(), before);
+  assert.deepEqual((await proposed(review)).proposals, []);
+  assert.deepEqual(await made.findings('analysis', 'mixedComparison'), []);
+  const changes: Schemas['ReviewChanges'] = await made.get(`versions/${version.id}/changes`);
+  assert.deepEqual(
+    changes.analyses.map(({ status }) => status),
+    ['unchanged', 'unchanged'],
+  );
+
+  const { items, outcomeSorting }: Schemas['AnalysisList'] = await made.get('analyses');
+  assert.deepEqual(
+    items.map(({ definition }) => [definition.name, ...definition.outcomes]),
+    [
+      ['Cure at 1 year', 'Cure'],
+      ['Death at 1 year', 'Death'],
+    ],
+  );
+  for (const { id, definition } of items) await made.post(`analyses/${id}`, { baseVersion: 1, definition });
+  assert.deepEqual(await numbers(), before);
+  await made.post('outcome-sorting', { outcomeSorting });
+  assert.deepEqual(await numbers(), before);
+  assert.equal((await pooled(review, ids[0]!, `?asOf=${version.stamp}`)).title, 'Death at 1 year');
+  const { amendments }: Schemas['Protocol'] = await made.get('protocol');
+  assert.deepEqual(
+    amendments.filter(({ kind }) => kind === 'analysis'),
+    [],
+  );
+  await verified(review);
+});
+
+test('an arm keeps its intervention when a reviewer or the lead corrects its name', async () => {
+  const made = await Meanings.of(
+    daemon,
+    [death],
+    [
+      trial(counts({ listed: 'a' }, 20, 30)),
+      { arms: ['Drug', 'Other', 'Placebo'], tables: [counts({ listed: 'a' }, 10, 50, 25)] },
+      trial(counts({ listed: 'a' }, 15, 30)),
+    ],
+  );
+  const { review } = made;
+  await made.sortArms(['Drug'], ['Placebo'], ['Other']);
+  const id = await made.analyse('Death', 'RR');
+  const before = numbersOf(await pooled(review, id));
+  await made.renameArms(0, { Drug: 'Drug 10 mg' });
+  await made.renameArms(1, { Drug: 'Zeta', Other: 'Drug 10 mg', Placebo: 'Dummy' });
+  await made.renameArms(1, { Zeta: 'Eta' });
+  await made.renameFinalArm(2, 'Placebo', 'Sugar');
+  const result = await pooled(review, id);
+  assert.deepEqual(numbersOf(result), before);
+  assert.equal(result.studies[0]!.explanation, 'The arm “Drug 10 mg” is sorted by its former name, “Drug”.');
+  assert.deepEqual(await made.findings('analysis'), []);
+
+  const { sorting, arms } = await proposed(review);
+  assert.deepEqual(
+    arms.filter((arm) => arm.new),
+    [],
+  );
+  await made.post('interventions', { sorting });
+  assert.deepEqual(numbersOf(await pooled(review, id)), before);
+});
+
+test('only a study of the comparison, whose reviewers were asked for the outcome, lacks it', async () => {
+  const died = counts({ listed: 'a' }, 20, 30);
+  const made = await Meanings.of(daemon, [death], [trial(died)]);
+  await made.add([trial(died)], false);
+  await made.list([death, cure]);
+  await approve(made.review);
+  await made.add([
+    trial(died, counts({ listed: 'b' }, 60, 40)),
+    trial(died),
+    { arms: ['Other', 'Placebo'], tables: [died] },
+    { arms: ['Unknown', 'Placebo'], tables: [died] },
+  ]);
+  await made.sortArms(['Drug'], ['Placebo'], ['Other']);
+  const result = await pooled(made.review, await made.analyse('Cure', 'RR'));
+  assert.deepEqual(reasonsOf(result), [
+    'notSought',
+    'notSought',
+    'pooled',
+    'notReported',
+    'otherComparison',
+    'unsortedArm',
+  ]);
+  const paper = (await made.review.admin.get(`${made.review.path}/exports/manuscript.md`)).text;
+  assert.match(paper, /Cure at 1 year *\| *1 *\| *1 *\| *1 *\|/);
+  assert.match(paper, /Nor are those in which the outcome was not sought/);
+});

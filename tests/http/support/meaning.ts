@@ -1,0 +1,159 @@
+// Reviews with listed outcomes of every kind, whose names and meanings a test chooses.
+import { randomUUID } from 'node:crypto';
+import { proposed } from './analyses.js';
+import type { Caller, Schemas } from './caller.js';
+import type { Daemon } from './daemon.js';
+import { approve, start, taskPath } from './gold.js';
+import { ask, choice, QUESTIONS } from './outcome-form.js';
+import { republish } from './publishing.js';
+import { complete, type Tree } from './results.js';
+import { Review } from './review.js';
+import { body } from './screening.js';
+
+export type Listed = { id: string; label: string; outcome: Schemas['ListedOutcome'] };
+/** An outcome's own answers, and a row for each arm or one estimate. */
+export type Table = { outcome: Tree; rows: Tree[] };
+/** The last arm is the control. An estimate compares the first arm with the last, unless it is `inverted`. */
+export type Study = { id?: string; arms: string[]; tables: Table[]; more?: Tree };
+
+const JUDGED = [
+  { id: 'assessed', label: 'Results assessed', kind: 'unit' },
+  choice('biasOverall', 'assessed', 'Low', 'High'),
+];
+
+export const questionsOf = (outcomes: Listed[]) =>
+  [
+    ...QUESTIONS.filter(({ id }) => id !== 'biasOverall').map((question) => {
+      if (question.id === 'estimateType') return choice('estimateType', 'outcome', 'HR', 'RR', 'OR', 'MD');
+      return question.id === 'listed' ? { ...question, options: outcomes } : question;
+    }),
+    ask('eventCount', 'integer', 'result'),
+    ask('personTime', 'decimal', 'result'),
+    ...JUDGED,
+  ] as Schemas['QuestionInput'][];
+
+function treeOf({ arms: names, tables, more }: Study): Tree {
+  const arms = names.map((arm, at) => ({ $id: randomUUID(), arm, control: at === names.length - 1 }));
+  const rowOf = ({ inverted, ...row }: Tree, at: number) => {
+    const [first, last] = inverted ? [arms.at(-1)!, arms[0]!] : [arms[0]!, arms.at(-1)!];
+    const compared: Tree = row['estimate']
+      ? { treatmentArm: [first.$id], controlArm: [last.$id] }
+      : { resultArm: [arms[at]!.$id] };
+    return { result: 'Result', ...compared, ...row };
+  };
+  const instances = tables.map(({ outcome, rows }, at) => ({
+    outcome: `Table ${at + 1}`,
+    ...outcome,
+    time: { instances: [{ time: '1 year', result: { instances: rows.map(rowOf) } }] },
+  }));
+  return { design: 'parallel', arm: { instances: arms }, outcome: { instances }, ...more };
+}
+
+export const counts = (outcome: Tree, ...events: number[]): Table => ({
+  outcome,
+  rows: events.map((each) => ({ events: each, participants: 100 })),
+});
+
+export const hazardRatio = (outcome: Tree, estimate: number, more: Tree = {}): Table => ({
+  outcome: { estimateType: 'HR', ...outcome },
+  rows: [
+    { estimate: `${estimate}`, ciLower: (estimate / 1.2).toFixed(4), ciUpper: (estimate * 1.2).toFixed(4), ...more },
+  ],
+});
+
+export class Meanings {
+  private formVersion = 1;
+
+  private constructor(
+    readonly review: Review,
+    readonly reviewer: Caller,
+  ) {}
+
+  static async of(daemon: Daemon, outcomes: Listed[], studies: Study[]): Promise<Meanings> {
+    const review = await Review.create(daemon);
+    await review.addForm({ target: 1 }, questionsOf(outcomes));
+    const statements = { kind: 'intervention', subjects: 'people' };
+    await body(review.admin.post(`${review.path}/protocol`, { baseVersion: 0, statements }));
+    const made = new Meanings(review, await review.member('reviewer'));
+    await made.add(studies);
+    return made;
+  }
+
+  get = (path: string) => body(this.review.admin.get(`${this.review.path}/${path}`));
+  post = (path: string, request: object) => body(this.review.admin.post(`${this.review.path}/${path}`, request));
+
+  async add(studies: Study[], approves = true): Promise<void> {
+    const { review } = this;
+    for (const study of studies) {
+      await review.addStudies([{ customId: study.id ?? `S${review.studies.length}` }]);
+      await complete(review, this.reviewer, review.studies.at(-1)!, treeOf(study), this.formVersion);
+    }
+    if (approves) await approve(review);
+  }
+
+  /** Finished extractions keep counting. */
+  async list(outcomes: Listed[]): Promise<void> {
+    await republish(this.review, questionsOf(outcomes), { policy: { completed: 'keepCounted' } });
+    this.formVersion++;
+  }
+
+  /** Each group of names becomes an intervention, named like its first arm. Their ids are i0, i1 and so on. */
+  async sortArms(...groups: string[][]): Promise<void> {
+    const { version } = (await proposed(this.review)).sorting;
+    const interventions = groups.map((names, at) => ({ id: `i${at}`, name: names[0] }));
+    const arms = groups.flatMap((names, at) => names.map((arm) => ({ arm, interventionId: `i${at}` })));
+    await this.post('interventions', { sorting: { version, interventions, arms } });
+  }
+
+  async analyse(outcome: string, measure: string, more: object = {}): Promise<string> {
+    const { form } = this.review;
+    const compared = { interventionId: 'i0', comparatorId: 'i1', formId: form, biasFormId: form };
+    const definition = { name: `${outcome} at 1 year`, outcomes: [outcome], times: ['1 year'], measure };
+    return (await this.post('analyses', { definition: { ...compared, ...definition, ...more } })).id;
+  }
+
+  /** The reviewer corrects her form, and the lead takes her answers. */
+  async renameArms(study: number, names: Record<string, string>): Promise<void> {
+    const task = taskPath(this.review, this.review.studies[study]);
+    const session = await body(this.reviewer.get(`${task}/session`));
+    const answers = (session.answers as Schemas['GoldAnswer'][])
+      .filter(({ question, value }) => question === 'arm' && (value as string) in names)
+      .map(({ question, path, revision, value }) => ({
+        question,
+        path,
+        baseRevision: revision,
+        value: names[value as string],
+      }));
+    const bases = { stage: this.review.stage, formVersion: this.formVersion, baseVersion: session.versionId };
+    await body(this.reviewer.post(`${task}/session/complete`, { ...bases, draft: null, answers }));
+    await this.publish(study, () => []);
+  }
+
+  /** The lead corrects the final answers. */
+  async renameFinalArm(study: number, from: string, to: string): Promise<void> {
+    await this.publish(study, (rows) =>
+      rows
+        .filter(({ question, values }) => question === 'arm' && values[0]!.value === from)
+        .map(({ question, path }) => ({ question, path, value: to, baseRevision: null })),
+    );
+  }
+
+  private async publish(study: number, choose: (rows: Schemas['ComparisonView']['rows']) => object[]) {
+    const task = taskPath(this.review, this.review.studies[study]);
+    const { view, bases } = await start(this.review.admin, task);
+    const request = { ...bases, resolution: { answers: choose(view.rows) }, reason: 'As in the paper' };
+    await body(this.review.admin.post(`${task}/task/complete`, request));
+  }
+
+  /** As `kind: detail`. */
+  async findings(...kinds: string[]): Promise<string[]> {
+    const { findings }: Schemas['ReviewChecks'] = await this.get('checks');
+    return findings.filter(({ kind }) => kinds.includes(kind)).map(({ kind, detail }) => `${kind}: ${detail}`);
+  }
+}
+
+/** The labels under a forest plot's axis, left and right. */
+export const sidesOf = ({ forestSvg }: Schemas['AnalysisResult']): string[] =>
+  [...forestSvg.matchAll(/>([^<]*(?:Favours|Lower|Higher)[^<]*)</g)].map(([, text]) =>
+    text!.replace(/[\u200e←→]/g, '').trim(),
+  );
