@@ -62,10 +62,13 @@ for (const [name, expected] of Object.entries(PROPOSED))
     while (results.length < expected.length) results.push(await pooled(review, await confirm(review)));
     assert.deepEqual(results.map(summary).sort(), expected);
     assert.deepEqual((await proposed(review)).proposals, []);
-    const doubtful = results.filter(({ studies }) => studies.some((study) => study.needsAttention));
+    const doubtful = [
+      ...results.filter(({ unconfirmed }) => unconfirmed),
+      ...results.filter(({ studies }) => studies.some((study) => study.needsAttention)),
+    ];
     assert.deepEqual(
-      (await findings(review)).map((finding) => finding.analysisId),
-      doubtful.map(({ analysis }) => analysis.id),
+      (await findings(review)).map((finding) => finding.analysisId).sort(),
+      doubtful.map(({ analysis }) => analysis.id).sort(),
     );
   });
 
@@ -239,7 +242,7 @@ test('prisma.csv counts the pooled studies, and has no 0 for a number that nobod
 test('a new name waits until it is sorted, and an earlier time keeps its definition and plot', async () => {
   const review = await extracted([means({ Drug: 30, Placebo: 40 })]),
     { admin, path } = review;
-  const id = await confirm(review),
+  const id = await confirm(review, { better: 'lower' }),
     asOf = `?asOf=${(await archive(review)).manifest.cut.asOf}`,
     first = await pooled(review, id);
   await add(review, [means({ 'Drug 5 mg': 20, Placebo: 40 })]);

@@ -140,7 +140,7 @@ static void run_analyses(struct run *run) {
     step(run, &evd_command_create_analysis, 0, 8, json_of("{" ANALYSIS "}", quote(run->ids.form).text));
     run->ids.analysis = imports_id(&run->last, "id");
     step(run, &evd_command_update_analysis, 0, 8, json_of("{'baseVersion':1," ANALYSIS "}", quote(run->ids.form).text));
-    step(run, &evd_command_list_analyses, 0, 3, NULL);
+    step(run, &evd_command_list_analyses, 0, 4, NULL);
     run_grade(run);
     step(run, &evd_command_delete_analysis, 0, 7, json_of("{'baseVersion':2}"));
     run->ids.analysis = evd_uuid_nil();
