@@ -31820,6 +31820,173 @@ paths:
         - StoreUnavailable
         - StoreCorrupt
         - OutOfMemory
+  /v1/projects/{project}/results-not-pooled:
+    get:
+      operationId: listResultsNotPooled
+      tags:
+        - Analyses
+      summary: List the results that are in no analysis
+      description: |-
+        Returns every final result of an included study that no analysis has in its rows, as it was entered, with the reason.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ResultsNotPooled"
+              example:
+                results:
+                  - studyId: 6f5e4d3c-2b1a-8f0e-9d8c-7b6a59483726
+                    label: Lee 2020
+                    formId: 7a6b5c4d-3e2f-4a1b-8c9d-0e1f2a3b4c5d
+                    outcome: Stroke
+                    type: estimate
+                    result: "Exposed v Unexposed: HR 1.02 (95% CI 0.95 to 1.10)"
+                    n: 48000
+                    adjustedFor: age, sex
+                    reason: otherMeasure
+                    explanation: Does not give the odds ratio that is pooled.
+                unreadStudies: 0
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/GetVersionContentConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListResultsNotPooled
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/exports/not-pooled.csv:
+    get:
+      operationId: exportNotPooled
+      tags:
+        - Analyses
+      summary: Export the results that are in no analysis
+      description: |-
+        The list of ListResultsNotPooled as CSV. It is refused if that list is incomplete.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Spreadsheet"
+        - name: bom
+          in: query
+          description: Start the file with a byte order mark, which Excel needs to recognise UTF-8.
+          schema:
+            type: boolean
+            default: false
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
+          content:
+            text/csv:
+              schema:
+                type: string
+              example: study,design,outcome,time,subgroup,unit,change,type,result,n,adjusted_for,reason,explanation,study_id
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/GetVersionContentConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportNotPooled
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
   /v1/projects/{project}/analyses/{analysis}/result:
     get:
       operationId: getAnalysisResult
@@ -51338,6 +51505,113 @@ components:
         - damagedLog
         - detected
         - declared
+    ResultNotPooled:
+      type: object
+      description: A final result that is in no analysis. Arms that are left out for the same reason are one entry.
+      required:
+        - studyId
+        - label
+        - formId
+        - outcome
+        - type
+        - result
+        - reason
+        - explanation
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: Its study.
+        label:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The study's label.
+        formId:
+          type: string
+          format: uuid
+          description: The form in which it was entered.
+        design:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The id of the study's design, such as `cohort`.
+        outcome:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The review's name for its outcome.
+        time:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its time point, as it was entered.
+        subgroup:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its experiment or subgroup.
+        unit:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its unit or scale.
+        change:
+          type: boolean
+          description: It is a change from baseline.
+        type:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: As in `effects.csv`.
+        result:
+          type: string
+          maxLength: 67108864
+          x-max-bytes: 67108864
+          description: Its arms and numbers as they were entered.
+        n:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The number of participants. Absent unless each of its arms has one.
+        adjustedFor:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: An estimate's covariates.
+        reason:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: "`noAnalysis`, `notChosen`, or a reason that an analysis gives for a study. Later releases may add reasons."
+        explanation:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The reason as a sentence.
+        analysisId:
+          type: string
+          format: uuid
+          description: The analysis that it comes closest to fitting, which gave the reason.
+    ResultsNotPooled:
+      type: object
+      description: The results that are in no analysis.
+      required:
+        - results
+        - unreadStudies
+      properties:
+        results:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/ResultNotPooled"
+          description: By outcome, and then by study.
+        unreadStudies:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies whose results are missing here, because the review has more than 100,000 results or 16 MiB of their
+            text.
     RetractGoldRequest:
       type: object
       description: Retracts gold.

@@ -318,6 +318,19 @@ const struct evd_ctl_verb evd_ctl_verb_export_characteristics = {
     .run = characteristics,
 };
 
+static enum evd_ctl_exit not_pooled(struct evd_ctl *ctl) {
+    return stream_csv(ctl, EVD_CTL_PATH_NOT_POOLED_CSV);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_export_not_pooled = {
+    .name = "export not-pooled",
+    .operands = "",
+    .takes = EXPORTING,
+    .needs = EVD_CTL_TAKES(PROJECT),
+    .summary = "Export the results that are in no analysis, with reasons.",
+    .run = not_pooled,
+};
+
 static enum evd_ctl_exit methods(struct evd_ctl *ctl) {
     return stream_text(ctl, EVD_CTL_PATH_METHODS);
 }

@@ -1,6 +1,7 @@
 /* The export routes. Each differs only in its source, content type and parameters. */
 #include "export/analyses/analyses.h"
 #include "export/analyses/grade.h"
+#include "export/analyses/not_pooled.h"
 #include "export/answers/export.h"
 #include "export/manuscript/manuscript.h"
 #include "export/manuscript/reader_page.h"
@@ -101,6 +102,9 @@ EXPORT(manuscript_markdown, "ExportManuscriptMarkdown", "exports/manuscript.md",
 
 EXPORT(analysis_proposals, "ProposeAnalyses", "analysis-proposals", analysis_proposals,
        .query = EVD_QUERY(&evd_parameter_as_of), .answer = &evd_type_analysis_proposals);
+EXPORT(not_pooled, "ListResultsNotPooled", "results-not-pooled", not_pooled, .query = EVD_QUERY(&evd_parameter_as_of),
+       .answer = &evd_type_results_not_pooled);
+EXPORT(not_pooled_csv, "ExportNotPooled", "exports/not-pooled.csv", not_pooled_csv, CSV(&evd_parameter_as_of));
 EXPORT(analysis_result, "GetAnalysisResult", "analyses/{analysis}/result", analysis_result,
        .query = EVD_QUERY(&evd_parameter_as_of), .answer = &evd_type_analysis_result);
 EXPORT(analysis_forest, "ExportAnalysisForest", ANALYSIS("forest.svg"), analysis_forest, SVG(&evd_parameter_as_of));

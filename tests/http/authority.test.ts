@@ -102,6 +102,7 @@ const rights: [Role[], string[]][] = [
   [['admin', 'reconciler'], [
     'listAnalyses', 'createAnalysis', 'updateAnalysis', 'deleteAnalysis', 'sortArms', 'sortOutcomes', 'proposeAnalyses', 'getAnalysisResult',
     'exportAnalysisForest', 'exportAnalysisFunnel', 'exportAnalysisBubble', 'exportAnalysisRows', 'exportAnalysisMethods', 'exportAnalysisMetafor',
+    'listResultsNotPooled', 'exportNotPooled',
   ]],
   [['admin', 'reconciler'], ['listGradeTables', 'createGradeTable', 'updateGradeTable', 'deleteGradeTable', 'rateCertainty', 'confirmRating', 'withdrawRating', 'getSummaryOfFindings']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getProtocol']],

@@ -61,6 +61,19 @@ operations:
     summary: Propose analyses from the final answers
     description: Lists the arms, outcomes, times and units that the studies report, and suggests how to combine them. It stores nothing.
     response: {proposals: [{definition: *definition, studyCount: 4, times: [{name: 6 weeks, studyCount: 4}], units: [{name: mm, studyCount: 4}]}], sorting: *sorting, arms: [], forms: [], outcomeSorting: *outcomeSorting, outcomes: [], times: []}
+  ListResultsNotPooled:
+    tag: Analyses
+    summary: List the results that are in no analysis
+    description: Returns every final result of an included study that no analysis has in its rows, as it was entered, with the reason.
+    response:
+      results:
+        - {studyId: 6f5e4d3c-2b1a-8f0e-9d8c-7b6a59483726, label: Lee 2020, formId: 7a6b5c4d-3e2f-4a1b-8c9d-0e1f2a3b4c5d, outcome: Stroke, type: estimate, result: "Exposed v Unexposed: HR 1.02 (95% CI 0.95 to 1.10)", "n": 48000, adjustedFor: "age, sex", reason: otherMeasure, explanation: Does not give the odds ratio that is pooled.}
+      unreadStudies: 0
+  ExportNotPooled:
+    tag: Analyses
+    summary: Export the results that are in no analysis
+    description: The list of ListResultsNotPooled as CSV. It is refused if that list is incomplete.
+    response: "study,design,outcome,time,subgroup,unit,change,type,result,n,adjusted_for,reason,explanation,study_id\r\n"
   GetAnalysisResult:
     tag: Analyses
     summary: Pool an analysis
@@ -315,6 +328,30 @@ types:
       needsAttention: Nobody chose to leave the study or a part of it out, so the checks list it.
       options: Results that describe the same participants, for `choices`.
       obstacles: The first few additions that would bring the study, or more of it, into the analysis.
+  result_not_pooled:
+    description: A final result that is in no analysis. Arms that are left out for the same reason are one entry.
+    members:
+      studyId: Its study.
+      label: The study's label.
+      formId: The form in which it was entered.
+      design: The id of the study's design, such as `cohort`.
+      outcome: The review's name for its outcome.
+      time: Its time point, as it was entered.
+      subgroup: Its experiment or subgroup.
+      unit: Its unit or scale.
+      change: It is a change from baseline.
+      type: As in `effects.csv`.
+      result: Its arms and numbers as they were entered.
+      "n": The number of participants. Absent unless each of its arms has one.
+      adjustedFor: An estimate's covariates.
+      reason: "`noAnalysis`, `notChosen`, or a reason that an analysis gives for a study. Later releases may add reasons."
+      explanation: The reason as a sentence.
+      analysisId: The analysis that it comes closest to fitting, which gave the reason.
+  results_not_pooled:
+    description: The results that are in no analysis.
+    members:
+      results: By outcome, and then by study.
+      unreadStudies: Studies whose results are missing here, because the review has more than 100,000 results or 16 MiB of their text.
   analysis_obstacle:
     description: A name that the definition or the sorting lacks.
     members:

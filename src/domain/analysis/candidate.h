@@ -50,8 +50,12 @@ struct evd_candidate {
     bool spans_study;                    /* its participants may be any of the study's */
     evd_uuid study;
     struct evd_analysed_time time;
-    double rank;                  /* of its time; infinite unless that counts */
-    struct evd_text name, label;  /* what tells it from other experiments, and from all other candidates */
+    double rank;                 /* of its time; infinite unless that counts */
+    struct evd_text name, label; /* what tells it from other experiments, and from all other candidates */
+    struct evd_text label_end;   /* the part of an estimate's label that has its covariates or numbers */
+    evd_uuid subject;            /* equal for twins: see candidate_twins.c */
+    bool has_twin;
+    bool is_bare_twin;            /* neither it nor a twin states covariates */
     struct evd_term participants; /* empty for everybody */
     struct evd_text missing_arms; /* of the two interventions, that it has no numbers for */
     struct evd_obstacle obstacle;
@@ -80,6 +84,9 @@ struct evd_candidates evd_candidates_find(const struct evd_analysis_rules *rules
 /** Sets its name, its participants and its label, which must be empty. */
 void evd_candidate_describe(struct evd_candidate *candidate, struct evd_arena *arena);
 
+/** Adds an estimate's covariates to its label, and its numbers where a twin would otherwise have the same. */
+void evd_candidates_label_estimates(struct evd_candidates candidates, struct evd_arena *arena);
+
 /** Sets the data or the obstacle, and drops the members that cannot be used. */
 void evd_candidate_derive(struct evd_candidate *candidate, const struct evd_analysis_rules *rules);
 
@@ -95,7 +102,7 @@ void evd_candidates_note_unsorted_times(struct evd_candidates candidates, struct
 const struct evd_analysis_choice *evd_analysis_choice_of(const struct evd_analysis_definition *definition,
                                                          evd_uuid study);
 
-/** Is this its label, or the one that it had before an arm's name was corrected? */
+/** Is this its label, or the one that it had before an arm's name was corrected or its covariates were entered? */
 bool evd_candidate_has_label(const struct evd_candidate *candidate, struct evd_text label, struct evd_arena *scratch);
 
 /** Says which of its arms are sorted by a former name. */
@@ -138,6 +145,9 @@ bool evd_study_result_is_of_outcome(const struct evd_analysis_rules *rules, evd_
 
 /** Can it be pooled as this effect_measure? */
 bool evd_study_result_gives(const struct evd_study_result *result, int measure);
+
+/** Is it of a kind that the analysis pools? A ratio of means, for example, takes no reported difference. */
+bool evd_study_result_suits(const struct evd_study_result *result, const struct evd_analysis_rules *rules);
 
 /** "means", "reported HR", … */
 struct evd_text evd_study_result_kind(const struct evd_study_result *result, struct evd_arena *arena);

@@ -41,13 +41,21 @@ bool evd_study_result_gives(const struct evd_study_result *result, int measure) 
     return evd_effect_measure_is_from(measure, result->type);
 }
 
+bool evd_study_result_suits(const struct evd_study_result *result, const struct evd_analysis_rules *rules) {
+    return evd_study_result_gives(result, rules->definition->measure.value) &&
+           (rules->measure->is_estimate_type || result->type != EVD_RESULT_ESTIMATE);
+}
+
 static struct evd_obstacle check_kind(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
     const struct evd_study_result *result = candidate->first;
     const struct evd_analysis_definition *definition = rules->definition;
     if (result->reason == EVD_OMITTED_NO_ESTIMATE_TYPE) return unusable(result->reason);
-    if (!evd_study_result_gives(result, definition->measure.value) ||
-        (!rules->measure->is_estimate_type && result->type == EVD_RESULT_ESTIMATE))
+    if (!evd_study_result_suits(result, rules))
         return obstacle(EVD_UNPOOLED_OTHER_MEASURE, evd_study_result_kind(result, rules->arena));
+    /* Its authors chose the share of cases, and only an odds ratio does not depend on that. */
+    if (result->design == EVD_DESIGN_CASE_CONTROL && result->type == EVD_RESULT_DICHOTOMOUS &&
+        definition->measure.value != EVD_EFFECT_OR)
+        return plain(EVD_UNPOOLED_CASE_CONTROL);
     if (rules->measure->change_scores == EVD_CHANGES_APART &&
         (result->score == EVD_SCORE_CHANGE) != (definition->score.value == EVD_SCORE_CHANGE))
         return obstacle(EVD_UNPOOLED_OTHER_SCORE,

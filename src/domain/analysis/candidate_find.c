@@ -1,4 +1,5 @@
 #include "domain/analysis/candidate.h"
+#include "evidenced/records/keys.h"
 
 #include <assert.h>
 #include <math.h>
@@ -210,7 +211,9 @@ static void add_result(struct search *search, const struct evd_study_result *res
             other != NULL && (other->stratum != own->stratum || result->arm->list == EVD_UNNAMED_ARMS ||
                               result->arm->list != result->comparator->list);
     }
-    evd_uuid key = key_of(&wanted);
+    evd_uuid key = wanted.subject = key_of(&wanted);
+    if (result->type == EVD_RESULT_ESTIMATE && result->reason == EVD_NOT_OMITTED && !isinf(wanted.rank))
+        key = evd_made_id("estimate", key, evd_uuid_nil(), (uint64_t)(result - search->study->results));
     struct evd_candidate *candidate = evd_uuid_map_get(&search->by_key, key);
     if (candidate == NULL) {
         candidate = search->found.items[search->found.count++] = evd_arena_copy(rules->arena, &wanted, sizeof wanted);
@@ -333,6 +336,7 @@ struct evd_candidates evd_candidates_find(const struct evd_analysis_rules *rules
         if (candidate->obstacle.reason == EVD_POOLED) find_missing_arms(&search, candidate);
         kept.items[kept.count++] = candidate;
     }
+    evd_candidates_label_estimates(kept, rules->arena);
     if (kept.count == 0) kept.obstacle.reason = subgroups == NULL ? EVD_UNPOOLED_ONE_SIDE : EVD_UNPOOLED_NOT_REPORTED;
     return kept;
 }

@@ -88,12 +88,35 @@ const struct evd_analysis_choice *evd_analysis_choice_of(const struct evd_analys
     return NULL;
 }
 
+static bool is_chosen(const struct evd_candidate *candidate, const struct evd_analysis_choice *choice,
+                      struct evd_arena *arena) {
+    for (size_t i = 0; choice != NULL && i < choice->results.count; i++)
+        if (evd_candidate_has_label(candidate, choice->results.items[i], arena)) return true;
+    return false;
+}
+
 static void apply_choice(struct evd_candidates eligible, const struct evd_analysis_choice *choice,
                          struct evd_arena *arena) {
-    for (size_t at = 0; choice != NULL && at < choice->results.count; at++)
-        for (size_t i = 0; i < eligible.count; i++)
-            eligible.items[i]->is_selected |=
-                evd_candidate_has_label(eligible.items[i], choice->results.items[at], arena);
+    for (size_t i = 0; i < eligible.count; i++)
+        eligible.items[i]->is_selected |= is_chosen(eligible.items[i], choice, arena);
+}
+
+/*
+ * Up to release 0.6.0 twins were unusable, and another result of the study was pooled. It keeps its row until somebody
+ * chooses. Returns whether any twin waits.
+ */
+static bool defer_bare_twins(struct evd_candidates all, const struct evd_analysis_choice *choice,
+                             struct evd_arena *arena) {
+    bool has_other = false, is_deferred = false;
+    for (size_t i = 0; i < all.count; i++)
+        has_other |= all.items[i]->obstacle.reason == EVD_POOLED && !all.items[i]->is_bare_twin;
+    for (size_t i = 0; has_other && i < all.count; i++) {
+        struct evd_candidate *each = all.items[i];
+        if (!each->is_bare_twin || each->obstacle.reason != EVD_POOLED || is_chosen(each, choice, arena)) continue;
+        each->obstacle.reason = EVD_UNPOOLED_NEEDS_CHOICE;
+        is_deferred = true;
+    }
+    return is_deferred;
 }
 
 /* A named result of the same size may be another analysis of everybody, such as an adjusted one. */
@@ -249,10 +272,21 @@ static struct evd_obstacle unknown_change(const struct evd_candidate *candidate,
                                  .name_count = 1};
 }
 
+static void note_covariates(const struct evd_candidate *candidate, struct evd_analysis_study *study,
+                            struct evd_arena *arena) {
+    const struct evd_text covariates = candidate->first->adjusted_for;
+    if (covariates.size_bytes == 0) return;
+    evd_analysis_study_note(study,
+                            evd_text_print(arena, "Adjusted for: " EVD_TEXT_FMT "%s", EVD_TEXT_ARG(covariates),
+                                           covariates.bytes[covariates.size_bytes - 1] == '.' ? "" : "."),
+                            arena);
+}
+
 static void note_selected(const struct evd_candidate *candidate, struct evd_candidates all,
                           const struct evd_analysis_rules *rules, struct evd_analysis_study *study) {
     struct evd_arena *arena = rules->arena;
     evd_analysis_study_note(study, candidate->conversion_note, arena);
+    note_covariates(candidate, study, arena);
     note_controls(candidate, study, arena);
     evd_candidate_note_renamed_arms(candidate, rules, study);
     note_subgroups(candidate, all, study, arena);
@@ -282,15 +316,35 @@ void evd_candidates_note_unsorted_times(struct evd_candidates candidates, struct
     }
 }
 
+/* Offers the deferred twins beside what is pooled. Unless a choice has passed them over, they are a finding. */
+static void note_deferred(struct evd_candidates all, bool has_choice, struct evd_analysis_study *study,
+                          struct evd_arena *arena) {
+    struct evd_texts options = {.items = EVD_NEW_ARRAY(arena, struct evd_text, all.count)};
+    for (size_t i = 0; i < all.count; i++) {
+        const struct evd_candidate *each = all.items[i];
+        bool is_deferred = each->obstacle.reason == EVD_UNPOOLED_NEEDS_CHOICE, is_outranked = false;
+        for (size_t at = 0; at < all.count; at++)
+            is_outranked |= all.items[at]->is_selected && all.items[at]->rank < each->rank &&
+                            evd_candidates_overlap(all.items[at], each);
+        if (is_outranked || (!is_deferred && !each->is_selected)) continue;
+        options.items[options.count++] = each->label;
+        if (is_deferred && !(has_choice && is_covered(each, all, true)))
+            evd_analysis_study_warn(study, "Not used unless it is chosen:", each->label, arena);
+    }
+    if (options.count > 1) add_options(study, options, arena);
+}
+
 struct evd_obstacle evd_candidates_select(struct evd_candidates candidates, const struct evd_analysis_rules *rules,
                                           struct evd_analysis_study *study) {
     if (candidates.obstacle.reason != EVD_POOLED) return candidates.obstacle;
     assert(candidates.count > 0);
+    const struct evd_analysis_choice *choice = evd_analysis_choice_of(rules->definition, study->id);
     hold_back_substitutes(candidates, rules);
+    const bool has_deferred = defer_bare_twins(candidates, choice, rules->arena);
     const struct evd_candidates eligible = eligible_among(candidates, rules);
     if (eligible.count == 0) return nearest_obstacle(candidates);
     struct evd_texts options = {.items = EVD_NEW_ARRAY(rules->arena, struct evd_text, eligible.count)};
-    apply_choice(eligible, evd_analysis_choice_of(rules->definition, study->id), rules->arena);
+    apply_choice(eligible, choice, rules->arena);
     for (size_t i = 0; i < eligible.count; i++)
         select_everybody(eligible.items[i], eligible);
     bool is_settled = settle(eligible, &options);
@@ -303,9 +357,11 @@ struct evd_obstacle evd_candidates_select(struct evd_candidates candidates, cons
         const struct evd_candidate *each = candidates.items[i];
         if (each->is_selected)
             note_selected(each, candidates, rules, study);
-        else if (!is_covered(each, candidates, options.count > 0 && each->obstacle.reason == EVD_POOLED))
+        else if (each->obstacle.reason != EVD_UNPOOLED_NEEDS_CHOICE &&
+                 !is_covered(each, candidates, options.count > 0 && each->obstacle.reason == EVD_POOLED))
             note_unused(each, study, rules->arena);
     }
+    if (has_deferred) note_deferred(candidates, choice != NULL, study, rules->arena);
     evd_candidates_note_unsorted_times(candidates, study, rules->arena);
     return (struct evd_obstacle){0};
 }

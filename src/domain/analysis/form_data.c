@@ -4,6 +4,7 @@
 #include "domain/results/arm_results.h"
 #include "domain/results/reported.h"
 #include "evidenced/domain/analysis/sorted_names.h"
+#include "evidenced/domain/results/printed_result.h"
 #include "evidenced/domain/studies/chart.h"
 #include "evidenced/records/bson.h"
 
@@ -225,6 +226,14 @@ static enum evd_study_design design_of(struct evd_text id) {
     return evd_text_equal(id, EVD_TEXT("other")) ? EVD_DESIGN_OTHER : EVD_DESIGN_TRIAL;
 }
 
+static void describe_estimate(const struct copying *copying, const struct evd_result *from,
+                              struct evd_study_result *result) {
+    result->printed = evd_text_copy(copying->arena, evd_result_printed(from, copying->scratch));
+    result->adjusted_for = copy_name(copying, evd_result_reported(from, EVD_MEASURE_ADJUSTED_FOR)).name;
+    result->is_asked_in_arm =
+        from->subject.arm.size_bytes > 0 && from->reported->answers[EVD_MEASURE_TREATMENT] == NULL;
+}
+
 static struct evd_study_result copy_result(const struct copying *copying, const struct evd_found_result *found) {
     const struct evd_result *from = &found->result;
     const struct evd_text *values = from->reported->values;
@@ -256,6 +265,8 @@ static struct evd_study_result copy_result(const struct copying *copying, const 
         .spread = number_of(from->spread, scratch),
         .participants = number_of(values[EVD_MEASURE_PARTICIPANTS], scratch),
         .person_time = number_of(values[EVD_MEASURE_PERSON_TIME], scratch)};
+    result.order = found->order;
+    if (is_estimate) describe_estimate(copying, from, &result);
     if (is_estimate) find_compared_arms(copying, from, &result);
     if (copying->data->keeps_sources && result.reason == EVD_NOT_OMITTED) copy_numbers(copying, from, &result);
     return result;

@@ -21,11 +21,22 @@ static const struct evd_study_arm *named(const struct evd_study_arm *arm, size_t
     return copy;
 }
 
+static bool ends_with(struct evd_text text, struct evd_text end) {
+    return text.size_bytes > end.size_bytes &&
+           evd_text_equal((struct evd_text){text.bytes + text.size_bytes - end.size_bytes, end.size_bytes}, end);
+}
+
 bool evd_candidate_has_label(const struct evd_candidate *candidate, struct evd_text label, struct evd_arena *scratch) {
     const struct evd_study_result *first = candidate->first;
     const size_t arms = name_count(first->arm), comparators = name_count(first->comparator);
     bool has_label = evd_text_equal(candidate->label, label);
-    for (size_t i = 1; !has_label && i < arms * comparators * name_count(candidate->stratum); i++) {
+    if (has_label) return true;
+    if (ends_with(label, candidate->label_end))
+        label.size_bytes -= candidate->label_end.size_bytes;
+    else if (candidate->has_twin)
+        return false;
+    for (size_t i = candidate->label_end.size_bytes > 0 ? 0 : 1;
+         !has_label && i < arms * comparators * name_count(candidate->stratum); i++) {
         struct evd_arena_mark mark = evd_arena_mark(scratch);
         struct evd_study_arm copies[3];
         struct evd_study_result result = *first;

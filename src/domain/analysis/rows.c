@@ -105,11 +105,32 @@ static double stated_size_of(const struct source *source) {
     bool has_estimate = false;
     for (size_t i = 0; i < source->count; i++) {
         const double each = evd_candidate_size(source->items[i]);
-        if (!(each > 0) || source->items[i]->data.kind == EVD_META_PERSON_TIME) return 0;
+        if (!(each > 0) || source->items[i]->data.kind == EVD_META_PERSON_TIME ||
+            source->items[i]->first->is_asked_in_arm)
+            return 0;
         has_estimate |= source->items[i]->data.kind == EVD_META_ESTIMATE;
         size += each;
     }
     return has_estimate ? size : 0;
+}
+
+static size_t member_count_of(const struct source *source) {
+    size_t count = 0;
+    for (size_t i = 0; i < source->count; i++)
+        for (const struct evd_candidate_member *each = source->items[i]->members; each != NULL; each = each->next)
+            count++;
+    return count;
+}
+
+static void add_results(struct evd_pooled_row *detail, const struct source *source, struct evd_arena *arena) {
+    detail->results = EVD_NEW_ARRAY(arena, size_t, member_count_of(source));
+    for (size_t i = 0; i < source->count; i++) {
+        const struct evd_text covariates = source->items[i]->first->adjusted_for;
+        if (!evd_text_equal(covariates, detail->adjusted_for))
+            detail->adjusted_for = evd_names_join(detail->adjusted_for, "; ", covariates, arena);
+        for (const struct evd_candidate_member *each = source->items[i]->members; each != NULL; each = each->next)
+            detail->results[detail->result_count++] = each->result->order;
+    }
 }
 
 static struct evd_pooled_row detail_of(struct evd_analysis_rows *rows, const struct source *source) {
@@ -134,6 +155,7 @@ static struct evd_pooled_row detail_of(struct evd_analysis_rows *rows, const str
         if (is_new) detail.times.items[detail.times.count++] = *name;
     }
     detail.stated_size = stated_size_of(source);
+    add_results(&detail, source, arena);
     return detail;
 }
 
@@ -164,12 +186,8 @@ static struct evd_analysis_row view_of(const struct evd_meta_row *row, const str
                                     .is_new = source->study->new_since.size_bytes > 0,
                                     .is_change = row->data.is_change,
                                     .is_reversed = row->data.is_reversed};
-    size_t total = 0;
     if (row->judgements != NULL) view.risk = evd_text_from(evd_judgement_name(source->risk.overall));
-    for (size_t i = 0; i < source->count; i++)
-        for (const struct evd_candidate_member *each = source->items[i]->members; each != NULL; each = each->next)
-            total++;
-    view.sources.items = EVD_NEW_ARRAY(arena, struct evd_analysis_source, total);
+    view.sources.items = EVD_NEW_ARRAY(arena, struct evd_analysis_source, member_count_of(source));
     for (size_t i = 0; i < source->count; i++)
         for (const struct evd_candidate_member *each = source->items[i]->members; each != NULL; each = each->next) {
             const struct evd_study_result *result = each->result;

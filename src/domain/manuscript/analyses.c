@@ -3,6 +3,7 @@
 #include "evidenced/domain/imported/origin.h"
 #include "evidenced/domain/manuscript/grade/section.h"
 #include "evidenced/domain/manuscript/prose.h"
+#include "evidenced/domain/manuscript/results/not_pooled.h"
 #include "evidenced/domain/manuscript/results/plot_notes.h"
 #include "evidenced/domain/wording/lists.h"
 
@@ -266,6 +267,7 @@ static void add_analysis(const struct evd_written_analyses *analyses, size_t at,
         evd_builder_refer(builder, evd_builder_id(builder, "forest", analysis->id));
         evd_builder_print(builder, " gives each study's result. ");
     }
+    evd_not_pooled_write_reference(analysis->not_pooled, builder);
     if (analysis->open_findings > 0)
         evd_builder_gap_at(builder, EVD_PLACE_ANALYSES, analysis->id,
                            "The checks have %s on this analysis, so its result may change.",

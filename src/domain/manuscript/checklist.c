@@ -25,7 +25,7 @@ static const struct {
     {"Which records were included and excluded", {"flow", "excluded"}},
     {"What the included studies were like", {"characteristics"}},
     {"Each study's risk of bias", {"bias"}},
-    {"Each study's results", {"analyses"}},
+    {"Each study's results", {"analyses", "not-pooled"}},
     {"The combined results", {"analyses"}},
     {"Signs of missing results", {"reporting-bias"}},
     {"The certainty of each finding", {"certainty"}},

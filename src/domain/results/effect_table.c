@@ -97,7 +97,10 @@ static int compare_without_arm(const struct evd_found_result *a, const struct ev
     bool a_lacks = evd_result_needs_control(&a->result), b_lacks = evd_result_needs_control(&b->result);
     if (a_lacks || b_lacks) return b_lacks - a_lacks;
     int order = compare_subjects(a, b);
-    return order != 0 ? order : evd_text_compare(a->result.subject.arm, b->result.subject.arm);
+    if (order == 0) order = evd_text_compare(a->result.subject.arm, b->result.subject.arm);
+    return order != 0 ? order
+                      : evd_text_compare(evd_result_reported(&a->result, EVD_MEASURE_ADJUSTED_FOR),
+                                         evd_result_reported(&b->result, EVD_MEASURE_ADJUSTED_FOR));
 }
 
 /* Equal for the arms' results that could be paired. */
@@ -154,8 +157,12 @@ static void mark_reversed(const struct pairing *pairing, struct evd_found_result
 static void count_shared_estimates(struct evd_found_result *results, size_t count) {
     for (size_t first = 0, end = 0; first < count; first = end) {
         size_t usable = 0;
-        for (; end < count && compare_subjects(&results[first], &results[end]) == 0; end++)
-            usable += results[end].reason == EVD_NOT_OMITTED;
+        const struct evd_text *last_arm = NULL; /* its estimates with other covariates are the same comparison */
+        for (; end < count && compare_subjects(&results[first], &results[end]) == 0; end++) {
+            if (results[end].reason != EVD_NOT_OMITTED) continue;
+            usable += last_arm == NULL || !evd_text_equal(*last_arm, results[end].result.subject.arm);
+            last_arm = &results[end].result.subject.arm;
+        }
         for (size_t i = first; i < end; i++)
             if (results[i].result.type == EVD_RESULT_ESTIMATE) results[i].result.comparisons = usable;
     }
@@ -202,8 +209,10 @@ static void list_usable(struct evd_effect_table *table, const struct evd_found_r
     }
 }
 
-static void omit(struct evd_effect_table *table, enum evd_omission_reason reason, struct evd_result_subject subject) {
-    table->omissions[table->omission_count++] = (struct evd_omission){.reason = reason, .subject = subject};
+static struct evd_omission *omit(struct evd_effect_table *table, enum evd_omission_reason reason,
+                                 struct evd_result_subject subject) {
+    table->omissions[table->omission_count] = (struct evd_omission){.reason = reason, .subject = subject};
+    return &table->omissions[table->omission_count++];
 }
 
 struct evd_effect_table evd_effect_table_of(const struct evd_effect_form *form, const struct evd_elements *elements,
@@ -245,7 +254,9 @@ struct evd_effect_table evd_effect_table_without(const struct evd_effect_form *f
         bool is_a_control = results[i].is_sought && results[i].reason == EVD_NOT_OMITTED &&
                             role_of(&pairing, results[i].arm)->control == NULL &&
                             reasons[i] != EVD_OMITTED_SEVERAL_CONTROLS;
-        if (reasons[i] != EVD_NOT_OMITTED && !is_a_control) omit(&pairing.table, reasons[i], results[i].result.subject);
+        if (reasons[i] == EVD_NOT_OMITTED || is_a_control) continue;
+        omit(&pairing.table, reasons[i], results[i].result.subject)->is_estimate =
+            results[i].result.type == EVD_RESULT_ESTIMATE;
     }
     for (const struct evd_element *arm = elements->items; arm < elements->items + elements->count; arm++)
         if (evd_element_is_arm(arm) && !role_of(&pairing, arm)->has_results && !pairing.has_study_results)

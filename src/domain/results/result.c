@@ -180,7 +180,7 @@ static const struct {
     [EVD_RESULT_ESTIMATE] = {.name = "estimate",
                              .value = EVD_MEASURE_ESTIMATE,
                              .others = PRECISION | EVD_MEASURES(ESTIMATE_TYPE) | EVD_MEASURES(TREATMENT) |
-                                       EVD_MEASURES(COMPARATOR),
+                                       EVD_MEASURES(COMPARATOR) | EVD_MEASURES(ADJUSTED_FOR),
                              .check = check_estimate},
     [EVD_RESULT_PROPORTION] = {.name = "proportion",
                                .value = EVD_MEASURE_CASES,

@@ -222,7 +222,7 @@ void evd_paper_add_analyses(struct evd_paper *paper) {
         {evd_meta_write_csv, {.name = "rows.csv", .about = "The numbers, effect and weight of each row."}},
         {evd_meta_write_script, {.name = "metafor.R", .about = "Repeats this analysis with metafor."}},
     };
-    const struct evd_report_analyses *analyses = paper->report->analyses;
+    struct evd_report_analyses *analyses = paper->report->analyses;
     struct evd_arena *arena = evd_call_arena(paper->call);
     struct evd_outcome refusal = evd_review_data_refuse(&analyses->data, arena);
     if (refusal.code != EVD_OK)
@@ -232,6 +232,7 @@ void evd_paper_add_analyses(struct evd_paper *paper) {
         struct evd_arena_mark mark = evd_arena_mark(arena);
         const struct evd_pooling *pooling = pool(analyses, i, arena);
         const struct evd_meta_report report = evd_analysis_report(pooling, arena);
+        evd_final_results_account(&analyses->finals, i, pooling, analyses->plan, &analyses->data, arena);
         struct evd_text name = evd_paper_safe_name(evd_text_from(evd_meta_title(&report, arena)), arena);
         paper->folder =
             evd_text_print(paper->arena, "Analyses/%zu%s%s/", i + 1, name.size_bytes > 0 ? " " : "", name.bytes);

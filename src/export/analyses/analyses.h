@@ -2,6 +2,7 @@
 #ifndef EXPORT_ANALYSES_ANALYSES_H
 #define EXPORT_ANALYSES_ANALYSES_H
 
+#include "evidenced/domain/analysis/not_pooled.h"
 #include "evidenced/domain/analysis/pooling.h"
 #include "export/paper/paper.h"
 
@@ -9,7 +10,9 @@ struct evd_report_analyses {
     const struct evd_analysis_plan *plan; /* at the cut */
     const struct evd_analysis *items;     /* the one in the path, or else all */
     size_t count;
-    struct evd_review_data data; /* grows as the forms are visited */
+    struct evd_review_data data;                     /* grows as the forms are visited */
+    struct evd_final_results finals;                 /* likewise, with EVD_REPORT_FINAL_RESULTS */
+    const struct evd_results_not_pooled *not_pooled; /* see evd_report_not_pooled */
 };
 
 /** Sets report->analyses. Fetches. NotFound for the analysis in the path; StoreCorrupt. */

@@ -30,6 +30,8 @@ static struct evd_meta_row_detail detail_of(const struct evd_pooled_row *row, st
                                         .treated = {row->arms[0].items, row->arms[0].count},
                                         .controls = {row->arms[1].items, row->arms[1].count},
                                         .is_crossover = row->is_crossover,
+                                        .stated_size = row->stated_size,
+                                        .adjusted_for = row->adjusted_for,
                                         .year = row->year,
                                         .is_new = row->new_since.size_bytes > 0,
                                         .is_of_some_participants = row->participants.size_bytes > 0,

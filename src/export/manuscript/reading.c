@@ -10,6 +10,7 @@
 #include "evidenced/domain/manuscript/methods/methods.h"
 #include "evidenced/domain/manuscript/open_findings.h"
 #include "evidenced/domain/manuscript/prose.h"
+#include "evidenced/domain/manuscript/results/not_pooled.h"
 #include "evidenced/domain/manuscript/retractions.h"
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/versions/changes.h"
@@ -19,6 +20,7 @@
 #include "export/analyses/analyses.h"
 #include "export/analyses/analysis_report.h"
 #include "export/analyses/grade.h"
+#include "export/analyses/not_pooled.h"
 #include "export/report/parts.h"
 #include "export/versions/retractions.h"
 #include "export/versions/versions.h"
@@ -164,7 +166,7 @@ static int64_t count_open_findings(const struct evd_review_checks *checks, evd_u
 }
 
 static void pool_analyses(struct evd_manuscript_reading *reading) {
-    const struct evd_report_analyses *stored = reading->report->analyses;
+    struct evd_report_analyses *stored = reading->report->analyses;
     struct evd_arena *arena = reading->report->totals, *scratch = evd_call_arena(reading->call);
     size_t size_bytes = 0;
     reading->outcome = evd_review_data_refuse(&stored->data, reading->call->arena);
@@ -176,10 +178,13 @@ static void pool_analyses(struct evd_manuscript_reading *reading) {
         struct evd_written_analysis *written = &reading->analyses.items[reading->analyses.count++];
         *written = evd_written_analysis_of(&meta, &pooling->view, &evd_journal_renderer, arena, scratch);
         written->open_findings = count_open_findings(reading->checks, written->id);
+        evd_final_results_account(&stored->finals, i, pooling, stored->plan, &stored->data, scratch);
         size_bytes += written->size_bytes;
         if (size_bytes > EVD_MANUSCRIPT_BYTES) reading->outcome = too_long(reading->call);
         evd_arena_rewind(scratch, mark);
     }
+    for (size_t i = 0; i < reading->analyses.count; i++)
+        reading->analyses.items[i].not_pooled = evd_studies_not_pooled_in(&stored->finals, i);
     const struct evd_project_origin *origin = reading->report->methods.origin;
     reading->analyses.are_imported = origin != NULL && origin->kind.value != EVD_ORIGIN_SHEET;
     reading->analyses.retractions = &reading->retractions;
@@ -241,6 +246,7 @@ static void write_results(const struct evd_manuscript_reading *reading) {
     evd_studies_write_characteristics(&reading->included, reading->forms, report->form_count, builder);
     evd_bias_write_section(reading->forms, report->form_count, &evd_journal_renderer, builder, scratch);
     evd_analyses_write_results(reading->analyses, builder);
+    evd_not_pooled_write_section(evd_report_not_pooled(reading->call, report), reading->analyses.count > 0, builder);
     if (has_certainty(reading)) {
         evd_prose_section(builder, 2, "certainty", "Certainty of the evidence");
         evd_grade_write_tables(&reading->analyses.certainty, builder);

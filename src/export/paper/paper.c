@@ -4,6 +4,7 @@
 #include "evidenced/domain/manuscript/methods/methods.h"
 #include "evidenced/formats/figures/flow_write.h"
 #include "export/analyses/analyses.h"
+#include "export/analyses/not_pooled.h"
 #include "export/manuscript/manuscript.h"
 #include "export/results/results.h"
 #include "export/versions/versions.h"
@@ -163,6 +164,7 @@ static void add_files(struct evd_paper *paper, bool is_earlier) {
     evd_paper_add_analyses(paper);
     evd_report_count_pooled(paper->call, paper->report);
     paper->folder = EVD_TEXT("");
+    evd_paper_add_not_pooled(paper);
     add_flow_and_methods(paper, is_earlier);
 }
 

@@ -19,6 +19,7 @@ struct evd_outcome evd_report_analyses_read(struct evd_call *call, struct evd_re
     *analyses = (struct evd_report_analyses){
         .plan = plan, .items = plan->analyses.items, .count = plan->analyses.count, .data.arena = report->totals};
     analyses->data.history = history;
+    analyses->finals = (struct evd_final_results){.arena = report->totals, .history = &analyses->data.history};
     struct evd_protocol protocol;
     const struct evd_outcome read = evd_protocol_read(call, report->request.stamp, EVD_PROTOCOL_STATEMENTS, &protocol);
     if (read.code != EVD_OK) return read;

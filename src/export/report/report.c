@@ -234,6 +234,8 @@ static void visit_batch(struct evd_arena *arena, const struct evd_report *report
     for (size_t i = 0; i < batch->count; i++) {
         struct evd_arena_mark mark = evd_arena_mark(arena);
         if (is_analysed) evd_review_data_add(&report->analyses->data, &form->results, &batch->studies[i], arena);
+        if (has_any(report, EVD_REPORT_FINAL_RESULTS))
+            evd_final_results_add(&report->analyses->finals, &form->results, &batch->studies[i], arena);
         if (visitor.visit != NULL) visitor.visit(visitor.self, &form->results, &batch->studies[i]);
         evd_arena_rewind(arena, mark);
     }

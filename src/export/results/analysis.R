@@ -24,7 +24,7 @@ stopifnot(BETTER %in% c("lower", "higher"), CHANGE_SIGN %in% c(1, -1))
 
 read_effects <- function(path) {
   texts <- c("study", "outcome", "time", "subgroup", "treatment", "control", "type", "study_id",
-             "design", "unit", "better", "score", "measure")
+             "design", "unit", "better", "score", "measure", "adjusted_for")
   d <- read.csv(path, colClasses = "character", encoding = "UTF-8", na.strings = NULL, check.names = FALSE)
   names(d)[1] <- "study" # it may start with a byte order mark
   if (nrow(d) == 0) stop(path, " has no results. left-out.csv says why.", call. = FALSE)
@@ -132,6 +132,8 @@ without_unusable <- function(d) {
   raw <- d$type != "estimate"
   d <- declined(d, d$type == "median", "medians")
   d <- declined(d, raw & d$design == "crossover", "crossover trial without a paired estimate")
+  d <- declined(d, d$type == "dichotomous" & d$design == "caseControl" & d$measure != "OR",
+                "the counts of a case-control study give only an odds ratio (see DICHOTOMOUS in analysis.R)")
   d <- declined(d, raw & d$design == "cluster" & is.na(d$cluster_size * d$icc), "cluster trial without cluster size or ICC")
   d <- declined(d, !raw & d$measure == "RD" & abs(d$yi) > 1, "a risk difference that is not a proportion")
   finals <- d$study_id[d$pooled & d$score != "change"]
@@ -149,6 +151,7 @@ without_repeats <- function(s) {
     key <- paste(s$pooled, s$type, s$subgroup, s$score, s$unit, ...)
     s$type == "estimate" & key %in% key[duplicated(key)]
   }
+  s <- declined(s, repeated(s$treatment, s$control), "estimates with different covariates (keep one row)")
   s <- declined(s, repeated(s$control), "estimates that share a control")
   s <- declined(s, repeated(s$treatment), "estimates that share a treatment arm")
   rank <- ifelse(s$pooled, 4 * (s$subgroup != "") + 2 * (s$type != "estimate") + (s$score == "change"), Inf)
@@ -386,7 +389,8 @@ conversions <- function(d) {
     rows <- Reduce(`|`, lapply(d[intersect(columns, names(d))], `%in%`, values), FALSE)
     if (any(rows)) paste0(wording, ": ", joined(d$study[rows]))
   }
-  c(named("sd_from_se", c("treatment", "control", "both"), "SD calculated from a standard error"),
+  c(paste0(d$study, " is adjusted for: ", d$adjusted_for)[d$adjusted_for != ""],
+    named("sd_from_se", c("treatment", "control", "both"), "SD calculated from a standard error"),
     named(c("sd1i_method", "sd2i_method"), "from_ci_t", "SD calculated from a confidence interval"),
     named("sei_method", "from_ci_normal", "Standard error calculated from a confidence interval"),
     named("yi_method", "from_percent", "Converted from percent"),

@@ -63,6 +63,10 @@ static bool has_more_columns(const struct evd_results_page *page) {
     return page->form->dataset.measures >= EVD_MEASURE_BIT(EVD_MEASURE_BIAS_OVERALL + 1);
 }
 
+static bool has_covariates(const struct evd_results_page *page) {
+    return evd_measure_is_in(EVD_MEASURE_ADJUSTED_FOR, page->form->dataset.measures);
+}
+
 static void effects_header(struct evd_results_page *page) {
     evd_sheet_header(&page->writer,
                      "study,outcome,time,subgroup,treatment,control,type,ai,n1i,ci,n2i,m1i,sd1i,m2i,sd2i,"
@@ -73,6 +77,7 @@ static void effects_header(struct evd_results_page *page) {
         evd_sheet_header(&page->writer, "bi,di,yi,sei,vi,yi_method,sei_method,sd1i_method,sd2i_method");
     }
     if (page->form->has_figures) evd_sheet_header(&page->writer, "from_figure1,from_figure2");
+    if (has_covariates(page)) evd_sheet_header(&page->writer, "adjusted_for");
 }
 
 /* An empty result where the row has none of that owner. */
@@ -173,6 +178,7 @@ static void write_effect(struct evd_results_page *page, const struct evd_labelle
         write_from_figures(page, treatment);
         write_from_figures(page, control);
     }
+    if (has_covariates(page)) write_reported(writer, treatment, EVD_MEASURE_ADJUSTED_FOR);
     evd_sheet_end_row(writer);
 }
 

@@ -2,6 +2,7 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/domain/manuscript/meta_sentences.h"
+#include "evidenced/domain/manuscript/meta_size.h"
 #include "evidenced/domain/manuscript/results/plot_notes.h"
 #include "formats/figures/bias_svg.h"
 
@@ -157,6 +158,7 @@ void evd_forest_draw_notes(const struct evd_meta_report *report, int width, stru
     struct notes notes = {.strip = strip, .out = out, .y = strip->height, .width = width};
     draw_cautions(&notes, report);
     draw_any(&notes, evd_meta_direction_note(report));
+    draw_any(&notes, evd_meta_stated_size_note(report, out->arena));
     draw_any(&notes, evd_meta_time_note(report, !strip->is_paged, out->arena));
     draw_any(&notes, evd_meta_model_note(report->result, out->arena));
     draw_any(&notes, evd_meta_heterogeneity_note(report->result));

@@ -9,7 +9,7 @@
 struct table {
     struct evd_csv_writer writer;
     const struct evd_meta_report *report;
-    bool is_heading, has_figures;
+    bool is_heading, has_figures, has_stated_sizes, has_covariates;
 };
 
 struct line {
@@ -18,6 +18,7 @@ struct line {
     const struct evd_meta_row *row; /* each of these may be NULL */
     const struct evd_meta_data *data;
     const struct evd_meta_row_result *computed;
+    const struct evd_meta_row_detail *detail;
     struct evd_text time;
     bool is_in_total;
 };
@@ -111,6 +112,9 @@ static void put_line(struct table *table, struct line line) {
         put_number(table, "in_total", line.computed != NULL, line.is_in_total);
     }
     put_moderators(table, line.row);
+    const struct evd_meta_row_detail detail = line.detail != NULL ? *line.detail : (struct evd_meta_row_detail){0};
+    if (table->has_stated_sizes) put_number(table, "reported_n", detail.stated_size > 0, detail.stated_size);
+    if (table->has_covariates) put_text(table, "adjusted_for", detail.adjusted_for);
     evd_csv_write_end(&table->writer);
 }
 
@@ -131,6 +135,10 @@ static void put_row(struct table *table, struct line line) {
 void evd_meta_write_csv(const struct evd_meta_report *report, struct evd_buffer *out) {
     struct table table = {
         .report = report, .is_heading = true, .has_figures = evd_meta_has_mark(report, EVD_META_MARK_FIGURE)};
+    for (size_t i = 0; report->details != NULL && i < report->result->row_count; i++) {
+        table.has_stated_sizes |= report->details[i].stated_size > 0;
+        table.has_covariates |= report->details[i].adjusted_for.size_bytes > 0;
+    }
     evd_csv_writer_init(&table.writer, out, true);
     table.writer.is_printable = true;
     put_line(&table, (struct line){0});
@@ -140,6 +148,7 @@ void evd_meta_write_csv(const struct evd_meta_report *report, struct evd_buffer 
         put_row(&table, (struct line){.type = "row",
                                       .row = &result->rows[i],
                                       .computed = &result->row_results[i],
+                                      .detail = report->details == NULL ? NULL : &report->details[i],
                                       .time = evd_text_from(evd_meta_row_times(report, i, out->arena)),
                                       .is_in_total = !result->is_within_subgroups});
     for (size_t i = 0; result->total_row_results != result->row_results && i < result->total_row_count; i++)

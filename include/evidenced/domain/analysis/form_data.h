@@ -51,7 +51,10 @@ struct evd_study_result {
     double design_effect; /* 1 without clusters; NaN if their size or ICC is missing */
     double value, spread; /* of an estimate: on the scale of the analysis, and its SE */
     double participants, person_time;
-    struct evd_analysis_number *numbers; /* with `keeps_sources` */
+    size_t order;                          /* among all results of its study, also those that are not kept */
+    struct evd_text printed, adjusted_for; /* of an estimate: its numbers and covariates as they were entered */
+    bool is_asked_in_arm;                  /* an estimate whose `participants` may be those of one arm */
+    struct evd_analysis_number *numbers;   /* with `keeps_sources` */
     size_t number_count;
 };
 

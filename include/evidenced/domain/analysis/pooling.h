@@ -21,7 +21,9 @@ struct evd_pooled_row {
     struct evd_texts arms[2];     /* of the intervention and of the comparator, as the study names them */
     int year;
     enum evd_study_design design;
-    double stated_size; /* of an estimate: the n beside it; 0: unknown */
+    double stated_size;            /* of an estimate: the n beside it; 0: unknown */
+    struct evd_text adjusted_for;  /* the covariates of its estimates */
+    size_t *results, result_count; /* the `order` of each result that it is made of */
     bool is_change_negated, shares_control, is_crossover;
 };
 

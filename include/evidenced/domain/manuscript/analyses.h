@@ -2,6 +2,7 @@
 #ifndef EVIDENCED_DOMAIN_MANUSCRIPT_ANALYSES_H
 #define EVIDENCED_DOMAIN_MANUSCRIPT_ANALYSES_H
 
+#include "evidenced/domain/analysis/not_pooled.h"
 #include "evidenced/domain/analysis/views.h"
 #include "evidenced/domain/grade/views.h"
 #include "evidenced/domain/manuscript/figures.h"
@@ -25,6 +26,7 @@ struct evd_written_analysis {
     size_t size_bytes;
     /* The caller's: */
     int64_t open_findings;
+    struct evd_studies_not_pooled not_pooled;
     struct evd_text number; /* see evd_analyses_number */
 };
 

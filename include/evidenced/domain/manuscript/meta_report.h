@@ -26,6 +26,8 @@ struct evd_meta_row_detail {
     size_t time_count;
     struct evd_meta_arm_names treated, controls;
     bool is_crossover;
+    double stated_size;           /* the n beside a reported estimate; 0: unknown */
+    struct evd_text adjusted_for; /* its covariates */
     int year;                     /* of publication, or 0 */
     bool is_change_negated;       /* the paper gives the change with the opposite sign */
     bool is_new;                  /* the study is not in the version that `new_since` names */

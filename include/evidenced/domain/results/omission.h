@@ -19,6 +19,7 @@ struct evd_result_subject {
 struct evd_omission {
     enum evd_omission_reason reason;
     struct evd_result_subject subject;
+    bool is_estimate;
 };
 
 /** `noGold`, … Static, and never renamed. Empty for EVD_NOT_OMITTED. */

@@ -1,6 +1,7 @@
 /* The result of an analysis in words. Its numbers are rounded as in the plots. */
 #include "evidenced/domain/manuscript/analyses.h"
 #include "evidenced/domain/manuscript/meta_sentences.h"
+#include "evidenced/domain/manuscript/meta_size.h"
 #include "evidenced/domain/manuscript/meta_text.h"
 #include "evidenced/domain/manuscript/methods/synthesis.h"
 #include "evidenced/domain/wording/counts.h"
@@ -52,7 +53,8 @@ static const char *evidence_of(const struct writing *writing, const struct evd_m
     }
     return EVD_META_PRINT(writing->out->arena, "%s%s",
                           evd_meta_count(fit->row_count, fit->study_count, writing->out->arena),
-                          with_participants(writing, is_known ? people : 0, fit->row_count > fit->study_count));
+                          with_participants(writing, is_known ? people : evd_meta_stated_size(writing->report, fit),
+                                            fit->row_count > fit->study_count));
 }
 
 /* The rows of a total or a subtotal that give no estimate. */

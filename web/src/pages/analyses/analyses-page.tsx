@@ -2,6 +2,7 @@ import { useProject } from '../../api/context';
 import { useGet } from '../../api/query';
 import { Loaded, Note, Page } from '../../ui/layout';
 import { Proposals } from './proposals/proposals';
+import { NotPooled } from './result/not-pooled';
 import { ResultView } from './result/result-view';
 import { comparisonText, nameText } from './wording';
 
@@ -45,6 +46,7 @@ export function AnalysesPage({ id }: { id?: string }) {
               </div>
             )}
             {shown && <ResultView key={shown.id} analysis={shown} sorting={sorting} />}
+            <NotPooled />
           </>
         )}
       </Loaded>
