@@ -35811,7 +35811,8 @@ components:
           description: Where a stated risk comes from. It is required then.
         overall:
           type: boolean
-          description: Without `per1000`, take the risk in all control arms together instead of their median.
+          description: Without `per1000`, take the risk in all control arms together instead of their median. Refused until the
+            upgrade is activated.
     AssumedRiskInput:
       type: object
       description: The risk of the event with the comparator. For a rate ratio, the rate.
@@ -35842,7 +35843,8 @@ components:
           type:
             - boolean
             - "null"
-          description: Without `per1000`, take the risk in all control arms together instead of their median.
+          description: Without `per1000`, take the risk in all control arms together instead of their median. Refused until the
+            upgrade is activated.
       additionalProperties: false
     AtCapacity:
       type: object
@@ -43004,7 +43006,8 @@ components:
           description: The assumed risk, rate or mean.
         overallRisk:
           type: boolean
-          description: "`comparator` is the risk of all control arms together, because their median is 0 or 1."
+          description: "`comparator` is the risk of all control arms together, because the row asks for that or their median is 0
+            or 1."
         intervention:
           $ref: "#/components/schemas/GradeEstimate"
           description: The same with the intervention.
@@ -43470,7 +43473,7 @@ components:
           maxItems: 4
           items:
             $ref: "#/components/schemas/GradeSuggestion"
-          description: The sentence for each level that has one.
+          description: The sentence of a rating without a `size`, for each level that has one.
         domains:
           type: array
           maxItems: 8
@@ -43480,6 +43483,20 @@ components:
         hasFunnel:
           type: boolean
           description: The analysis has a funnel plot of these studies.
+        sizedSuggestions:
+          type: array
+          maxItems: 12
+          items:
+            $ref: "#/components/schemas/GradeSuggestion"
+          description: The sentence for each size, at each level above very low. Only for an estimate that compares two groups.
+        sizeFacts:
+          type: array
+          maxItems: 4
+          items:
+            type: string
+            maxLength: 20000
+            x-max-bytes: 20000
+          description: What helps to choose the size.
     GradeState:
       type: string
       description: A rating is outdated while its row has another result than the one that its author saw.
@@ -43502,8 +43519,8 @@ components:
           format: int64
           minimum: 0
           maximum: 3
-          description: By how many levels it changes the certainty. At most 3 for imprecision, 1 for a dose response or opposing
-            confounding, and otherwise 2.
+          description: By how many levels it changes the certainty. At most 3 for imprecision and for risk of bias under ROBINS-I,
+            1 for a dose response or opposing confounding, and otherwise 2.
         reason:
           type: string
           maxLength: 2000
@@ -43524,8 +43541,8 @@ components:
           format: int64
           minimum: 0
           maximum: 3
-          description: By how many levels it changes the certainty. At most 3 for imprecision, 1 for a dose response or opposing
-            confounding, and otherwise 2.
+          description: By how many levels it changes the certainty. At most 3 for imprecision and for risk of bias under ROBINS-I,
+            1 for a dose response or opposing confounding, and otherwise 2.
         reason:
           type:
             - string
@@ -43549,6 +43566,9 @@ components:
           maxLength: 20000
           x-max-bytes: 20000
           description: The sentence.
+        size:
+          $ref: "#/components/schemas/EffectSize"
+          description: The rating's size.
     GradeSummary:
       type: object
       description: The summary of findings.
@@ -43682,7 +43702,8 @@ components:
             maxLength: 20000
             x-max-bytes: 20000
           description: The headings. Outcome, participants, pooled effect, comparator, intervention, difference, certainty and
-            meaning.
+            meaning. A table of single groups has the range of the studies in place of the comparator, and the
+            prediction interval in place of the difference.
         rows:
           type: array
           maxItems: 50

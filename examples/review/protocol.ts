@@ -42,6 +42,7 @@ export const SEARCHES: Record<string, Schemas['SearchDetails']> = {
 /** Of the exacerbations. The visitor rates asthma control. */
 export const JUDGEMENT: Schemas['GradeJudgementInput'] = {
   design: 'randomised',
+  size: 'moderate',
   steps: [
     {
       domain: 'riskOfBias',

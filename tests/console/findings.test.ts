@@ -26,8 +26,10 @@ story('a table takes one click, typed reasons outlast a changed result, and the 
   await click(page, 'Make this table');
   await sees(row(page, 'Death'), '105 fewer per 1,000');
   await click(page, 'Edit Death at 12 weeks');
-  await click(page, 'State a risk');
-  await page.getByLabel('People with the event').fill('100');
+  const origin = page.getByRole('combobox', { name: 'Take it from' });
+  assert.equal(await origin.inputValue(), 'overall');
+  await origin.selectOption('stated');
+  await page.getByLabel('Number with the event').fill('100');
   await textbox(page, 'Source').fill(`A registry ${MARKUP}`);
   await page.getByLabel('Smallest important effect').fill('10');
   await audit(page, 'findings-row');
@@ -40,7 +42,10 @@ story('a table takes one click, typed reasons outlast a changed result, and the 
   await sees(bias, 'High: 1 of 4 results, with 40% of the weight.');
   await bias.getByRole('radio', { name: 'Down 1' }).check();
   await bias.getByRole('textbox').fill(`Not blinded ${MARKUP}`);
-  await sees(page, 'Moderate certainty. Drug probably reduces death at 12 weeks.');
+  const size = question(page, 'Size of the effect');
+  await sees(size, 'The smallest important effect is 10 per 1,000, so this one is at least small.');
+  await size.getByRole('radio', { name: 'Small' }).check();
+  await sees(page, 'Moderate certainty. The use of drug probably has a small beneficial effect on death at 12 weeks');
   await audit(page, 'findings-rating');
   await add(review, [deaths(15, 30)]);
   await click(page, 'Save the rating');
@@ -60,7 +65,7 @@ story('a table takes one click, typed reasons outlast a changed result, and the 
   await click(page, 'Review Death at 12 weeks');
   await sees(page, 'Joined the analysis:');
   await click(page, 'Confirm it for this result');
-  await sees(row(page, 'Death'), 'Drug probably reduces');
+  await sees(row(page, 'Death'), 'probably has a small beneficial effect');
 
   await click(page, 'Add an outcome');
   await page.getByRole('textbox', { name: /^Outcome/ }).fill('Quality of life');
@@ -77,6 +82,13 @@ story('a table takes one click, typed reasons outlast a changed result, and the 
   await press(page, 'Rate Pain at 12 weeks');
   await judgeByKeys(page);
   await press(page, 'Save the rating');
+  await sees(row(page, 'Pain'), 'Choose the size of the effect');
+  await click(page, 'Review Pain at 12 weeks');
+  await page.getByRole('combobox', { name: 'Study design' }).selectOption('robinsI');
+  await bias.getByRole('radio', { name: 'Down 3' }).check();
+  await bias.getByRole('textbox').fill('Critical confounding');
+  await click(page, 'Save the rating');
+  await sees(page, 'Rated down three levels for risk of bias: Critical confounding.');
   await sees(page, 'Nothing is left to rate.');
   await audit(page, 'findings');
   await click(page, 'Go to the manuscript');
@@ -91,7 +103,10 @@ story("a kept draft takes in a colleague's newer rating, and asks where both cha
   const death = async () => (await summaryOf(review)).tables[0]!.rows[0]!;
   const rate = async (steps: Parameters<typeof judgement>[0]) =>
     body(
-      colleague.post(`${review.path}/grade-tables/${id}/rate`, { ...seen(await death()), judgement: judgement(steps) }),
+      colleague.post(`${review.path}/grade-tables/${id}/rate`, {
+        ...seen(await death()),
+        judgement: judgement(steps),
+      }),
     );
   await rate({});
   const page = await open(review.admin, `/projects/${review.project}/findings`);
@@ -121,9 +136,11 @@ story("a kept draft takes in a colleague's newer rating, and asks where both cha
   await page.getByLabel('Smallest important effect').fill('10');
   definition.rows[0]!.followUp = '12 weeks';
   await body(colleague.post(`${review.path}/grade-tables/${id}`, { baseVersion: 1, definition }));
+  await page.getByRole('combobox', { name: 'Take it from' }).selectOption('median');
   await click(page, 'Save the outcome');
   await sees(page, 'somebody made another change first');
   await click(page, 'Save the outcome');
   await sees(page, 'The smallest important effect was taken to be 10 per 1,000.');
   await sees(row(page, 'Death'), 'Follow-up: 12 weeks');
+  await sees(page, 'The median of the control arms.');
 });

@@ -320,7 +320,7 @@ test('a rating is reported with its result, and is a gap once that has changed',
   const { id } = await body(review.admin.post(`${review.path}/grade-tables`, { definition }));
   const [row] = (await read(review, '/summary-of-findings')).tables[0].rows;
   const domains = ['riskOfBias', 'inconsistency', 'indirectness', 'imprecision', 'publicationBias'];
-  const judgement = { design: 'randomised', steps: domains.map((domain) => ({ domain, levels: 0 })) };
+  const judgement = { design: 'randomised', size: 'small', steps: domains.map((domain) => ({ domain, levels: 0 })) };
   const rating = { rowId: row.id, baseVersion: 0, resultId: row.result.id, judgement };
   await body(review.admin.post(`${review.path}/grade-tables/${id}/rate`, rating));
   const rated = await checked(review);

@@ -49,7 +49,7 @@ test('a finding follows the times of its analysis, and an amendment has them all
   assert.deepEqual(await rowNames(review), ['Death at 36 weeks to 2 years']);
   assert.match(
     (await summaryOf(review)).tables[0]!.rows[0]!.suggestions![0]!.statement,
-    /^Drug reduces death at 36 weeks to 2 years\.$/,
+    /^With drug, the risk ratio for death at 36 weeks to 2 years is about 0\.67, which favours drug\.$/,
   );
   assert.match(await section(review, 'amendments'), /Before:\nTimes: 2 years\nAfter:\nTimes: 2 years; 36 weeks/);
 

@@ -2,15 +2,16 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
-import { pooled } from './support/analyses.js';
+import { confirm as analyse, pooled } from './support/analyses.js';
 import { archive } from './support/archive.js';
-import { Caller, type Schemas } from './support/caller.js';
+import { asOperator, Caller, type Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { testData } from './support/data.js';
 import { deleteProject, dump, load } from './support/dump.js';
-import { deaths, gradedReview, judgement, seen, summaryOf, type Row } from './support/grade.js';
+import { analyseAll, deaths, gradedReview, judgement, seen, stateKind, summaryOf, type Row } from './support/grade.js';
 import { ctl, dataOf } from './support/integrity.js';
-import { add } from './support/outcome-form.js';
+import { add, choice, QUESTIONS, reviewOf } from './support/outcome-form.js';
+import { estimated, trial } from './support/pooling.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
 import { verified } from './support/upgrade.js';
@@ -62,23 +63,25 @@ test('a proposed table is rated and confirmed, and a new trial outdates its rati
   assert.equal(first.pooled!.estimate, (await pooled(review, first.analysisId!)).pooled!.estimate);
   assert.deepEqual((await summaryOf(review)).proposals, []);
 
-  const { stamp } = await body(rate(first, judgement({ riskOfBias: [1, 'The largest trial was not blinded'] })));
+  const { stamp } = await body(
+    rate(first, { ...judgement({ riskOfBias: [1, 'The largest trial was not blinded'] }), size: 'moderate' }),
+  );
   // From metafor's REML fit of the three trials with events.
   assert.deepEqual(texts(await row()), [
     'Death at 12 weeks',
     '800 (4 randomised trials)^a',
     'RR 0.65 (0.50 to 0.85)',
-    '300 per 1,000^b',
-    '195 per 1,000 (149 to 254)',
-    '105 fewer per 1,000 (151 fewer to 46 fewer)',
+    '250 per 1,000^b',
+    '162 per 1,000 (124 to 212)',
+    '88 fewer per 1,000 (126 fewer to 38 fewer)',
     'Moderate^c',
-    'Drug probably reduces death at 12 weeks.',
+    'The use of drug probably has a beneficial effect on death at 12 weeks, with fewer events.',
   ]);
   assert.deepEqual(
     (await table()).footnotes.slice(0, 3).map(({ text }) => text),
     [
       'This includes 1 study that gave no estimate (no events in either arm).',
-      'The median of the control arms.',
+      'The risk in all control arms together.',
       'Rated down one level for risk of bias: The largest trial was not blinded.',
     ],
   );
@@ -92,7 +95,7 @@ test('a proposed table is rated and confirmed, and a new trial outdates its rati
 
   assert.match(
     await certaintyText(review),
-    /We used GRADE.*certainty was moderate\. Drug probably reduces.*\[Rate the certainty for pain.*105 fewer per 1,000.*not blinded\./,
+    /We used GRADE.*certainty was moderate\. The use of drug probably has a beneficial.*\[Rate the certainty for pain.*88 fewer per 1,000.*not blinded\./,
   );
 
   const earlier = await row();
@@ -101,7 +104,7 @@ test('a proposed table is rated and confirmed, and a new trial outdates its rati
   assert.deepEqual([outdated.certaintyText, outdated.statement], ['Moderate (outdated)', undefined]);
   assert.match(await certaintyText(review), /\[Confirm the outdated ratings of certainty\..*We used GRADE/);
   assert.match(await certaintyText(review), /\[The rating for death at 12 weeks is outdated.*Moderate \(outdated\)/);
-  assert.doesNotMatch(await certaintyText(review), /probably reduces|not blinded/);
+  assert.doesNotMatch(await certaintyText(review), /probably has|not blinded/);
   assert.equal(await refusal(rate(earlier)), 'StaleBase result');
   assert.equal(await refusal(confirm(second, earlier)), 'StaleBase result');
   const [finding] = await findings(review);
@@ -116,7 +119,7 @@ test('a proposed table is rated and confirmed, and a new trial outdates its rati
   await body(confirm(second, outdated));
   const { state, rating, statement } = await row();
   assert.deepEqual([state, rating!.actorId, rating!.confirmedBy], ['current', second.id, undefined]);
-  assert.match(statement!, /^The evidence shows no clear effect of drug on death/);
+  assert.match(statement!, /^The use of drug probably has a beneficial effect on death/);
   assert.deepEqual(await findings(review), []);
   await verified(review);
 
@@ -207,26 +210,31 @@ async function imported(text: string | Uint8Array, answers: object[] = []): Prom
   return Review.of(daemon, admin, id);
 }
 
-test('hazard ratios without arms get a true sentence on survival, and a gap for the names', async () => {
+test('hazard ratios without arms get no conclusion from an outcome name, and a gap for the names', async () => {
   const sheet =
     'Study,Outcome,Measure,Estimate,Lower,Upper\nLund 2020,Overall survival,HR,0.70,0.50,0.98\nBerg 2019,Overall survival,HR,0.80,0.60,1.07\n';
   const review = await imported(sheet, [{ id: 'direction', value: 'lower' }]);
   const { row, rate } = await tabled(review);
   await body(rate(await row()));
-  assert.match((await row()).statement!, /has a beneficial effect on overall survival, with a lower hazard/);
+  assert.match((await row()).statement!, /the hazard ratio for \w[\w ]* is about 0\.76/);
   assert.match(await certaintyText(review), /\[Name the treatment and the control/);
 });
 
 const { path: soreThroat, skip } = testData('reviews/sore-throat.rm5');
-test('a published review gets each total once, and an absolute effect for its rare harm', { skip }, async () => {
+test('a published review gets each total once, and the six assumed risks of its own table', { skip }, async () => {
   const { table } = await tabled(await imported(readFileSync(soreThroat)));
   const { rows } = await table();
   assert.deepEqual(
     rows.filter(({ outcome }) => /^\d|day 3: blind/.test(outcome)),
     [],
   );
-  const fever = rows.find(({ participants }) => participants === 10101)!;
-  assert.equal(fever.effects[0]!.overallRisk, true);
+  // By their numbers of participants: sore throat on days 3 and 7, rheumatic fever, nephritis, quinsy and otitis.
+  const published = { 3621: '0.66', 2974: '0.18', 10101: '0.017', 5147: '0.001', 2433: '0.023', 3760: '0.02' };
+  for (const [size, risk] of Object.entries(published)) {
+    const { comparator, per, overallRisk } = rows.find(({ participants }) => participants === Number(size))!
+      .effects[0]!;
+    assert.deepEqual([(Number(comparator) / per!).toFixed(risk.length - 2), overallRisk], [risk, true]);
+  }
 });
 
 test('evidencectl stores, shows, changes and deletes a table', async () => {
@@ -241,7 +249,7 @@ test('evidencectl stores, shows, changes and deletes a table', async () => {
   const id = run('create', file).trim();
   writeFileSync(file, JSON.stringify({ baseVersion: 1, definition: { ...definition, title: 'Main comparison' } }));
   run('update', id, file);
-  assert.match(run('show'), /Main comparison.*Difference \(95% CI\): 105 fewer per 1,000.*\[b\] The median/s);
+  assert.match(run('show'), /Main comparison.*Difference \(95% CI\): 88 fewer per 1,000.*\[b\] The risk in all/s);
   assert.match(run('list'), new RegExp(`${id} +2 +Main comparison`));
   run('delete', id, '--base-version', '2');
   assert.deepEqual((await summaryOf(review)).tables, []);
@@ -250,7 +258,9 @@ test('evidencectl stores, shows, changes and deletes a table', async () => {
 test('a narrative cannot claim more studies than the review has, and asks for a correction when it comes to', async () => {
   const review = await Review.create(daemon);
   await review.addStudies([{ title: 'One' }, { title: 'Two' }]);
-  const claiming = (studyCount: number) => ({ rows: [{ id: 'a', outcome: 'Sleep', narrative: 'Longer', studyCount }] });
+  const claiming = (studyCount: number) => ({
+    rows: [{ id: 'a', outcome: 'Sleep', narrative: 'Longer', studyCount }],
+  });
   assert.equal(
     await refusal(review.admin.post(`${review.path}/grade-tables`, { definition: claiming(3) })),
     'ValidationFailed /definition/rows/0/studyCount',
@@ -262,4 +272,128 @@ test('a narrative cannot claim more studies than the review has, and asks for a 
   assert.equal((await row()).request, 'Correct the number of studies: the review includes only 1.');
   assert.match(await certaintyText(review), /\[Sleep: Correct the number of studies/);
   await body(review.admin.post(path, { baseVersion: 1, definition: { ...claiming(2), title: 'Pets' } }));
+});
+
+test('a rating without a size stays current, gives the estimate and asks for the size', async () => {
+  const review = await gradedReview(daemon);
+  const { row, rate } = await tabled(review);
+  const unrated = await row();
+  assert.deepEqual([unrated.suggestions.length, unrated.sizedSuggestions!.length, unrated.request], [4, 12, undefined]);
+
+  await body(rate(unrated));
+  const { state, statement, request } = await row();
+  assert.equal(state, 'current');
+  assert.equal(statement, 'With drug, the risk ratio for death at 12 weeks is about 0.65, which favours drug.');
+  assert.equal(request, 'Choose the size of the effect in the rating, which the conclusion needs.');
+  assert.match(await certaintyText(review), /\[Death at 12 weeks: Choose the size/);
+
+  await body(rate(await row(), { ...judgement(), size: 'trivial' }));
+  assert.equal((await row()).statement, 'The use of drug makes little or no difference to death at 12 weeks.');
+  assert.doesNotMatch(await certaintyText(review), /Choose the size/);
+  assert.match(await certaintyText(review), /We judged the size of effects/);
+
+  await body(rate(await row(), { ...judgement(), statement: 'Fewer died.' }));
+  assert.equal((await row()).request, undefined);
+});
+
+test('the words follow the kind of review and who was studied, and outdate no rating', async () => {
+  const review = await gradedReview(daemon);
+  const { table, row, rate } = await tabled(review);
+  await body(rate(await row(), { ...judgement(), size: 'large' }));
+
+  await stateKind(review, 'association', 'animals');
+  assert.deepEqual((await table()).columns.slice(1, 5), [
+    'Animals (studies)',
+    'Association (95% CI)',
+    'Without the exposure: placebo',
+    'With the exposure: drug (95% CI)',
+  ]);
+  assert.match((await row()).statement!, /^The exposure \(drug\) is associated with much better results for death/);
+  assert.doesNotMatch(
+    JSON.stringify((await row()).domains) + (await certaintyText(review)),
+    /articipant|people|control arm|[Cc]omparator|ntervention/,
+  );
+});
+
+test('a table of single groups gives the estimate and its spread, and names no comparator', async () => {
+  const review = await imported(
+    'Study,Outcome,Events,Total\nLund 2020,Burnout,10,100\nBerg 2019,Burnout,40,100\nDahl 2018,Burnout,20,100\n',
+  );
+  const { table, row, rate } = await tabled(review);
+  await body(rate(await row()));
+  assert.deepEqual((await table()).columns.slice(2, 6), [
+    'Estimate (95% CI)',
+    'Range of the studies',
+    'Frequency (95% CI)',
+    '95% prediction interval',
+  ]);
+  assert.equal(texts(await row())[3], '100 to 400 per 1,000');
+  assert.match(texts(await row())[5]!, /^\d+ to \d+ per 1,000$/);
+  assert.match(
+    (await row()).statement!,
+    /^The proportion for burnout is about 2\d\d per 1,000\. The studies ranged from 100 to 400 per 1,000\.$/,
+  );
+  assert.doesNotMatch(
+    JSON.stringify((await row()).domains) + (await certaintyText(review)),
+    /[Cc]ompar|control|Choose the size/,
+  );
+});
+
+function designed(study: any, design?: string) {
+  delete study.design;
+  return { ...study, ...(design && { design }) };
+}
+
+for (const design of ['caseControl', 'other', undefined])
+  test(`three adjusted odds ratios and counts of the design ${design} ask for a risk, and add up their sizes`, async () => {
+    const questions = QUESTIONS.map((question) => {
+      if (question.id === 'design') return choice('design', undefined, 'cohort', 'caseControl', 'other');
+      return question.id === 'estimateType' ? choice('estimateType', 'outcome', 'OR') : question;
+    }) as typeof QUESTIONS;
+    const adjusted = (participants: number) => () => {
+      const study: any = estimated({ outcome: 'Death', estimateType: 'OR', direction: 'lower' }, [
+        '1.50',
+        '1.20',
+        '1.88',
+      ])();
+      study.outcome.instances[0].time.instances[0].result.instances[0].participants = participants;
+      return designed(study, design === 'caseControl' ? 'cohort' : design);
+    };
+    const counts = trial(
+      { outcome: 'Death', format: 'events', direction: 'lower' },
+      { Drug: { events: 120, participants: 200 }, Placebo: { events: 95, participants: 200 } },
+    );
+    const review = await reviewOf(
+      daemon,
+      [adjusted(1000), adjusted(2000), adjusted(3000), () => designed(counts(), design)],
+      questions,
+    );
+    await analyse(review, { measure: 'OR' });
+    const row = await (await tabled(review)).row();
+    assert.deepEqual([row.studyCount, row.cells[1]!.lines[0], row.effects], [4, '6,400', []]);
+    assert.equal(row.request, 'State an assumed risk, which the absolute effect needs.');
+  });
+
+test('an overall risk and three levels under ROBINS-I wait for the activation', async (context) => {
+  const held = await Daemon.start({ activation: 'hold' });
+  context.after(() => held.done());
+  const review = await analyseAll(await reviewOf(held, [deaths(20, 30)]));
+  const { path, table, row, rate } = await tabled(review);
+  const { definition } = await table();
+  assert.ok(!definition.rows[0]!.risks?.length);
+  definition.rows[0]!.risks = [{ overall: true }];
+  const critical = judgement({ riskOfBias: [3, 'Critical confounding'] }, 'robinsI');
+  assert.equal(await refusal(review.admin.post(`${review.path}/grade-tables`, { definition })), 'Refused');
+  assert.equal(await refusal(review.admin.post(path, { baseVersion: 1, definition })), 'Refused');
+  assert.equal(await refusal(rate(await row(), critical)), 'Refused');
+
+  await body(asOperator(held, 'POST', '/v1/operator/upgrade/activation'));
+  await body(review.admin.post(path, { baseVersion: 1, definition }));
+  await body(rate(await row(), critical));
+  assert.equal((await row()).certaintyText, 'Very low');
+  assert.match(
+    await certaintyText(review),
+    /up to three levels for risk of bias.*Rated down three levels for risk of bias/,
+  );
+  await verified(review);
 });

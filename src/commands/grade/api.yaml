@@ -102,7 +102,7 @@ types:
     members:
       label: Its name, such as "Low risk". Each of several needs one.
       per1000: A decimal, per 1,000 people or, for a rate ratio, per 1,000 person-years. Absent for the median of the control arms.
-      overall: Without `per1000`, take the risk in all control arms together instead of their median.
+      overall: Without `per1000`, take the risk in all control arms together instead of their median. Refused until the upgrade is activated.
       source: Where a stated risk comes from. It is required then.
   familiar_scale:
     description: A scale that readers know, on which an SMD or a ratio of means is shown.
@@ -139,7 +139,7 @@ types:
     description: The judgement of one domain.
     members:
       domain: The domain.
-      levels: By how many levels it changes the certainty. At most 3 for imprecision, 1 for a dose response or opposing confounding, and otherwise 2.
+      levels: By how many levels it changes the certainty. At most 3 for imprecision and for risk of bias under ROBINS-I, 1 for a dose response or opposing confounding, and otherwise 2.
       reason: Why. It is required unless `levels` is 0, and becomes a footnote.
   grade_judgement:
     description: What a person judged. The certainty follows from it.
@@ -182,7 +182,7 @@ types:
   grade_effect:
     description: An absolute effect.
     members:
-      overallRisk: "`comparator` is the risk of all control arms together, because their median is 0 or 1."
+      overallRisk: "`comparator` is the risk of all control arms together, because the row asks for that or their median is 0 or 1."
       label: The name of its assumed risk.
       per: The numbers are per this many people or person-years. Absent for means.
       comparator: The assumed risk, rate or mean.
@@ -199,7 +199,7 @@ types:
     members: {domain: The domain., facts: Sentences that judge nothing.}
   grade_suggestion:
     description: The sentence that a rating would give.
-    members: {certainty: The rating's level., statement: The sentence.}
+    members: {certainty: The rating's level., statement: The sentence., size: The rating's size.}
   grade_row_view:
     description: One outcome with its result and rating.
     members:
@@ -223,7 +223,9 @@ types:
       certaintyText: As it is printed, such as "Moderate (outdated)" or "Not rated".
       statement: The sentence of a current rating.
       change: What has changed since an outdated rating was made.
-      suggestions: The sentence for each level that has one.
+      suggestions: The sentence of a rating without a `size`, for each level that has one.
+      sizedSuggestions: The sentence for each size, at each level above very low. Only for an estimate that compares two groups.
+      sizeFacts: What helps to choose the size.
       domains: The facts for the five domains that lower the certainty. Empty without an analysis.
       hasFunnel: The analysis has a funnel plot of these studies.
   grade_table_view:
@@ -233,7 +235,7 @@ types:
       version: The version of its definition.
       definition: What it shows.
       title: Its title.
-      columns: The headings. Outcome, participants, pooled effect, comparator, intervention, difference, certainty and meaning.
+      columns: The headings. Outcome, participants, pooled effect, comparator, intervention, difference, certainty and meaning. A table of single groups has the range of the studies in place of the comparator, and the prediction interval in place of the difference.
       rows: The outcomes.
       footnotes: In reading order.
       legend: Its abbreviations.

@@ -9,6 +9,7 @@
 #include "evidenced/domain/grade/certainty.h"
 #include "evidenced/export/analyses/grade_result.h"
 #include "evidenced/records/list.h"
+#include "evidenced/runtime/level.h"
 
 #include <assert.h>
 
@@ -48,6 +49,9 @@ static struct evd_outcome refuse_request(struct evd_call *call) {
     struct evd_errors *errors = EVD_NEW(evd_call_arena(call), struct evd_errors);
     evd_errors_init(errors, evd_call_arena(call));
     evd_grade_judgement_check(state->judgement, errors);
+    /* The level before reports such a rating as damage. */
+    if (errors->count == 0 && evd_grade_has_critical_bias(state->judgement))
+        return evd_call_require_level(call, EVD_LEVEL_MEANINGS);
     return evd_errors_outcome(errors);
 }
 
@@ -130,7 +134,7 @@ static void confirm_rating_read(struct evd_call *call) {
 
 const struct evd_command evd_command_rate_certainty = {
     EVD_GRADE_COMMAND(rate_certainty, "RateCertainty", "/{table}/rate"),
-    .outcomes = EVD_OUTCOMES(EVD_STALE_BASE, EVD_SIZE_LIMIT_EXCEEDED, EVD_VALIDATION_FAILED),
+    .outcomes = EVD_OUTCOMES(EVD_STALE_BASE, EVD_SIZE_LIMIT_EXCEEDED, EVD_VALIDATION_FAILED, EVD_REFUSED),
     .refuse = rating_refuse,
     .derive = rating_derive,
 };

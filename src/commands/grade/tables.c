@@ -2,6 +2,7 @@
 #include "commands/grade/stored.h"
 #include "evidenced/export/analyses/grade_result.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/analysis_plan.h"
 
 struct edit {
@@ -59,6 +60,8 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
     evd_grade_references_check(edit->definition, stored_definition(edit), edit->plan, errors);
     if (edit->included_count != NULL)
         evd_grade_claims_check(edit->definition, stored_definition(edit), *edit->included_count, errors);
+    if (errors->count == 0 && evd_grade_asks_overall_risk(edit->definition))
+        return evd_call_require_level(call, EVD_LEVEL_MEANINGS);
     return evd_errors_outcome(errors);
 }
 
@@ -94,14 +97,14 @@ static void delete_grade_table_read(struct evd_call *call) {
 
 const struct evd_command evd_command_create_grade_table = {
     EVD_GRADE_COMMAND(create_grade_table, "CreateGradeTable", ""),
-    .outcomes = EVD_OUTCOMES(EVD_SIZE_LIMIT_EXCEEDED, EVD_VALIDATION_FAILED),
+    .outcomes = EVD_OUTCOMES(EVD_SIZE_LIMIT_EXCEEDED, EVD_VALIDATION_FAILED, EVD_REFUSED),
     .refuse = edit_refuse,
     .derive = edit_derive,
 };
 
 const struct evd_command evd_command_update_grade_table = {
     EVD_GRADE_COMMAND(update_grade_table, "UpdateGradeTable", "/{table}"),
-    .outcomes = EVD_OUTCOMES(EVD_STALE_BASE, EVD_SIZE_LIMIT_EXCEEDED, EVD_VALIDATION_FAILED),
+    .outcomes = EVD_OUTCOMES(EVD_STALE_BASE, EVD_SIZE_LIMIT_EXCEEDED, EVD_VALIDATION_FAILED, EVD_REFUSED),
     .refuse = edit_refuse,
     .derive = edit_derive,
 };

@@ -65,11 +65,23 @@ static void note(struct evd_errors *errors, struct evd_text pointer, struct evd_
     evd_errors_add(errors, pointer, evd_error_code_name(EVD_ERROR_INVALID_RATING), message);
 }
 
+/* ROBINS-I starts high, so its critical risk of bias must be able to reach very low. */
+static int64_t most_levels_of(int design, int domain) {
+    return design == EVD_GRADE_DESIGN_ROBINS_I && domain == EVD_GRADE_RISK_OF_BIAS ? 3 : domains[domain].most_levels;
+}
+
+bool evd_grade_has_critical_bias(const struct evd_grade_judgement *judgement) {
+    for (size_t i = 0; i < judgement->steps.count; i++)
+        if (judgement->steps.items[i].domain.value == EVD_GRADE_RISK_OF_BIAS && judgement->steps.items[i].levels == 3)
+            return true;
+    return false;
+}
+
 static void check_step(const struct evd_grade_judgement *judgement, size_t at, struct evd_errors *errors) {
     struct evd_arena *arena = errors->arena;
     const struct evd_grade_step *step = &judgement->steps.items[at];
     const char *name = domains[step->domain.value].name;
-    int64_t most_levels = domains[step->domain.value].most_levels;
+    int64_t most_levels = most_levels_of(judgement->design.value, step->domain.value);
     const struct evd_text levels = evd_text_print(arena, "/judgement/steps/%zu/levels", at);
     if (step->levels == 0) return;
     if (step->levels > most_levels)

@@ -16,13 +16,24 @@ static enum evd_judgement judgement_named(struct evd_text name) {
     return EVD_JUDGEMENT_NONE;
 }
 
-/* A row that is only in the total has the risk of its study's first shown row. */
-static enum evd_judgement risk_of(const struct evd_pooling *pooling, const struct evd_meta_row *rows, size_t at) {
-    if (rows == pooling->meta.rows) return judgement_named(pooling->view.rows.items[at].risk);
-    for (size_t i = 0; i < pooling->view.rows.count; i++)
-        if (evd_uuid_equal(pooling->view.rows.items[i].study, rows[at].study_id))
-            return judgement_named(pooling->view.rows.items[i].risk);
-    return EVD_JUDGEMENT_NONE;
+/* The index of the study's first shown row, or their count. */
+static size_t first_shown(const struct evd_pooling *pooling, evd_uuid study) {
+    size_t at = 0;
+    while (at < pooling->meta.row_count && !evd_uuid_equal(pooling->meta.rows[at].study_id, study))
+        at++;
+    return at;
+}
+
+/* A row that is only in the total has the risk and the details of its study's first shown row. */
+static struct evd_evidence_row row_at(const struct evd_pooling *pooling, const struct evd_meta_row *rows,
+                                      const struct evd_meta_row_result *results, size_t at) {
+    const size_t shown = rows == pooling->meta.rows ? at : first_shown(pooling, rows[at].study_id);
+    struct evd_evidence_row row = {.row = &rows[at], .result = &results[at]};
+    if (shown == pooling->meta.row_count) return row;
+    row.risk = judgement_named(pooling->view.rows.items[shown].risk);
+
+    row.shown = &pooling->details[shown];
+    return row;
 }
 
 /* Returns the problem, or NULL. */
@@ -45,8 +56,7 @@ static const char *select_rows(struct evd_evidence *evidence, struct evd_arena *
     evidence->rows = EVD_NEW_ARRAY(arena, struct evd_evidence_row, count);
     for (size_t i = 0; i < count; i++)
         if (is_total || results[i].subgroup == subgroup)
-            evidence->rows[evidence->row_count++] = (struct evd_evidence_row){
-                .row = &rows[i], .result = &results[i], .risk = risk_of(evidence->pooling, rows, i)};
+            evidence->rows[evidence->row_count++] = row_at(evidence->pooling, rows, results, i);
     return NULL;
 }
 
@@ -55,6 +65,22 @@ static bool is_new_in(struct evd_uuid_map *set, evd_uuid study) {
     if (evd_uuid_map_get(set, study) != NULL) return false;
     evd_uuid_map_put(set, study, set->buckets);
     return true;
+}
+
+static size_t shown_count(const struct evd_pooling *pooling, evd_uuid study) {
+    size_t count = 0;
+    for (size_t i = 0; i < pooling->meta.row_count; i++)
+        count += evd_uuid_equal(pooling->meta.rows[i].study_id, study);
+    return count;
+}
+
+/* The n beside a reported estimate, or 0. In a total, the sizes of estimates with one control cannot be added. */
+static double stated_size_of(const struct evd_evidence *evidence, const struct evd_evidence_row *row) {
+    const struct evd_meta_result *meta = &evidence->pooling->meta;
+    if (row->shown == NULL) return 0;
+    bool may_overlap =
+        evidence->fit == &meta->overall && (row->shown->shares_control || meta->total_rows != meta->rows);
+    return may_overlap && shown_count(evidence->pooling, row->row->study_id) > 1 ? 0 : row->shown->stated_size;
 }
 
 static void count_studies(struct evd_evidence *evidence, struct evd_arena *arena) {
@@ -68,6 +94,8 @@ static void count_studies(struct evd_evidence *evidence, struct evd_arena *arena
         evidence->has_clusters |= row->data.design_effect > 1 && row->data.kind != EVD_META_ESTIMATE;
         if (row->data.intervention.n > 0 && (!compares || row->data.comparator.n > 0))
             evidence->participants += row->data.intervention.n + (compares ? row->data.comparator.n : 0);
+        else if (stated_size_of(evidence, &evidence->rows[i]) > 0)
+            evidence->participants += stated_size_of(evidence, &evidence->rows[i]);
         else
             evidence->unsized_count += is_new_in(&unsized, row->study_id);
     }
@@ -82,10 +110,16 @@ static int compare_numbers(const void *left, const void *right) {
     return (a > b) - (a < b);
 }
 
+bool evd_evidence_row_is_case_control(const struct evd_evidence_row *row) {
+    return row->shown != NULL && row->shown->design == EVD_DESIGN_CASE_CONTROL;
+}
+
 /* The control arm's risk or mean. NaN if it has none, or one on a reversed scale. */
-static double control_value(const struct evd_meta_row *row) {
+static double control_value(const struct evd_evidence_row *each) {
+    const struct evd_meta_row *row = each->row;
     const struct evd_meta_data *data = &row->data;
-    if (data->kind == EVD_META_EVENTS && data->comparator.n > 0) return data->comparator.events / data->comparator.n;
+    if (data->kind == EVD_META_EVENTS && data->comparator.n > 0 && !evd_evidence_row_is_case_control(each))
+        return data->comparator.events / data->comparator.n;
     if (data->kind == EVD_META_MEANS && !data->is_reversed && row->experiment_count < 2) return data->comparator.mean;
     return NAN;
 }
@@ -96,28 +130,42 @@ static double control_median(const struct evd_evidence *evidence, struct evd_are
     size_t count = 0;
     for (size_t i = 0; i < evidence->row_count; i++) {
         const struct evd_meta_row *row = evidence->rows[i].row;
-        bool is_counted = !isnan(control_value(row));
+        const double value = control_value(&evidence->rows[i]);
+        bool is_counted = !isnan(value);
         for (size_t at = 0; is_counted && row->data.has_divided_arm && at < i; at++)
             is_counted = !evd_uuid_equal(evidence->rows[at].row->study_id, row->study_id) ||
-                         !(fabs(control_value(evidence->rows[at].row) - control_value(row)) < 1e-12);
-        if (is_counted) values[count++] = control_value(row);
+                         !(fabs(control_value(&evidence->rows[at]) - value) < 1e-12);
+        if (is_counted) values[count++] = value;
     }
     if (count == 0) return NAN;
     qsort(values, count, sizeof *values, compare_numbers);
     return (values[(count - 1) / 2] + values[count / 2]) / 2;
 }
 
-/* Of all control arms together. A divided arm's parts add up to it. Some row must have counts. */
+/* Of all control arms together. A divided arm's parts add up to it. NaN without any. */
 static double control_overall_risk(const struct evd_evidence *evidence) {
     double events = 0, participants = 0;
     for (size_t i = 0; i < evidence->row_count; i++) {
         const struct evd_meta_row *row = evidence->rows[i].row;
-        if (isnan(control_value(row))) continue;
+        if (isnan(control_value(&evidence->rows[i]))) continue;
         events += row->data.comparator.events;
         participants += row->data.comparator.n;
     }
-    assert(participants > 0);
-    return events / participants;
+    return participants > 0 ? events / participants : (double)NAN;
+}
+
+/* The control arms stand for the evidence only if more than half of its studies give a risk. */
+static enum evd_absolute_obstacle control_risk_obstacle(const struct evd_evidence *evidence, struct evd_arena *arena) {
+    struct evd_uuid_map counted;
+    size_t count = 0;
+    bool has_case_control_counts = false;
+    evd_uuid_map_init(&counted, arena, evidence->row_count + 1);
+    for (const struct evd_evidence_row *each = evidence->rows; each < evidence->rows + evidence->row_count; each++) {
+        if (!isnan(control_value(each))) count += is_new_in(&counted, each->row->study_id);
+        has_case_control_counts |= evd_evidence_row_is_case_control(each) && each->row->data.kind == EVD_META_EVENTS;
+    }
+    if (count == 0) return has_case_control_counts ? EVD_ABSOLUTE_CASE_CONTROL : EVD_ABSOLUTE_NO_RISK;
+    return 2 * count > evidence->study_count ? EVD_ABSOLUTE_GIVEN : EVD_ABSOLUTE_FEW_COUNTS;
 }
 
 static bool has_changes(const struct evd_evidence *evidence) {
@@ -134,9 +182,9 @@ static struct evd_assumed_effect effect_at(const struct evd_evidence *evidence, 
                                            enum evd_absolute_obstacle otherwise) {
     struct evd_absolute_effect absolute = evd_absolute_effect_of(evidence->measure, evidence->fit->shown, assumed);
     bool is_given = absolute.has_difference || absolute.has_intervention;
-    return (struct evd_assumed_effect){.obstacle = is_given ? EVD_ABSOLUTE_GIVEN : otherwise,
-                                       .absolute = evidence->is_event_free ? evd_absolute_effect_complement(absolute)
-                                                                           : absolute};
+    if (evidence->is_event_free) absolute = evd_absolute_effect_complement(absolute);
+    return (struct evd_assumed_effect){
+        .obstacle = is_given ? EVD_ABSOLUTE_GIVEN : otherwise, .absolute = absolute, .digested = absolute};
 }
 
 static bool is_unsuitable(const struct evd_evidence *evidence, double risk) {
@@ -151,30 +199,49 @@ static struct evd_assumed_effect effect_at_unsuitable(const struct evd_evidence 
     absolute.has_comparator = true;
     absolute.comparator = risk;
     absolute.per = evd_absolute_effect_of(evidence->measure, evidence->fit->shown, risk).per;
-    return (struct evd_assumed_effect){.obstacle = EVD_ABSOLUTE_UNSUITABLE_RISK,
-                                       .absolute = evidence->is_event_free ? evd_absolute_effect_complement(absolute)
-                                                                           : absolute};
+    if (evidence->is_event_free) absolute = evd_absolute_effect_complement(absolute);
+    return (struct evd_assumed_effect){
+        .obstacle = EVD_ABSOLUTE_UNSUITABLE_RISK, .absolute = absolute, .digested = absolute};
+}
+
+static struct evd_assumed_effect effect_at_risk(const struct evd_evidence *evidence, double risk,
+                                                enum evd_absolute_obstacle otherwise) {
+    return is_unsuitable(evidence, risk) ? effect_at_unsuitable(evidence, risk) : effect_at(evidence, risk, otherwise);
+}
+
+static struct evd_assumed_effect effect_at_control_risk(const struct evd_evidence *evidence, bool wants_overall,
+                                                        struct evd_arena *arena) {
+    const enum evd_absolute_obstacle obstacle = control_risk_obstacle(evidence, arena);
+    const double median = control_median(evidence, arena), overall = control_overall_risk(evidence);
+    const bool replaces_median = !wants_overall && (median == 0 || median == 1) && overall != median;
+    struct evd_assumed_effect effect =
+        effect_at_risk(evidence, wants_overall || replaces_median ? overall : median, EVD_ABSOLUTE_EXTREME_RISK);
+    if (obstacle != EVD_ABSOLUTE_GIVEN) {
+        struct evd_assumed_effect withheld = effect_at(evidence, NAN, obstacle);
+        withheld.digested = effect.digested;
+        return withheld;
+    }
+    effect.is_overall_risk = wants_overall || replaces_median;
+    effect.replaces_median = replaces_median;
+    return effect;
 }
 
 /* A hazard ratio has no control risk. The studies of a rate ratio may count person-time in different units. */
 static struct evd_assumed_effect effect_on_risk(const struct evd_evidence *evidence,
                                                 const struct evd_assumed_risk *risk, struct evd_arena *arena) {
-    bool is_stated = risk->per_1000.size_bytes > 0, is_overall_risk = false;
+    const enum evd_meta_assumption assumption = evd_meta_measure_info(evidence->measure)->assumption;
+    const bool is_stated = risk->per_1000.size_bytes > 0;
     double assumed = stated(risk->per_1000, arena) / 1000;
-    enum evd_absolute_obstacle otherwise = EVD_ABSOLUTE_NO_RATE;
-    enum evd_meta_assumption assumption = evd_meta_measure_info(evidence->measure)->assumption;
-    if (assumption == EVD_ASSUMES_RISK_AT_TIME) {
-        if (evd_text_trim(evidence->row->follow_up).size_bytes == 0) assumed = NAN;
-        otherwise = isnan(assumed) ? EVD_ABSOLUTE_NO_TIME : EVD_ABSOLUTE_EXTREME_RISK;
-    } else if (assumption == EVD_ASSUMES_RISK) {
-        if (!is_stated) assumed = control_median(evidence, arena);
-        is_overall_risk = !is_stated && (assumed == 0 || assumed == 1) && control_overall_risk(evidence) != assumed;
-        if (is_overall_risk) assumed = control_overall_risk(evidence);
-        otherwise = isnan(assumed) ? EVD_ABSOLUTE_NO_RISK : EVD_ABSOLUTE_EXTREME_RISK;
+    enum evd_absolute_obstacle otherwise =
+        assumption == EVD_ASSUMES_RATE ? EVD_ABSOLUTE_NO_RATE : EVD_ABSOLUTE_EXTREME_RISK;
+    if (assumption == EVD_ASSUMES_RISK_AT_TIME &&
+        (!is_stated || evd_text_trim(evidence->row->follow_up).size_bytes == 0)) {
+        assumed = NAN;
+        otherwise = EVD_ABSOLUTE_NO_TIME;
     }
-    struct evd_assumed_effect effect = is_unsuitable(evidence, assumed) ? effect_at_unsuitable(evidence, assumed)
-                                                                        : effect_at(evidence, assumed, otherwise);
-    effect.is_overall_risk = is_overall_risk;
+    struct evd_assumed_effect effect = assumption == EVD_ASSUMES_RISK && !is_stated
+                                           ? effect_at_control_risk(evidence, risk->is_overall, arena)
+                                           : effect_at_risk(evidence, assumed, otherwise);
     effect.label = evd_text_trim(risk->label);
     if (is_stated) effect.source = risk->source;
     return effect;
@@ -262,7 +329,7 @@ evd_uuid evd_evidence_digest(const struct evd_evidence *evidence, struct evd_are
     add_numbers(&digest, evd_meta_measure_info(evidence->measure)->metafor, pooled, sizeof pooled / sizeof *pooled,
                 scratch);
     for (size_t i = 0; i < evidence->effect_count; i++) {
-        const struct evd_absolute_effect *effect = &evidence->effects[i].absolute;
+        const struct evd_absolute_effect *effect = &evidence->effects[i].digested;
         const double numbers[] = {(double)i, effect->comparator, effect->difference.estimate, effect->difference.lower};
         add_numbers(&digest, "effect", numbers, sizeof numbers / sizeof *numbers, scratch);
     }

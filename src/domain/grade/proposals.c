@@ -1,8 +1,10 @@
 #include "evidenced/domain/grade/proposals.h"
 
 #include "evidenced/domain/analysis/follow_up.h"
+#include "evidenced/domain/analysis/method.h"
 #include "evidenced/domain/grade/evidence.h"
 
+#include <assert.h>
 #include <string.h>
 
 bool evd_grade_lacks_table(const struct evd_grade_set *set, const struct evd_analysis_definition *analysis) {
@@ -103,4 +105,16 @@ void evd_grade_propose(struct evd_grade_summary *summary, const struct evd_pooli
         for (size_t i = 0; i < pooling->subgroup_order.count; i++)
             if (!is_baseline(pooling, pooling->subgroup_order.items[i]))
                 add_row(summary, pooling, pooling->subgroup_order.items[i], totals, arena);
+}
+
+void evd_grade_propose_overall_risks(struct evd_grade_definition *table, const struct evd_analysis_plan *plan,
+                                     struct evd_arena *arena) {
+    static const struct evd_assumed_risk overall = {.is_overall = true};
+    for (struct evd_grade_row *row = table->rows.items; row < table->rows.items + table->rows.count; row++) {
+        const struct evd_analysis *analysis = evd_analysis_find(plan, row->analysis);
+        assert(analysis != NULL); /* the row was proposed from it */
+        if (evd_analysis_measure(analysis->definition)->assumption != EVD_ASSUMES_RISK) continue;
+        row->risks.items = evd_arena_copy(arena, &overall, sizeof overall);
+        row->risks.count = 1;
+    }
 }

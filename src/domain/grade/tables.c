@@ -54,6 +54,13 @@ bool evd_grade_compares(const struct evd_grade_definition *table, const struct e
            evd_text_equal(table->comparator, analysis->comparator);
 }
 
+bool evd_grade_asks_overall_risk(const struct evd_grade_definition *definition) {
+    for (size_t i = 0; i < definition->rows.count; i++)
+        for (size_t at = 0; at < definition->rows.items[i].risks.count; at++)
+            if (definition->rows.items[i].risks.items[at].is_overall) return true;
+    return false;
+}
+
 void evd_grade_table_prune(struct evd_grade_table *table, struct evd_arena *arena) {
     struct evd_grade_rating *kept = EVD_NEW_ARRAY(arena, struct evd_grade_rating, table->ratings.count);
     size_t count = 0;

@@ -3,6 +3,7 @@
 #include "evidenced/domain/manuscript/grade/summary.h"
 #include "evidenced/export/analyses/grade_result.h"
 #include "evidenced/records/json.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/flow_profiles.h"
 #include "evidenced/workflow/grade_set.h"
 #include "evidenced/workflow/protocol.h"
@@ -23,6 +24,7 @@ static struct evd_outcome summarise(struct evd_call *call, const struct evd_repo
     struct evd_grade_sources sources = sources_of(report);
     sources.set = evd_grade_set_read(call, report->request.stamp);
     sources.protocol = protocol;
+    sources.proposes_overall_risks = evd_call_level(call) >= EVD_LEVEL_MEANINGS;
     sources.included_count = included_count;
     if (sources.set == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     *ret_summary = evd_grade_summary_of(sources, evd_call_arena(call));

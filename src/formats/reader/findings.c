@@ -2,12 +2,14 @@
 #include "evidenced/domain/manuscript/page_notices.h"
 #include "formats/reader/writer.h"
 
-static void write_cell(struct evd_buffer *out, const char *name, const struct evd_grade_row_view *row,
-                       enum evd_grade_column column) {
-    if ((size_t)column >= row->cells.count || row->cells.items[column].lines.count == 0) return;
+static void write_cell(struct evd_buffer *out, const struct evd_grade_table_view *table,
+                       const struct evd_grade_row_view *row, enum evd_grade_column column) {
+    if ((size_t)column >= table->columns.count || (size_t)column >= row->cells.count ||
+        row->cells.items[column].lines.count == 0)
+        return;
     const struct evd_grade_cell *cell = &row->cells.items[column];
     if (evd_text_equal(cell->lines.items[0], EVD_TEXT("–"))) return;
-    evd_buffer_print(out, "<div><dt>%s</dt><dd>", name);
+    evd_html_text(out, "<div><dt>", table->columns.items[column], "</dt><dd>");
     for (size_t i = 0; i < cell->lines.count; i++)
         evd_html_text(out, i == 0 ? "" : "<br>", cell->lines.items[i], "");
     evd_html_markup(out, "</dd></div>");
@@ -21,7 +23,8 @@ static void write_retraction(const struct evd_page_writer *writer, const struct 
         }
 }
 
-static void write_finding(const struct evd_page_writer *writer, const struct evd_grade_row_view *row) {
+static void write_finding(const struct evd_page_writer *writer, const struct evd_grade_table_view *table,
+                          const struct evd_grade_row_view *row) {
     struct evd_buffer *out = writer->out;
     const struct evd_page_analysis *analysis = evd_page_analysis_find(writer, row->analysis);
     evd_html_markup(out, "<li><h4>");
@@ -34,9 +37,9 @@ static void write_finding(const struct evd_page_writer *writer, const struct evd
     else if (row->statement.size_bytes > 0)
         evd_html_text(out, "<p>", row->statement, "</p>");
     evd_html_markup(out, "<dl>");
-    write_cell(out, "Effect (95% CI)", row, EVD_GRADE_COLUMN_RELATIVE);
-    write_cell(out, "Difference (95% CI)", row, EVD_GRADE_COLUMN_DIFFERENCE);
-    write_cell(out, "Participants (studies)", row, EVD_GRADE_COLUMN_PARTICIPANTS);
+    write_cell(out, table, row, EVD_GRADE_COLUMN_RELATIVE);
+    write_cell(out, table, row, EVD_GRADE_COLUMN_DIFFERENCE);
+    write_cell(out, table, row, EVD_GRADE_COLUMN_PARTICIPANTS);
     evd_html_text(out, "<div><dt>Certainty</dt><dd>", row->certainty_text, "</dd></div></dl></li>\n");
 }
 
@@ -77,7 +80,7 @@ void evd_page_write_findings(const struct evd_page_writer *writer) {
         const struct evd_grade_table_view *table = &content->findings.items[i];
         evd_html_text(out, "<h3>", table->title, "</h3>\n<ul class=\"findings\">\n");
         for (size_t at = 0; at < table->rows.count; at++)
-            write_finding(writer, &table->rows.items[at]);
+            write_finding(writer, table, &table->rows.items[at]);
         evd_html_markup(out, "</ul>\n");
     }
     for (size_t i = 0; i < content->analyses.count; i++) {

@@ -35,7 +35,15 @@ export async function analyseAll(review: Review): Promise<Review> {
   return review;
 }
 
-export const gradedReview = async (daemon: Daemon): Promise<Review> => analyseAll(await reviewOf(daemon, TRIALS));
+/** Replaces the protocol's statements. */
+export async function stateKind(review: Review, kind = 'intervention', subjects = 'people'): Promise<Review> {
+  const { version = 0 } = await body(review.admin.get(`${review.path}/protocol`));
+  await body(review.admin.post(`${review.path}/protocol`, { baseVersion: version, statements: { kind, subjects } }));
+  return review;
+}
+
+export const gradedReview = async (daemon: Daemon): Promise<Review> =>
+  analyseAll(await stateKind(await reviewOf(daemon, TRIALS)));
 
 export const summaryOf = (review: Review, query = ''): Promise<Schemas['GradeSummary']> =>
   body(review.admin.get(`${review.path}/summary-of-findings${query}`));

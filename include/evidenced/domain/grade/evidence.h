@@ -10,6 +10,8 @@ enum evd_absolute_obstacle {
     EVD_ABSOLUTE_GIVEN,
     EVD_ABSOLUTE_ONE_GROUP,       /* a rate or a correlation */
     EVD_ABSOLUTE_NO_RISK,         /* none is stated, and no control arm has counts */
+    EVD_ABSOLUTE_CASE_CONTROL,    /* none is stated, and only case-control studies have counts */
+    EVD_ABSOLUTE_FEW_COUNTS,      /* none is stated, and at most half of the studies give a risk */
     EVD_ABSOLUTE_EXTREME_RISK,    /* the ratio cannot change it */
     EVD_ABSOLUTE_UNSUITABLE_RISK, /* the estimate would take it below 0 or above 1 */
     EVD_ABSOLUTE_NO_TIME,         /* a hazard ratio needs a stated risk and the follow-up */
@@ -22,15 +24,19 @@ enum evd_absolute_obstacle {
 struct evd_assumed_effect {
     struct evd_text label;
     struct evd_text source; /* of what was stated; empty: the control arms gave it */
-    bool is_overall_risk;   /* of all control arms together, because their median is 0 or 1 */
+    bool is_overall_risk;   /* of all control arms together */
+    bool replaces_median;   /* that was not asked for, but their median is 0 or 1 */
     enum evd_absolute_obstacle obstacle;
     struct evd_absolute_effect absolute;
+    struct evd_absolute_effect
+        digested; /* the same, but also at a risk from too few studies, as stored digests have it */
 };
 
 struct evd_evidence_row {
     const struct evd_meta_row *row;
     const struct evd_meta_row_result *result;
     enum evd_judgement risk;
+    const struct evd_pooled_row *shown; /* NULL if its study is only in the total */
 };
 
 struct evd_evidence {
@@ -54,6 +60,9 @@ struct evd_evidence {
 /** Borrows both. The rest is in the arena. */
 struct evd_evidence evd_evidence_of(const struct evd_grade_row *row, const struct evd_pooling *pooling,
                                     struct evd_arena *arena);
+
+/** The authors of such a study chose how many cases it has, so its counts give no risk. */
+bool evd_evidence_row_is_case_control(const struct evd_evidence_row *row);
 
 /** What `important` is compared with: the effect's difference, or an SMD without a stated SD. NULL if there is none. */
 const struct evd_meta_shown *evd_evidence_difference(const struct evd_evidence *evidence, size_t effect);

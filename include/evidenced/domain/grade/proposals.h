@@ -18,4 +18,9 @@ bool evd_grade_lacks_table(const struct evd_grade_set *set, const struct evd_ana
 void evd_grade_propose(struct evd_grade_summary *summary, const struct evd_pooling *pooling,
                        struct evd_uuid_map *totals, struct evd_arena *arena);
 
+/** Let the proposed rows that assume a control risk take the overall one. A trial without events can move a median far.
+ */
+void evd_grade_propose_overall_risks(struct evd_grade_definition *table, const struct evd_analysis_plan *plan,
+                                     struct evd_arena *arena);
+
 #endif

@@ -37,15 +37,35 @@ static void add_pooled(struct evd_grade_cells *cells, const struct evd_grade_for
     add_phrase(cells, EVD_GRADE_COLUMN_RELATIVE, "", pooled);
     if (measure->has_unit && !measure->has_comparator && evidence->pooling->unit.size_bytes > 0)
         evd_grade_line(cells, EVD_GRADE_COLUMN_RELATIVE, evd_meta_name(evidence->pooling->unit, "", arena));
+    const struct evd_text event =
+        evidence->pooling->event.size_bytes > 0 ? evidence->pooling->event : evidence->pooling->outcome;
     if (evidence->is_event_free)
-        evd_grade_footnote(cells, EVD_GRADE_COLUMN_RELATIVE,
-                           EVD_META_PRINT(arena,
-                                          "The pooled effect is for the event (%s). The absolute numbers count the "
-                                          "people without it.",
-                                          evd_meta_name(evidence->pooling->outcome, "the analysed outcome", arena)));
+        evd_grade_footnote(
+            cells, EVD_GRADE_COLUMN_RELATIVE,
+            EVD_META_PRINT(arena, "The pooled %s is for the event (%s). The absolute numbers count the %s without it.",
+                           measure->has_comparator ? "effect" : "estimate",
+                           evd_meta_name(event, "the analysed outcome", arena), format->words.review.subjects));
+    else if (evidence->pooling->event.size_bytes > 0 && measure->has_comparator && measure->kind != EVD_META_MEANS)
+        evd_grade_footnote(
+            cells, EVD_GRADE_COLUMN_RELATIVE,
+            EVD_META_PRINT(arena, "The numbers are for the event (%s).", evd_meta_name(event, "", arena)));
     if (measure->kind == EVD_META_MEANS && better != 0)
         evd_grade_footnote(cells, EVD_GRADE_COLUMN_RELATIVE,
                            better == EVD_BENEFIT_LOWER ? "Lower is better." : "Higher is better.");
+}
+
+static const char *origin_of(const struct evd_grade_format *format, const struct evd_assumed_effect *effect) {
+    const char *control = format->words.control;
+    if (effect->source.size_bytes > 0)
+        return EVD_META_PRINT(format->arena, "Source: %s", evd_grade_sentence(effect->source, format->arena).bytes);
+    if (format->evidence->row_count == 1) return EVD_META_PRINT(format->arena, "As in the study's %s.", control);
+    const char *omitted = "";
+    for (size_t i = 0; effect->absolute.per > 0 && i < format->evidence->row_count; i++)
+        if (evd_evidence_row_is_case_control(&format->evidence->rows[i]))
+            omitted = " Case-control studies are left out.";
+    if (!effect->is_overall_risk) return EVD_META_PRINT(format->arena, "The median of the %ss.%s", control, omitted);
+    return EVD_META_PRINT(format->arena, "The risk in all %ss together%s.%s", control,
+                          effect->replaces_median ? ", because their median is 0 or 100%" : "", omitted);
 }
 
 static void add_comparator(struct evd_grade_cells *cells, const struct evd_grade_format *format,
@@ -53,17 +73,11 @@ static void add_comparator(struct evd_grade_cells *cells, const struct evd_grade
     const struct evd_absolute_effect *absolute = &effect->absolute;
     struct evd_arena *arena = cells->arena;
     const struct evd_meta_shown level = {.estimate = absolute->comparator};
-    const struct evd_text source = evd_grade_sentence(effect->source, arena);
-    const char *computed =
-        format->evidence->row_count == 1 ? "As in the study's control arm." : "The median of the control arms.";
-    if (effect->is_overall_risk) computed = "The risk in all control arms together, because their median is 0 or 100%.";
     evd_grade_line(cells, EVD_GRADE_COLUMN_COMPARATOR,
                    EVD_META_PRINT(arena, "%s%s", evd_grade_label(effect, arena),
                                   evd_grade_level(format, absolute->per, level).estimate));
     evd_grade_footnote(cells, EVD_GRADE_COLUMN_COMPARATOR,
-                       source.size_bytes == 0
-                           ? EVD_META_PRINT(arena, "%s%s", evd_grade_label(effect, arena), computed)
-                           : EVD_META_PRINT(arena, "%sSource: %s", evd_grade_label(effect, arena), source.bytes));
+                       EVD_META_PRINT(arena, "%s%s", evd_grade_label(effect, arena), origin_of(format, effect)));
 }
 
 static void note_conversion(struct evd_grade_cells *cells, const struct evd_evidence *evidence) {
@@ -93,15 +107,25 @@ static void add_effect(struct evd_grade_cells *cells, const struct evd_grade_for
         cells->row->effects.items[cells->row->effects.count++] = view_of(effect, cells->arena);
 }
 
-static void note_difference(struct evd_grade_cells *cells, const struct evd_evidence *evidence,
+/* One group has nothing to compare, so the columns for that give the spread. */
+static void add_spread(struct evd_grade_cells *cells, const struct evd_grade_format *format) {
+    const char *range = evd_grade_study_range(format);
+    if (range != NULL) evd_grade_line(cells, EVD_GRADE_COLUMN_COMPARATOR, range);
+    if (!format->evidence->fit->has_tau2) return;
+    const struct evd_meta_shown prediction = evd_grade_prediction(format->evidence);
+    evd_grade_line(cells, EVD_GRADE_COLUMN_DIFFERENCE, evd_grade_range(format, prediction.lower, prediction.upper));
+}
+
+static void note_difference(struct evd_grade_cells *cells, const struct evd_grade_format *format,
                             const struct evd_assumed_effect *effect) {
+    const struct evd_evidence *evidence = format->evidence;
     if (effect->absolute.is_capped)
         evd_grade_footnote(cells, EVD_GRADE_COLUMN_DIFFERENCE,
                            "The confidence interval is truncated where the risk would be below 0 or above 100%.");
     if (effect->obstacle != EVD_ABSOLUTE_GIVEN)
         evd_grade_footnote(cells, EVD_GRADE_COLUMN_DIFFERENCE,
                            EVD_META_PRINT(cells->arena, "%s%s", evd_grade_label(effect, cells->arena),
-                                          evd_grade_obstacle(effect->obstacle)));
+                                          evd_grade_obstacle(format, effect->obstacle)));
     else if (evd_meta_measure_info(evidence->measure)->is_standardised)
         note_conversion(cells, evidence);
 }
@@ -124,7 +148,8 @@ static struct evd_text request_of(const struct evd_evidence *evidence) {
         enum evd_absolute_obstacle obstacle = evidence->effects[i].obstacle;
         if (obstacle == EVD_ABSOLUTE_UNSUITABLE_RISK)
             return EVD_TEXT("State another assumed risk, because the pooled effect does not suit this one.");
-        if (obstacle == EVD_ABSOLUTE_NO_RISK || obstacle == EVD_ABSOLUTE_EXTREME_RISK)
+        if (obstacle == EVD_ABSOLUTE_NO_RISK || obstacle == EVD_ABSOLUTE_CASE_CONTROL ||
+            obstacle == EVD_ABSOLUTE_FEW_COUNTS || obstacle == EVD_ABSOLUTE_EXTREME_RISK)
             return EVD_TEXT("State an assumed risk, which the absolute effect needs.");
     }
     return (struct evd_text){0};
@@ -142,8 +167,12 @@ void evd_grade_show_effects(struct evd_grade_cells *cells, const struct evd_grad
     add_pooled(cells, format);
     for (size_t i = 0; i < evidence->effect_count; i++)
         add_effect(cells, format, i);
+    if (!evd_meta_measure_info(evidence->measure)->has_comparator) {
+        add_spread(cells, format);
+        return;
+    }
     for (size_t i = 0; i < evidence->effect_count; i++)
-        note_difference(cells, evidence, &evidence->effects[i]);
+        note_difference(cells, format, &evidence->effects[i]);
     note_important(cells, format);
     cells->row->request = request_of(evidence);
 }

@@ -1,6 +1,7 @@
 /* The facts that bear on each GRADE domain. They judge nothing. */
 #include "domain/manuscript/grade/text.h"
 #include "evidenced/domain/grade/certainty.h"
+#include "evidenced/domain/grade/conclusion.h"
 #include "evidenced/domain/manuscript/results/plot_notes.h"
 #include "evidenced/domain/wording/counts.h"
 #include "evidenced/domain/wording/name_list.h"
@@ -27,6 +28,10 @@ static void add(struct facts *facts, struct evd_text fact) {
 
 static bool is_fitted(const struct facts *facts) {
     return facts->evidence->fit->status == EVD_META_FITTED;
+}
+
+static bool compares(const struct facts *facts) {
+    return evd_meta_measure_info(facts->evidence->measure)->has_comparator;
 }
 
 static void add_names(struct facts *facts, const char *heading, const struct evd_name_list *names) {
@@ -100,11 +105,9 @@ static void add_inconsistency(struct facts *facts) {
     else
         ADD(facts, "I² = %s%% (%s).", evd_meta_fixed(fit->i2, 0, facts->arena),
             evd_meta_test("Q", fit->heterogeneity, facts->arena));
-    if (is_fitted(facts) && fit->has_tau2) {
-        const struct evd_meta_shown limits = {.lower = evd_meta_to_natural(evidence->measure, fit->prediction.lower),
-                                              .upper = evd_meta_to_natural(evidence->measure, fit->prediction.upper)};
-        ADD(facts, "The 95%% prediction interval is %s.", evd_grade_pooled(facts->format, limits).interval);
-    }
+    if (is_fitted(facts) && fit->has_tau2)
+        ADD(facts, "The 95%% prediction interval is %s.",
+            evd_grade_pooled(facts->format, evd_grade_prediction(evidence)).interval);
     if (between.df > 0)
         ADD(facts, "Between the subgroups (%s): %s.", evd_meta_name(evidence->pooling->subgroup_by, "", facts->arena),
             evd_meta_test("Q", between, facts->arena));
@@ -116,8 +119,8 @@ static void add_question(struct facts *facts) {
         struct evd_text text;
     } parts[] = {{"question", facts->protocol->question},
                  {"population", facts->protocol->population},
-                 {"intervention", facts->protocol->intervention},
-                 {"comparator", facts->protocol->comparator}};
+                 {facts->format->words.review.treated, facts->protocol->intervention},
+                 {facts->format->words.review.untreated, facts->protocol->comparator}};
     for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
         const struct evd_text text = evd_text_from(evd_meta_name(evd_text_trim(parts[i].text), "", facts->arena));
         if (text.size_bytes > 0)
@@ -141,8 +144,8 @@ static void add_indirectness(struct facts *facts) {
             evd_name_list_add(&results, row->sources.items[at].result, facts->arena);
     }
     add_question(facts);
-    add_names(facts, "Intervention arms", &arms[0]);
-    add_names(facts, "Comparator arms", &arms[1]);
+    add_names(facts, compares(facts) ? facts->format->words.treated_arms : "Groups", &arms[0]);
+    add_names(facts, facts->format->words.untreated_arms, &arms[1]);
     if (times[0] != '\0') ADD(facts, "Times: %s", evd_grade_sentence(evd_text_from(times), facts->arena).bytes);
     add_names(facts, "Reported as", &results);
 }
@@ -153,7 +156,7 @@ static void add_size(struct facts *facts, size_t at) {
     const char *label = evd_grade_label(&evidence->effects[at], facts->arena);
     if (difference == NULL) {
         if (evidence->effects[at].obstacle != EVD_ABSOLUTE_GIVEN)
-            ADD(facts, "%s%s", label, evd_grade_obstacle(evidence->effects[at].obstacle));
+            ADD(facts, "%s%s", label, evd_grade_obstacle(facts->format, evidence->effects[at].obstacle));
         return;
     }
     static const char *const reaches[2][2] = {
@@ -188,7 +191,7 @@ static void add_imprecision(struct facts *facts) {
         ADD(facts, "The smallest important effect is %s.", evd_grade_important(facts->format));
     else if (is_fitted(facts) && info->has_comparator)
         ADD(facts, "Nobody has stated the smallest important effect.");
-    for (size_t i = 0; i < evidence->effect_count; i++)
+    for (size_t i = 0; info->has_comparator && i < evidence->effect_count; i++)
         add_size(facts, i);
     for (size_t i = 0; i < evidence->row_count; i++) {
         const struct evd_meta_data *data = &evidence->rows[i].row->data;
@@ -197,8 +200,8 @@ static void add_imprecision(struct facts *facts) {
         counted++;
     }
     if (evidence->participants > 0)
-        ADD(facts, "Participants: %s%s.", evidence->unsized_count > 0 ? "at least " : "",
-            evd_count_rounded(evidence->participants, facts->arena));
+        ADD(facts, "%s: %s%s.", evd_grade_capitalised(facts->format->words.review.subjects, facts->arena),
+            evidence->unsized_count > 0 ? "at least " : "", evd_count_rounded(evidence->participants, facts->arena));
     if (counted > 0)
         ADD(facts, "Events: %s%s.", counted < evidence->row_count ? "at least " : "",
             evd_count_rounded(events, facts->arena));
@@ -207,7 +210,7 @@ static void add_imprecision(struct facts *facts) {
 static void add_publication_bias(struct facts *facts) {
     const struct evd_analysis_result *view = &facts->evidence->pooling->view;
     const struct evd_meta_egger *egger = &facts->alone.egger;
-    struct evd_name_list silent = {0}, unused = {0};
+    struct evd_name_list silent = {0}, unsought = {0}, unused = {0};
     if (!facts->alone.has_funnel && facts->evidence->fit->study_count < EVD_META_FUNNEL_MIN_STUDIES)
         ADD(facts, "There is no funnel plot, because fewer than ten studies give an estimate.");
     if (egger->df > 0)
@@ -217,13 +220,39 @@ static void add_publication_bias(struct facts *facts) {
         const struct evd_analysis_study *study = &view->studies.items[i];
         if (evd_text_equal(study->reason, EVD_TEXT("notReported")))
             evd_name_list_add(&silent, study->label, facts->arena);
+        else if (evd_text_equal(study->reason, EVD_TEXT("notSought")))
+            evd_name_list_add(&unsought, study->label, facts->arena);
         else if (study->reason.size_bytes > 0 && !evd_text_equal(study->reason, EVD_TEXT("otherComparison")))
             evd_name_list_add(&unused, study->label, facts->arena);
     }
-    if (silent.count + unused.count == 0)
-        ADD(facts, "Every included study that makes this comparison is in the analysis.");
+    if (silent.count + unsought.count + unused.count == 0)
+        ADD(facts, "Every included study%s is in the analysis.", compares(facts) ? " that makes this comparison" : "");
     add_names(facts, "Included studies without a result for this outcome", &silent);
+    add_names(facts, "Nobody looked for this outcome in these studies, so they do not count as missing results",
+              &unsought);
     add_names(facts, "Included studies that the analysis lacks for another reason", &unused);
+}
+
+/* The estimate at each assumed risk, and what the smallest important effect proposes. */
+static void add_effect_size(struct facts *facts) {
+    const struct evd_evidence *evidence = facts->evidence;
+    const struct evd_conclusion conclusion = evd_conclusion_of(evidence, 0);
+    for (size_t i = 0; i < evidence->effect_count; i++) {
+        const struct evd_meta_shown *difference = evd_evidence_difference(evidence, i);
+        if (difference != NULL)
+            ADD(facts, "%sThe estimate is %s.", evd_grade_label(&evidence->effects[i], facts->arena),
+                evd_grade_difference(facts->format, evidence->effects[i].absolute.per, *difference).estimate);
+    }
+    const char *risk = conclusion.risk.size_bytes == 0
+                           ? ""
+                           : EVD_META_PRINT(facts->arena, " (" EVD_TEXT_FMT ")", EVD_TEXT_ARG(conclusion.risk));
+    if (conclusion.kind == EVD_CONCLUSION_UNSIZED)
+        ADD(facts, "%s",
+            evidence->important > 0 ? "There is no absolute effect to compare with the smallest important one."
+                                    : "Nobody has stated the smallest important effect.");
+    else
+        ADD(facts, "The smallest important effect is %s, so this one is %s%s.", evd_grade_important(facts->format),
+            conclusion.kind == EVD_CONCLUSION_TRIVIAL ? "trivial" : "at least small", risk);
 }
 
 void evd_grade_show_facts(struct evd_grade_row_view *row, const struct evd_grade_format *format,
@@ -249,4 +278,10 @@ void evd_grade_show_facts(struct evd_grade_row_view *row, const struct evd_grade
         facts.domain->facts.items = EVD_NEW_ARRAY(format->arena, struct evd_text, MOST_FACTS);
         domains[i].add(&facts);
     }
+    if (row->sized_suggestions.count == 0) return;
+    struct evd_grade_facts of_size = {.facts.items = EVD_NEW_ARRAY(format->arena, struct evd_text, MOST_FACTS)};
+    facts.domain = &of_size;
+    add_effect_size(&facts);
+    row->size_facts.items = of_size.facts.items;
+    row->size_facts.count = of_size.facts.count;
 }

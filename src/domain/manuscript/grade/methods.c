@@ -9,7 +9,7 @@ enum { MOST_THRESHOLD_BYTES = 600 };
 struct survey {
     size_t row_count, rated_count, confirmed_count;
     bool has_design[EVD_END_OF_grade_design];
-    bool has_median_risk, has_stated_risk, has_overall_risk, has_converted_smd;
+    bool has_median_risk, has_stated_risk, has_overall_risk, has_replaced_median, has_converted_smd, has_size;
     const char *thresholds; /* "; 5 mm for pain; 30 per 1,000 for death" */
 };
 
@@ -32,19 +32,24 @@ static void add_row(struct survey *survey, const struct evd_grade_row *stored, c
     survey->row_count++;
     for (size_t i = 0; i < row->effects.count; i++) {
         const struct evd_grade_effect *effect = &row->effects.items[i];
-        bool is_stated = false;
+        bool is_stated = false, is_overall = false;
         survey->has_converted_smd |=
             effect->per == 0 && effect->comparator.size_bytes == 0 && measure != NULL && measure->is_standardised;
         if (effect->per == 0 || effect->comparator.size_bytes == 0) continue;
-        for (size_t at = 0; at < stored->risks.count; at++)
-            is_stated |= stored->risks.items[at].per_1000.size_bytes > 0 &&
-                         evd_text_equal(evd_text_trim(stored->risks.items[at].label), effect->label);
+        for (size_t at = 0; at < stored->risks.count; at++) {
+            const struct evd_assumed_risk *risk = &stored->risks.items[at];
+            if (!evd_text_equal(evd_text_trim(risk->label), effect->label)) continue;
+            is_stated = risk->per_1000.size_bytes > 0;
+            is_overall = !is_stated && risk->is_overall;
+        }
         survey->has_stated_risk |= is_stated;
-        survey->has_median_risk |= !is_stated;
-        survey->has_overall_risk |= effect->is_overall_risk;
+        survey->has_overall_risk |= is_overall;
+        survey->has_median_risk |= !is_stated && !is_overall;
+        survey->has_replaced_median |= effect->is_overall_risk && !is_overall;
     }
     if (row->rating == NULL) return; /* an outdated one was made in the same way */
     survey->rated_count++;
+    survey->has_size |= row->rating->judgement->size.value != 0;
     survey->has_design[row->rating->judgement->design.value] = true;
     survey->confirmed_count += !evd_uuid_is_nil(row->rating->confirmer);
 }
@@ -56,7 +61,19 @@ static const char *confirmation(size_t confirmed_count, size_t rated_count, stru
                           confirmed_count, rated_count);
 }
 
-void evd_grade_show_methods(struct evd_grade_summary *summary, struct evd_arena *arena) {
+static const char *assumed_risks(const struct survey *survey, const char *control, struct evd_arena *arena) {
+    const char *overall = EVD_META_PRINT(arena, "the risk in all %ss together", control);
+    const char *risks = survey->has_overall_risk ? overall : "assumed risks, whose sources are given with the table";
+    if (survey->has_median_risk) risks = EVD_META_PRINT(arena, "the median risk of the %ss", control);
+    if (survey->has_median_risk && survey->has_overall_risk)
+        risks = EVD_META_PRINT(arena, "%s, or to %s", risks, overall);
+    const bool has_both = survey->has_stated_risk && (survey->has_median_risk || survey->has_overall_risk);
+    return EVD_META_PRINT(arena, "For absolute effects, we applied the pooled effect to %s%s.", risks,
+                          has_both ? ", or to an assumed risk whose source is given with the table" : "");
+}
+
+void evd_grade_show_methods(struct evd_grade_summary *summary, const struct evd_grade_words *words,
+                            struct evd_arena *arena) {
     struct survey survey = {.thresholds = ""};
     for (size_t i = 0; i < summary->tables.count; i++) {
         const struct evd_grade_table_view *table = &summary->tables.items[i];
@@ -81,9 +98,11 @@ void evd_grade_show_methods(struct evd_grade_summary *summary, struct evd_arena 
              "moderate, low or very low. We considered risk of bias, inconsistency, indirectness, "
              "imprecision and publication bias.",
              rated)},
-        {survey.has_design[EVD_GRADE_DESIGN_RANDOMISED], "Evidence from randomised trials started at high certainty."},
+        {survey.has_design[EVD_GRADE_DESIGN_RANDOMISED],
+         EVD_META_PRINT(arena, "Evidence from %ss started at high certainty.", words->trial)},
         {survey.has_design[EVD_GRADE_DESIGN_ROBINS_I],
-         "Evidence from non-randomised studies that were judged with ROBINS-I started at high certainty."},
+         "Evidence from non-randomised studies that were judged with ROBINS-I started at high certainty, and could be "
+         "rated down by up to three levels for risk of bias."},
         {survey.has_design[EVD_GRADE_DESIGN_NON_RANDOMISED],
          survey.has_design[EVD_GRADE_DESIGN_ROBINS_I]
              ? "Evidence from other non-randomised studies started at low certainty."
@@ -91,14 +110,13 @@ void evd_grade_show_methods(struct evd_grade_summary *summary, struct evd_arena 
         {may_raise,
          "Non-randomised evidence could be rated up for a large effect, a dose response or opposing confounding."},
         {rated_count > 0, confirmation(survey.confirmed_count, rated_count, arena)},
-        {survey.has_median_risk && !survey.has_stated_risk,
-         "For absolute effects, we applied the pooled effect to the median risk of the control arms."},
-        {survey.has_stated_risk && !survey.has_median_risk, "For absolute effects, we applied the pooled effect to "
-                                                            "assumed risks, whose sources are given with the table."},
-        {survey.has_stated_risk && survey.has_median_risk,
-         "For absolute effects, we applied the pooled effect to the median risk of the control arms, or to an assumed "
-         "risk whose source is given with the table."},
-        {survey.has_overall_risk, "Where that median was 0 or 100%, we used the risk in all control arms together."},
+        {survey.has_size, "We judged the size of effects as trivial, small, moderate or large, and worded conclusions "
+                          "from the size and the certainty."},
+        {survey.has_median_risk || survey.has_overall_risk || survey.has_stated_risk,
+         assumed_risks(&survey, words->control, arena)},
+        {survey.has_replaced_median,
+         EVD_META_PRINT(arena, "Where that median was 0 or 100%%, we used the risk in all %ss together.",
+                        words->control)},
         {survey.thresholds[0] != '\0', thresholds(survey.thresholds, summary->tables.count, arena)},
         {survey.has_converted_smd, "To express a standardised mean difference on a familiar scale, we multiplied it by "
                                    "that scale's standard deviation."},

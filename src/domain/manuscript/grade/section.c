@@ -5,6 +5,7 @@
 #include "evidenced/domain/wording/names.h"
 
 #include <assert.h>
+#include <string.h>
 
 void evd_grade_write_methods(const struct evd_grade_summary *summary, struct evd_builder *builder) {
     if (summary->current_count == 0 || summary->outdated_count > 0)
@@ -22,9 +23,8 @@ static struct evd_text level_of(const struct evd_grade_row_view *row, struct evd
 
 /* A reported estimate without arms gets these names. */
 static bool has_unnamed_arm(const struct evd_grade_table_view *table) {
-    return evd_text_starts_with(table->columns.items[EVD_GRADE_COLUMN_COMPARATOR], EVD_TEXT("With unnamed control")) ||
-           evd_text_starts_with(table->columns.items[EVD_GRADE_COLUMN_INTERVENTION],
-                                EVD_TEXT("With unnamed treatment"));
+    return strstr(table->columns.items[EVD_GRADE_COLUMN_COMPARATOR].bytes, " unnamed control") != NULL ||
+           strstr(table->columns.items[EVD_GRADE_COLUMN_INTERVENTION].bytes, " unnamed treatment") != NULL;
 }
 
 static void write_row_summary(const struct evd_grade_row_view *row, struct evd_builder *builder) {

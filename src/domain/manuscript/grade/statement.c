@@ -1,6 +1,8 @@
+/* A name is never the subject of a verb, because nothing says whether it is plural. */
 #include "evidenced/domain/manuscript/grade/statement.h"
 
-#include "evidenced/base/ascii.h"
+#include "domain/manuscript/grade/text.h"
+#include "evidenced/domain/grade/conclusion.h"
 #include "evidenced/domain/wording/counts.h"
 #include "evidenced/domain/wording/names.h"
 
@@ -8,77 +10,59 @@
 #include <math.h>
 #include <string.h>
 
-static struct evd_text capitalised(struct evd_text name, struct evd_arena *arena) {
-    bool is_word = name.size_bytes > 1 && name.bytes[0] >= 'a' && name.bytes[0] <= 'z' && name.bytes[1] >= 'a' &&
-                   name.bytes[1] <= 'z';
-    if (!is_word) return name;
-    return evd_text_print(arena, "%c%.*s", name.bytes[0] - 'a' + 'A', (int)name.size_bytes - 1, name.bytes + 1);
-}
-
-/* Names. What they look like only chooses the shorter of two true sentences. */
-
-/* In lower case, with a space before and after each word, and up to the first of the characters in `stops`. */
-static char *words_of(struct evd_text name, const char *stops, struct evd_arena *arena) {
-    char *words = EVD_NEW_ARRAY(arena, char, name.size_bytes + 3);
-    size_t size = 0;
-    words[size++] = ' ';
-    for (size_t i = 0; i < name.size_bytes && strchr(stops, name.bytes[i]) == NULL; i++) {
-        char letter = evd_ascii_lower(name.bytes[i]);
-        if (strchr("-/(),:;", letter) != NULL) letter = ' ';
-        if (letter != ' ' || words[size - 1] != ' ') words[size++] = letter;
-    }
-    if (words[size - 1] != ' ') words[size] = ' ';
-    return words;
-}
-
-static bool has_any(const char *words, const char *const *parts) {
-    while (*parts != NULL && strstr(words, *parts) == NULL)
-        parts++;
-    return *parts != NULL;
-}
-
-/* It takes a singular verb. */
-static struct evd_text subject_of(struct evd_text name, struct evd_arena *arena) {
-    static const char *const plurals[] = {"s ", " and ", " & ", "ae ", " bacteria ", " media ", " fungi ", NULL};
-    if (!has_any(words_of(name, "", arena), plurals)) return capitalised(name, arena);
-    name = evd_name_in_sentence(name, arena);
-    return evd_text_print(arena, "The use of " EVD_TEXT_FMT, EVD_TEXT_ARG(name));
-}
-
-/* Without the phrases that do not turn a name round: "from any cause", and the "to" of a range of times. */
-static char *plain_words(struct evd_text outcome, const char *ends, struct evd_arena *arena) {
-    static const char any_cause[] = " from any cause";
-    char *words = words_of(outcome, ends, arena), *cause = strstr(words, any_cause);
-    if (cause != NULL) memmove(cause, cause + strlen(any_cause), strlen(cause + strlen(any_cause)) + 1);
-    char *time = strstr(words, " at "), *range = time == NULL ? NULL : strstr(time, " to ");
-    if (range != NULL) memset(range, ' ', strlen(" to"));
-    return words;
-}
-
-/* As in "Death at 1 year". Other names need not be that of the counted event: "Overall survival" counts deaths. */
-static bool names_harm(struct evd_text outcome, struct evd_arena *arena) {
-    static const char *const harms[] = {"death",           "mortality", "admission",  "readmission",  "hospitalisation",
-                                        "hospitalization", "relapse",   "recurrence", "exacerbation", "infection",
-                                        "stroke",          "fracture",  "bleeding",   "adverse event"};
-    static const char *const turns[] = {" no ",   " non ", " without ", "free",  "surviv",  " of ",
-                                        " from ", " to ",  " against ", "avoid", "prevent", NULL};
-    if (has_any(plain_words(outcome, "", arena), turns)) return false;
-    char *head = plain_words(outcome, "(,:", arena), *time = strstr(head, " at ");
-    if (time != NULL) time[1] = '\0';
-    for (size_t i = 0; i < sizeof harms / sizeof *harms; i++) {
-        const char *found = strstr(head, evd_text_print(arena, " %s", harms[i]).bytes);
-        const char *rest = found == NULL ? "" : found + strlen(harms[i]) + 1;
-        if (strcmp(rest, " ") == 0 || strcmp(rest, "s ") == 0) return true;
-    }
-    return false;
-}
-
-/* Claims. */
-
-struct verb {
-    const char *plain, *singular;
-    const char *detail; /* after the outcome, or NULL */
+struct sentence {
+    const struct evd_evidence *evidence;
+    const struct evd_meta_measure_info *measure;
+    struct evd_grade_format format;
+    struct evd_conclusion conclusion;
+    int certainty;
+    const char *intervention, *outcome, *event; /* as within a sentence. The event may be empty */
 };
+
+#define PRINT(sentence, ...) EVD_META_PRINT((sentence)->format.arena, __VA_ARGS__)
+
+static const char *in_sentence(struct evd_text name, struct evd_arena *arena) {
+    return evd_text_copy(arena, evd_name_in_sentence(name, arena)).bytes;
+}
+
+/* "reduces", "probably reduces" or "may reduce". */
+static const char *hedged(const struct sentence *sentence, const char *plain, const char *singular) {
+    if (sentence->certainty == EVD_CERTAINTY_LOW) return PRINT(sentence, "may %s", plain);
+    return sentence->certainty == EVD_CERTAINTY_MODERATE ? PRINT(sentence, "probably %s", singular) : singular;
+}
+
+static const char *hedged_be(const struct sentence *sentence) {
+    return sentence->certainty == EVD_CERTAINTY_MODERATE ? "is probably" : hedged(sentence, "be", "is");
+}
+
+static const char *by_size(const struct sentence *sentence, const char *small, const char *large) {
+    if (sentence->conclusion.size == EVD_SIZE_SMALL) return small;
+    return sentence->conclusion.size == EVD_SIZE_LARGE ? large : "";
+}
+
+/* What differs. */
+
+static bool is_of_hazards(const struct sentence *sentence) {
+    return sentence->measure->assumption == EVD_ASSUMES_RISK_AT_TIME;
+}
+
+static bool knows_event(const struct sentence *sentence) {
+    return sentence->event[0] != '\0' && sentence->measure->kind != EVD_META_MEANS &&
+           sentence->evidence->pooling->better != 0;
+}
+
+/* Otherwise the row is named for something else, such as survival, and its absolute effect may count that. */
+static bool is_about_event(const struct sentence *sentence) {
+    return knows_event(sentence) && !is_of_hazards(sentence) && !sentence->evidence->is_event_free;
+}
+
+/* "risk of death". */
+static const char *frequency(const struct sentence *sentence) {
+    const char *noun = sentence->evidence->pooling->better == EVD_BENEFIT_HIGHER ? "chance" : "risk";
+    if (sentence->measure->assumption == EVD_ASSUMES_RATE) noun = "rate";
+    if (is_of_hazards(sentence)) noun = "hazard";
+    return PRINT(sentence, "%s of %s", noun, knows_event(sentence) ? sentence->event : "the event");
+}
 
 static bool may_have_turned_values(const struct evd_evidence *evidence) {
     int defined = evidence->pooling->view.analysis->definition->better.value;
@@ -89,134 +73,169 @@ static bool may_have_turned_values(const struct evd_evidence *evidence) {
     return is_turned;
 }
 
-/* A lower score need not mean less of the outcome, as with function on a scale of disability. */
-static struct verb verb_for_means(const struct evd_evidence *evidence, bool is_lower) {
-    int better = evidence->pooling->better;
-    if (better != 0 && is_lower == (better == EVD_BENEFIT_LOWER)) return (struct verb){"improve", "improves", NULL};
-    if (better != 0) return (struct verb){"worsen", "worsens", NULL};
-    if (may_have_turned_values(evidence)) return (struct verb){"affect", "affects", NULL};
-    return (struct verb){"affect", "affects", is_lower ? ", with lower values" : ", with higher values"};
+/* What was measured, where the verb does not say it. A lower score need not mean less of the outcome. */
+static const char *detail_of(const struct sentence *sentence) {
+    const struct evd_conclusion *conclusion = &sentence->conclusion;
+    const char *way = conclusion->is_lower ? "lower" : "higher";
+    if (conclusion->kind == EVD_CONCLUSION_TRIVIAL || is_about_event(sentence)) return "";
+    if (sentence->measure->kind == EVD_META_MEANS)
+        return conclusion->value != EVD_VALUE_UNKNOWN || may_have_turned_values(sentence->evidence)
+                   ? ""
+                   : PRINT(sentence, ", with %s values", way);
+    if (knows_event(sentence) || is_of_hazards(sentence))
+        return PRINT(sentence, ", with a %s %s", way, frequency(sentence));
+    return conclusion->is_lower ? ", with fewer events" : ", with more events";
 }
 
-static struct verb verb_for_events(const struct evd_evidence *evidence, bool is_lower, struct evd_arena *arena) {
-    int better = evidence->pooling->better;
-    if (better == EVD_BENEFIT_LOWER && names_harm(evidence->row->outcome, arena)) {
-        if (is_lower) return (struct verb){"reduce", "reduces", NULL};
-        return (struct verb){"increase", "increases", NULL};
-    }
-    const char *detail = is_lower ? ", with fewer events" : ", with more events";
-    if (evd_meta_measure_info(evidence->measure)->assumption == EVD_ASSUMES_RISK_AT_TIME)
-        detail = is_lower ? ", with a lower hazard of the event" : ", with a higher hazard of the event";
-    if (better == 0) return (struct verb){"affect", "affects", detail};
-    if (is_lower == (better == EVD_BENEFIT_LOWER))
-        return (struct verb){"have a beneficial effect on", "has a beneficial effect on", detail};
-    return (struct verb){"have a harmful effect on", "has a harmful effect on", detail};
-}
+/* Conclusions. */
 
-static bool is_important(const struct evd_evidence *evidence, double difference) {
-    return fabs(difference) >= evidence->important * (1 - 1e-9);
-}
-
-/* The first effect that can be compared with the smallest important one, or effect_count. */
-static size_t judged_effect(const struct evd_evidence *evidence) {
-    size_t at = 0;
-    while (at < evidence->effect_count && (evidence->important == 0 || evd_evidence_difference(evidence, at) == NULL))
-        at++;
-    return at;
-}
-
-/* " (Low risk)", if another assumed risk is on the other side of the smallest important effect. */
-static const char *scope_of(const struct evd_evidence *evidence, size_t judged, struct evd_arena *arena) {
-    for (size_t i = judged + 1; i < evidence->effect_count; i++) {
-        const struct evd_meta_shown *other = evd_evidence_difference(evidence, i);
-        if (other != NULL && is_important(evidence, other->estimate) !=
-                                 is_important(evidence, evd_evidence_difference(evidence, judged)->estimate))
-            return evd_text_print(arena, " (" EVD_TEXT_FMT ")", EVD_TEXT_ARG(evidence->effects[judged].label)).bytes;
-    }
-    return "";
-}
-
-struct claim {
-    struct verb verb;
-    const char *caveat;
-    bool is_unclear; /* it has no verb then */
+struct verb {
+    const char *plain, *singular, *noun;
 };
 
-static struct claim claim_of(const struct evd_evidence *evidence, size_t judged, int certainty,
-                             struct evd_arena *arena) {
-    const struct evd_meta_shown *pooled = &evidence->fit->shown;
-    const struct evd_meta_shown *size =
-        judged < evidence->effect_count ? evd_evidence_difference(evidence, judged) : NULL;
-    double null = evd_meta_to_natural(evidence->measure, 0);
-    bool holds_null = pooled->lower <= null && null <= pooled->upper;
-    if (size != NULL && !is_important(evidence, size->estimate))
-        return (struct claim){.verb = {"make little or no difference to", "makes little or no difference to", NULL},
-                              .caveat = is_important(evidence, size->lower) || is_important(evidence, size->upper)
-                                            ? ", but the confidence interval includes an important effect"
-                                            : ""};
-    if (holds_null && (size == NULL || certainty == EVD_CERTAINTY_HIGH)) return (struct claim){.is_unclear = true};
-    bool is_lower = pooled->estimate < null,
-         is_of_means = evd_meta_measure_info(evidence->measure)->kind == EVD_META_MEANS;
-    return (struct claim){
-        .verb = is_of_means ? verb_for_means(evidence, is_lower) : verb_for_events(evidence, is_lower, arena),
-        .caveat = holds_null ? ", but the confidence interval is also compatible with no effect" : ""};
+static const char *change_of(const struct sentence *sentence, struct verb verb, const char *object) {
+    if (sentence->conclusion.size == EVD_SIZE_LARGE)
+        return PRINT(sentence, "%s in a large %s %s", hedged(sentence, "result", "results"), verb.noun, object);
+    return PRINT(sentence, "%s %s%s", hedged(sentence, verb.plain, verb.singular), object,
+                 by_size(sentence, " slightly", ""));
 }
 
-static struct evd_text of_one_group(const struct evd_evidence *evidence, int certainty, const char *estimate,
-                                    struct evd_arena *arena) {
-    static const char *const verbs[] = {
-        [EVD_CERTAINTY_LOW] = "may be", [EVD_CERTAINTY_MODERATE] = "is probably", [EVD_CERTAINTY_HIGH] = "is"};
-    const struct evd_text outcome = evd_name_in_sentence(evidence->row->outcome, arena);
-    if (certainty == EVD_CERTAINTY_VERY_LOW)
-        return evd_text_print(arena, "The evidence about " EVD_TEXT_FMT " is very uncertain.", EVD_TEXT_ARG(outcome));
-    return evd_text_print(arena, "The %s for " EVD_TEXT_FMT " %s about %s.",
-                          evd_meta_measure_info(evidence->measure)->name, EVD_TEXT_ARG(outcome), verbs[certainty],
-                          estimate);
+/* "probably reduces the risk of death slightly". */
+static const char *causal_predicate(const struct sentence *sentence) {
+    static const struct verb reduce = {"reduce", "reduces", "reduction in"},
+                             increase = {"increase", "increases", "increase in"},
+                             improve = {"improve", "improves", "improvement in"},
+                             worsen = {"worsen", "worsens", "worsening of"};
+    const struct evd_conclusion *conclusion = &sentence->conclusion;
+    const bool is_benefit = conclusion->value == EVD_VALUE_BENEFIT;
+    if (conclusion->kind == EVD_CONCLUSION_TRIVIAL)
+        return PRINT(sentence, "%s little or no difference to %s", hedged(sentence, "make", "makes"),
+                     sentence->outcome);
+    if (conclusion->value == EVD_VALUE_UNKNOWN && by_size(sentence, "small", "large")[0] == '\0')
+        return PRINT(sentence, "%s %s", hedged(sentence, "affect", "affects"), sentence->outcome);
+    if (conclusion->value == EVD_VALUE_UNKNOWN)
+        return PRINT(sentence, "%s a %s effect on %s", hedged(sentence, "have", "has"),
+                     by_size(sentence, "small", "large"), sentence->outcome);
+    if (is_about_event(sentence))
+        return change_of(sentence, conclusion->is_lower ? reduce : increase,
+                         PRINT(sentence, "the %s", frequency(sentence)));
+    if (knows_event(sentence) || sentence->measure->kind == EVD_META_MEANS)
+        return change_of(sentence, is_benefit ? improve : worsen, sentence->outcome);
+    return PRINT(sentence, "%s a %s%s effect on %s", hedged(sentence, "have", "has"),
+                 by_size(sentence, "small ", "large "), is_benefit ? "beneficial" : "harmful", sentence->outcome);
 }
 
-static bool is_eventless(const struct evd_evidence *evidence) {
-    for (size_t i = 0; i < evidence->row_count; i++) {
-        const struct evd_meta_data *data = &evidence->rows[i].row->data;
-        if (data->kind != EVD_META_EVENTS || data->intervention.events != 0 || data->comparator.events != 0)
-            return false;
-    }
-    return evd_meta_measure_info(evidence->measure)->has_comparator;
+/* "a slightly lower risk of death", which claims no cause. */
+static const char *observation(const struct sentence *sentence) {
+    const struct evd_conclusion *conclusion = &sentence->conclusion;
+    const char *degree = by_size(sentence, "slightly ", "much ");
+    if (conclusion->kind == EVD_CONCLUSION_TRIVIAL)
+        return PRINT(sentence, "little or no difference in %s", sentence->outcome);
+    if (conclusion->value == EVD_VALUE_UNKNOWN)
+        return PRINT(sentence, "a %sdifference in %s", by_size(sentence, "small ", "large "), sentence->outcome);
+    if (is_about_event(sentence))
+        return PRINT(sentence, "a %s%s %s", degree, conclusion->is_lower ? "lower" : "higher", frequency(sentence));
+    return PRINT(sentence, "%s%s results for %s", degree, conclusion->value == EVD_VALUE_BENEFIT ? "better" : "worse",
+                 sentence->outcome);
 }
 
-static struct evd_text of_no_events(const struct evd_evidence *evidence, struct evd_arena *arena) {
-    const char *studies = evd_count_studies(evidence->study_count, arena);
+static const char *claim_of(const struct sentence *sentence) {
+    const struct evd_review_words *words = &sentence->format.words.review;
+    if (words->is_causal)
+        return PRINT(sentence, "The use of %s %s", sentence->intervention, causal_predicate(sentence));
+    if (words->is_association)
+        return PRINT(sentence, "The exposure (%s) %s associated with %s", sentence->intervention, hedged_be(sentence),
+                     observation(sentence));
+    return PRINT(sentence, "The %s group %s %s", sentence->intervention, hedged(sentence, "show", "shows"),
+                 observation(sentence));
+}
+
+static const char *of_size(const struct sentence *sentence) {
+    const struct evd_text risk = sentence->conclusion.risk;
+    return PRINT(sentence, "%s%s%s.", claim_of(sentence), detail_of(sentence),
+                 risk.size_bytes == 0 ? "" : PRINT(sentence, " (" EVD_TEXT_FMT ")", EVD_TEXT_ARG(risk)));
+}
+
+/* Estimates. */
+
+static const char *with_unit(const struct sentence *sentence, const char *value) {
+    const struct evd_text unit = sentence->evidence->pooling->unit;
+    if (!sentence->measure->has_unit || unit.size_bytes == 0) return value;
+    return PRINT(sentence, "%s %s", value, evd_meta_name(unit, "", sentence->format.arena));
+}
+
+/* An estimate that is printed as no effect favours neither side. */
+static const char *favoured(const struct sentence *sentence, const char *estimate) {
+    const struct evd_evidence *evidence = sentence->evidence;
+    const char *null = evd_meta_value_text(&sentence->format.meta, evd_meta_to_natural(evidence->measure, 0));
+    const bool is_benefit = sentence->conclusion.value == EVD_VALUE_BENEFIT;
+    if (sentence->conclusion.value == EVD_VALUE_UNKNOWN || strcmp(estimate, null) == 0) return "";
+    if (sentence->format.words.review.is_association)
+        return is_benefit ? ", which favours the exposed group" : ", which favours the unexposed group";
+    return PRINT(sentence, ", which favours %s",
+                 is_benefit ? sentence->intervention
+                            : in_sentence(evidence->pooling->view.comparator, sentence->format.arena));
+}
+
+static const char *of_no_size(const struct sentence *sentence) {
+    const char *estimate = evd_meta_value_text(&sentence->format.meta, sentence->evidence->fit->shown.estimate);
+    const char *measured = sentence->evidence->is_event_free ? "the event" : sentence->outcome;
+    if (knows_event(sentence)) measured = sentence->event;
+    const char *group = sentence->format.words.review.is_association
+                            ? PRINT(sentence, "the exposure (%s)", sentence->intervention)
+                            : sentence->intervention;
+    return PRINT(sentence, "With %s, the %s for %s %s about %s%s.", group, sentence->measure->name, measured,
+                 hedged_be(sentence), with_unit(sentence, estimate), favoured(sentence, estimate));
+}
+
+static const char *of_one_group(const struct sentence *sentence) {
+    const struct evd_evidence *evidence = sentence->evidence;
+    const char *estimate = evd_grade_value(&sentence->format, evidence->fit->shown.estimate);
+    const char *range = evd_grade_study_range(&sentence->format);
+    const char *measured = evidence->is_event_free ? "without the event" : PRINT(sentence, "for %s", sentence->outcome);
+    return PRINT(sentence, "The %s %s %s about %s.%s", sentence->measure->name, measured, hedged_be(sentence), estimate,
+                 range == NULL ? "" : PRINT(sentence, " The studies ranged from %s.", range));
+}
+
+static const char *of_no_events(const struct sentence *sentence) {
+    const struct evd_evidence *evidence = sentence->evidence;
+    const char *studies = evd_count_studies(evidence->study_count, sentence->format.arena);
     if (evidence->has_clusters || evidence->unsized_count > 0 || evidence->participants > 1e15)
-        return evd_text_print(arena, "No events occurred in %s.", studies);
-    return evd_text_print(arena, "No events occurred in %s with %s participants.", studies,
-                          evd_count_digits((size_t)llround(evidence->participants), arena));
+        return PRINT(sentence, "No events occurred in %s.", studies);
+    return PRINT(sentence, "No events occurred in %s with %s %s.", studies,
+                 evd_count_digits((size_t)llround(evidence->participants), sentence->format.arena),
+                 sentence->format.words.review.subjects);
 }
 
-struct evd_text evd_evidence_statement(const struct evd_evidence *evidence, int certainty, const char *estimate,
+static const char *of_very_low_certainty(const struct sentence *sentence) {
+    const struct evd_review_words *words = &sentence->format.words.review;
+    const char *name = sentence->intervention, *outcome = sentence->outcome;
+    if (!sentence->measure->has_comparator) return PRINT(sentence, "The evidence about %s is very uncertain.", outcome);
+    const char *topic = PRINT(sentence, "any difference in %s with %s", outcome, name);
+    if (words->is_causal) topic = PRINT(sentence, "the effect of %s on %s", name, outcome);
+    if (words->is_association) topic = PRINT(sentence, "the association of the exposure (%s) with %s", name, outcome);
+    return PRINT(sentence, "The evidence is very uncertain about %s.", topic);
+}
+
+struct evd_text evd_evidence_statement(const struct evd_evidence *evidence, int certainty, int size,
                                        struct evd_arena *arena) {
-    static const char *const hedges[] = {
-        [EVD_CERTAINTY_LOW] = "may ", [EVD_CERTAINTY_MODERATE] = "probably ", [EVD_CERTAINTY_HIGH] = ""};
     assert(evidence->problem == NULL && certainty >= EVD_CERTAINTY_VERY_LOW && certainty <= EVD_CERTAINTY_HIGH);
-    if (is_eventless(evidence) && certainty != EVD_CERTAINTY_VERY_LOW) return of_no_events(evidence, arena);
-    if (evidence->fit->status != EVD_META_FITTED && certainty != EVD_CERTAINTY_VERY_LOW) return (struct evd_text){0};
-    if (!evd_meta_measure_info(evidence->measure)->has_comparator)
-        return of_one_group(evidence, certainty, estimate, arena);
-    const struct evd_text outcome = evd_name_in_sentence(evidence->row->outcome, arena);
-    const struct evd_text intervention = evd_text_trim(evidence->pooling->view.intervention);
-    const struct evd_text name = evd_name_in_sentence(intervention, arena);
-    if (certainty == EVD_CERTAINTY_VERY_LOW)
-        return evd_text_print(
-            arena, "The evidence is very uncertain about the effect of " EVD_TEXT_FMT " on " EVD_TEXT_FMT ".",
-            EVD_TEXT_ARG(name), EVD_TEXT_ARG(outcome));
-    size_t judged = judged_effect(evidence);
-    const struct claim claim = claim_of(evidence, judged, certainty, arena);
-    if (claim.is_unclear)
-        return evd_text_print(arena,
-                              "The evidence shows no clear effect of " EVD_TEXT_FMT " on " EVD_TEXT_FMT
-                              ": the confidence interval includes effects in both directions.",
-                              EVD_TEXT_ARG(name), EVD_TEXT_ARG(outcome));
-    const struct evd_text subject = subject_of(intervention, arena);
-    return evd_text_print(arena, EVD_TEXT_FMT " %s%s " EVD_TEXT_FMT "%s%s%s.", EVD_TEXT_ARG(subject), hedges[certainty],
-                          certainty == EVD_CERTAINTY_LOW ? claim.verb.plain : claim.verb.singular,
-                          EVD_TEXT_ARG(outcome), scope_of(evidence, judged, arena),
-                          claim.verb.detail == NULL ? "" : claim.verb.detail, claim.caveat);
+    const struct sentence sentence = {.evidence = evidence,
+                                      .measure = evd_meta_measure_info(evidence->measure),
+                                      .format = evd_grade_format_of(evidence, arena),
+                                      .conclusion = evd_conclusion_of(evidence, size),
+                                      .certainty = certainty,
+                                      .intervention = in_sentence(evidence->pooling->view.intervention, arena),
+                                      .outcome = in_sentence(evidence->row->outcome, arena),
+                                      .event = in_sentence(evidence->pooling->event, arena)};
+    if (certainty == EVD_CERTAINTY_VERY_LOW) return evd_text_from(of_very_low_certainty(&sentence));
+    switch (sentence.conclusion.kind) {
+    case EVD_CONCLUSION_NONE: break;
+    case EVD_CONCLUSION_NO_EVENTS: return evd_text_from(of_no_events(&sentence));
+    case EVD_CONCLUSION_ONE_GROUP: return evd_text_from(of_one_group(&sentence));
+    case EVD_CONCLUSION_UNSIZED: return evd_text_from(of_no_size(&sentence));
+    case EVD_CONCLUSION_TRIVIAL:
+    case EVD_CONCLUSION_IMPORTANT: return evd_text_from(of_size(&sentence));
+    }
+    return (struct evd_text){0};
 }

@@ -2,6 +2,7 @@
 
 #include "domain/manuscript/grade/text.h"
 #include "evidenced/domain/grade/certainty.h"
+#include "evidenced/domain/grade/conclusion.h"
 #include "evidenced/domain/grade/proposals.h"
 #include "evidenced/domain/manuscript/grade/statement.h"
 #include "evidenced/domain/wording/counts.h"
@@ -9,10 +10,12 @@
 
 #include <assert.h>
 #include <math.h>
+#include <string.h>
 
 struct run {
     struct evd_grade_sources sources;
     struct evd_arena *arena;
+    struct evd_grade_words words;
     struct evd_pooling *poolings[EVD_LIMIT_ANALYSES]; /* by the plan's order, once they are needed */
 };
 
@@ -40,10 +43,12 @@ static struct evd_evidence evidence_of(struct run *run, const struct evd_grade_d
 
 /* Results. */
 
-static const char *size_of(double participants, bool is_partial, size_t study_count, struct evd_arena *arena) {
-    if (participants <= 0) return evd_count_studies(study_count, arena);
-    return EVD_META_PRINT(arena, "%s with %s%s participants", evd_count_studies(study_count, arena),
-                          is_partial ? "at least " : "", evd_count_rounded(participants, arena));
+static const char *size_of(const struct evd_grade_format *format) {
+    const struct evd_evidence *evidence = format->evidence;
+    const char *studies = evd_count_studies(evidence->study_count, format->arena);
+    if (evidence->participants <= 0) return studies;
+    return EVD_META_PRINT(format->arena, "%s with %s%s %s", studies, evidence->unsized_count > 0 ? "at least " : "",
+                          evd_count_rounded(evidence->participants, format->arena), format->words.review.subjects);
 }
 
 static struct evd_grade_result *result_of_evidence(const struct evd_grade_format *format) {
@@ -54,9 +59,9 @@ static struct evd_grade_result *result_of_evidence(const struct evd_grade_format
         const struct evd_grade_phrase pooled = evd_grade_pooled(format, evidence->fit->shown);
         effect = EVD_META_PRINT(arena, "%s (%s)", pooled.estimate, pooled.interval);
     }
-    const char *size = size_of(evidence->participants, evidence->unsized_count > 0, evidence->study_count, arena);
+
     const struct evd_grade_result result = {.id = evd_evidence_digest(evidence, arena),
-                                            .text = evd_text_print(arena, "%s, from %s", effect, size)};
+                                            .text = evd_text_print(arena, "%s, from %s", effect, size_of(format))};
     return evd_arena_copy(arena, &result, sizeof result);
 }
 
@@ -64,10 +69,14 @@ static struct evd_grade_result *result_of_evidence(const struct evd_grade_format
 static struct evd_grade_result *result_of_narrative(const struct evd_grade_row *row, struct evd_arena *arena) {
     if (row->study_count == 0) return NULL;
     const struct evd_text narrative = evd_text_trim(row->narrative);
+    /* Its rating reads no protocol, so the text does not say who was studied. */
+    const char *size = row->participants == 0
+                           ? ""
+                           : EVD_META_PRINT(arena, " (n = %s)", evd_count_rounded((double)row->participants, arena));
     const struct evd_grade_result result = {
         .id = evd_narrative_digest(row, arena),
-        .text = evd_text_print(arena, "“" EVD_TEXT_FMT "”, from %s", EVD_TEXT_ARG(narrative),
-                               size_of((double)row->participants, false, (size_t)row->study_count, arena))};
+        .text = evd_text_print(arena, "“" EVD_TEXT_FMT "”, from %s%s", EVD_TEXT_ARG(narrative),
+                               evd_count_studies((size_t)row->study_count, arena), size)};
     return evd_arena_copy(arena, &result, sizeof result);
 }
 
@@ -83,13 +92,13 @@ struct evd_grade_result *evd_grade_result_of(struct evd_grade_sources sources, c
 
 /* Cells. */
 
-static void show_size(struct evd_grade_cells *cells, bool is_partial) {
+static void show_size(const struct run *run, struct evd_grade_cells *cells, bool is_partial) {
     const struct evd_grade_row_view *row = cells->row;
     const char *studies = evd_count_studies((size_t)row->study_count, cells->arena);
     if (row->state.value == EVD_GRADE_STATE_CURRENT) {
         bool is_randomised = row->rating->judgement->design.value == EVD_GRADE_DESIGN_RANDOMISED;
-        const char *one = is_randomised ? "randomised trial" : "non-randomised study";
-        const char *many = is_randomised ? "randomised trials" : "non-randomised studies";
+        const char *one = is_randomised ? run->words.trial : "non-randomised study";
+        const char *many = is_randomised ? EVD_META_PRINT(cells->arena, "%ss", one) : "non-randomised studies";
         studies = EVD_META_PRINT(cells->arena, "%s %s", evd_count_rounded((double)row->study_count, cells->arena),
                                  row->study_count == 1 ? one : many);
     }
@@ -111,7 +120,7 @@ static const char *unestimated_reason(const struct evd_evidence *evidence, struc
     return EVD_META_PRINT(arena, " (%s)", evd_meta_estimability_reason(shared));
 }
 
-static void note_size(struct evd_grade_cells *cells, const struct evd_evidence *evidence) {
+static void note_size(const struct run *run, struct evd_grade_cells *cells, const struct evd_evidence *evidence) {
     struct evd_arena *arena = cells->arena;
     if (evidence->unestimated_count > 0)
         evd_grade_footnote(cells, EVD_GRADE_COLUMN_PARTICIPANTS,
@@ -120,7 +129,7 @@ static void note_size(struct evd_grade_cells *cells, const struct evd_evidence *
                                           unestimated_reason(evidence, arena)));
     if (evidence->unsized_count > 0)
         evd_grade_footnote(cells, EVD_GRADE_COLUMN_PARTICIPANTS,
-                           EVD_META_PRINT(arena, "The number of participants is not known for %s.",
+                           EVD_META_PRINT(arena, "The number of %s is not known for %s.", run->words.review.subjects,
                                           evd_count_studies(evidence->unsized_count, arena)));
     if (evidence->has_clusters)
         evd_grade_footnote(cells, EVD_GRADE_COLUMN_PARTICIPANTS,
@@ -133,29 +142,42 @@ static void suggest(struct evd_grade_row_view *row, int certainty, struct evd_te
             (struct evd_grade_suggestion){.certainty = evd_name_of(certainty), .statement = statement};
 }
 
+static void suggest_by_size(struct evd_grade_row_view *row, const struct evd_evidence *evidence,
+                            struct evd_arena *arena) {
+    if (evd_conclusion_of(evidence, EVD_SIZE_TRIVIAL).kind != EVD_CONCLUSION_TRIVIAL) return;
+    row->sized_suggestions.items =
+        EVD_NEW_ARRAY(arena, struct evd_grade_suggestion, (size_t)EVD_CERTAINTY_HIGH * EVD_SIZE_LARGE);
+    for (int certainty = EVD_CERTAINTY_HIGH; certainty > EVD_CERTAINTY_VERY_LOW; certainty--)
+        for (int size = EVD_SIZE_TRIVIAL; size <= EVD_SIZE_LARGE; size++)
+            row->sized_suggestions.items[row->sized_suggestions.count++] =
+                (struct evd_grade_suggestion){.certainty = evd_name_of(certainty),
+                                              .size = evd_name_of(size),
+                                              .statement = evd_evidence_statement(evidence, certainty, size, arena)};
+}
+
 static void show_evidence(const struct run *run, struct evd_grade_cells *cells, const struct evd_evidence *evidence) {
     assert(evidence->pooling != NULL && evidence->row != NULL); /* it has no problem */
     struct evd_grade_row_view *row = cells->row;
     const struct evd_grade_format format = evd_grade_format_of(evidence, run->arena);
-    const struct evd_absolute_effect *absolute = &evidence->effects[0].absolute;
     row->result = result_of_evidence(&format);
     row->state = evd_name_of(evd_grade_state_of(row->rating, row->result));
     row->study_count = (int64_t)evidence->study_count;
     row->unestimated_count = (int64_t)evidence->unestimated_count;
     row->participants = llround(fmin(evidence->participants, 1e15));
     row->has_funnel = evidence->pooling->meta.has_funnel && evidence->row->subgroup.size_bytes == 0;
-    show_size(cells, evidence->unsized_count > 0 || evidence->participants > 1e15);
-    note_size(cells, evidence);
+    show_size(run, cells, evidence->unsized_count > 0 || evidence->participants > 1e15);
+    note_size(run, cells, evidence);
     evd_grade_show_effects(cells, &format);
-    const char *estimate = absolute->has_intervention
-                               ? evd_grade_level(&format, absolute->per, absolute->intervention).estimate
-                               : evd_meta_value_text(&format.meta, evidence->fit->shown.estimate);
+    if (run->sources.protocol == NULL) return;
     for (int certainty = EVD_CERTAINTY_HIGH; certainty >= EVD_CERTAINTY_VERY_LOW; certainty--)
-        suggest(row, certainty, evd_evidence_statement(evidence, certainty, estimate, run->arena));
-    if (run->sources.protocol != NULL) evd_grade_show_facts(row, &format, run->sources.protocol);
+        suggest(row, certainty, evd_evidence_statement(evidence, certainty, 0, run->arena));
+    suggest_by_size(row, evidence, run->arena);
+    evd_grade_show_facts(row, &format, run->sources.protocol);
 }
 
-static void show_narrative(struct evd_grade_cells *cells, const struct evd_grade_row *stored) {
+static const struct evd_text uncertain_narrative = EVD_TEXT_INIT("The evidence is very uncertain.");
+
+static void show_narrative(const struct run *run, struct evd_grade_cells *cells, const struct evd_grade_row *stored) {
     struct evd_grade_row_view *row = cells->row;
     row->result = result_of_narrative(stored, cells->arena);
     row->state = evd_name_of(evd_grade_state_of(row->rating, row->result));
@@ -166,9 +188,16 @@ static void show_narrative(struct evd_grade_cells *cells, const struct evd_grade
         evd_grade_line(cells, EVD_GRADE_COLUMN_PARTICIPANTS, "No studies");
         return;
     }
-    show_size(cells, false);
+    show_size(run, cells, false);
     evd_grade_line(cells, EVD_GRADE_COLUMN_RELATIVE, "Not pooled");
-    suggest(row, EVD_CERTAINTY_VERY_LOW, EVD_TEXT("The evidence is very uncertain."));
+    if (run->sources.protocol != NULL) suggest(row, EVD_CERTAINTY_VERY_LOW, uncertain_narrative);
+}
+
+/* The effect and the studies, without the words for who was studied, which can change while the result does not. */
+static struct evd_text effect_in(struct evd_text result, struct evd_arena *arena) {
+    const struct evd_text text = evd_text_copy(arena, result);
+    const char *end = strstr(text.bytes, " with ");
+    return end == NULL ? text : ((struct evd_text){text.bytes, (size_t)(end - text.bytes)});
 }
 
 static struct evd_text change_of(const struct evd_grade_row_view *row, struct evd_arena *arena) {
@@ -177,14 +206,28 @@ static struct evd_text change_of(const struct evd_grade_row_view *row, struct ev
     if (row->result == NULL)
         return evd_text_print(arena, "It was made for " EVD_TEXT_FMT ". The outcome now has no result.",
                               EVD_TEXT_ARG(rated));
-    if (evd_text_equal(rated, row->result->text))
+    if (!evd_uuid_is_nil(row->analysis) && evd_text_equal(effect_in(rated, arena), effect_in(row->result->text, arena)))
         return EVD_TEXT("The pooled effect reads the same, but a study's numbers or risk of bias, the direction, an "
                         "assumed value or the smallest important effect has changed.");
     return evd_text_print(arena, "It was made for " EVD_TEXT_FMT ". The result is now " EVD_TEXT_FMT ".",
                           EVD_TEXT_ARG(rated), EVD_TEXT_ARG(row->result->text));
 }
 
-static void show_current_rating(struct evd_grade_cells *cells) {
+/* `evidence` is NULL for a narrative. */
+static struct evd_text conclude(struct evd_grade_cells *cells, const struct evd_evidence *evidence) {
+    struct evd_grade_row_view *row = cells->row;
+    const int certainty = row->certainty.value, size = row->rating->judgement->size.value;
+    if (evidence == NULL) return certainty == EVD_CERTAINTY_VERY_LOW ? uncertain_narrative : EVD_TEXT("");
+    if (certainty != EVD_CERTAINTY_VERY_LOW && evd_conclusion_of(evidence, size).kind == EVD_CONCLUSION_UNSIZED)
+        row->request = evd_names_join(
+            row->request, " ",
+            size == 0 ? EVD_TEXT("Choose the size of the effect in the rating, which the conclusion needs.")
+                      : EVD_TEXT("Choose the size again, because the estimate shows no difference."),
+            cells->arena);
+    return evd_evidence_statement(evidence, certainty, size, cells->arena);
+}
+
+static void show_current_rating(struct evd_grade_cells *cells, const struct evd_evidence *evidence) {
     struct evd_grade_row_view *row = cells->row;
     const struct evd_grade_judgement *judgement = row->rating->judgement;
     if (judgement->design.value == EVD_GRADE_DESIGN_NON_RANDOMISED)
@@ -196,16 +239,14 @@ static void show_current_rating(struct evd_grade_cells *cells) {
                 evd_grade_footnote(cells, EVD_GRADE_COLUMN_CERTAINTY, evd_grade_step_note(step, cells->arena).bytes);
         }
     struct evd_text statement = judgement->statement;
-    for (size_t i = 0; evd_text_trim(statement).size_bytes == 0 && i < row->suggestions.count; i++)
-        if (row->suggestions.items[i].certainty.value == row->certainty.value)
-            statement = row->suggestions.items[i].statement;
+    if (evd_text_trim(statement).size_bytes == 0) statement = conclude(cells, evidence);
     if (evd_text_trim(statement).size_bytes == 0) return;
     row->statement = evd_grade_sentence(statement, cells->arena);
     evd_grade_line(cells, EVD_GRADE_COLUMN_STATEMENT, row->statement.bytes);
 }
 
 /* An outdated rating keeps its level, but not its reasons or its sentence, which are about another result. */
-static void show_rating(struct evd_grade_cells *cells) {
+static void show_rating(struct evd_grade_cells *cells, const struct evd_evidence *evidence) {
     struct evd_grade_row_view *row = cells->row;
     bool is_outdated = row->state.value == EVD_GRADE_STATE_OUTDATED;
     row->certainty_text =
@@ -216,7 +257,7 @@ static void show_rating(struct evd_grade_cells *cells) {
                                              is_outdated ? " (outdated)" : "");
     }
     evd_grade_line(cells, EVD_GRADE_COLUMN_CERTAINTY, row->certainty_text.bytes);
-    if (row->state.value == EVD_GRADE_STATE_CURRENT) show_current_rating(cells);
+    if (row->state.value == EVD_GRADE_STATE_CURRENT) show_current_rating(cells, evidence);
     if (!is_outdated) return;
     row->change = change_of(row, cells->arena);
     evd_grade_footnote(
@@ -246,7 +287,7 @@ static void show_row(struct run *run, const struct evd_grade_table *table, struc
         evd_grade_line(&cells, EVD_GRADE_COLUMN_OUTCOME,
                        EVD_META_PRINT(arena, "Follow-up: %s", evd_meta_name(stored->follow_up, "", arena)));
     if (evd_uuid_is_nil(stored->analysis)) {
-        show_narrative(&cells, stored);
+        show_narrative(run, &cells, stored);
         if (run->sources.included_count != NULL && stored->study_count > *run->sources.included_count)
             row->request = evd_text_print(arena, "Correct the number of studies: the review includes only %lld.",
                                           (long long)*run->sources.included_count);
@@ -256,10 +297,9 @@ static void show_row(struct run *run, const struct evd_grade_table *table, struc
         row->problem = evd_text_from(evidence.problem);
         evd_grade_line(&cells, EVD_GRADE_COLUMN_STATEMENT, evidence.problem);
     }
-    show_rating(&cells);
+    show_rating(&cells, evidence.pooling == NULL ? NULL : &evidence);
     for (int column = 0; column < EVD_GRADE_COLUMNS; column++)
         if (row->cells.items[column].lines.count == 0) evd_grade_line(&cells, (enum evd_grade_column)column, "–");
-    if (run->sources.protocol == NULL) row->suggestions.count = 0;
 }
 
 /* Tables. */
@@ -277,10 +317,45 @@ static struct evd_text title_of(const struct run *run, const struct evd_grade_de
     return evd_names_join(intervention, " compared with ", comparator, run->arena);
 }
 
-static struct evd_text heading_of(const struct run *run, struct evd_text id, const char *fallback, const char *suffix) {
-    const struct evd_text name = evd_name_in_sentence(name_of(run, id), run->arena);
-    return evd_text_print(run->arena, "%s%s%s", name.size_bytes > 0 ? "With " : "",
-                          evd_meta_name(name, fallback, run->arena), suffix);
+/* "With placebo", "Without the exposure: never smokers", or `side` alone. */
+static const char *heading_of(const struct run *run, struct evd_text id, const char *side) {
+    const char *name = evd_meta_name(evd_name_in_sentence(name_of(run, id), run->arena), "", run->arena);
+    const char *heading = evd_grade_capitalised(side, run->arena);
+    if (name[0] == '\0') return heading;
+    return run->words.review.is_association ? EVD_META_PRINT(run->arena, "%s: %s", heading, name)
+                                            : EVD_META_PRINT(run->arena, "With %s", name);
+}
+
+/* An analysis fits a table without an intervention only if it is of one group. */
+static bool is_of_single_groups(const struct run *run, const struct evd_grade_definition *table) {
+    const int kind = run->sources.data->scope.kind;
+    bool compares_nothing = kind == EVD_REVIEW_OF_SINGLE_GROUPS || kind == EVD_REVIEW_SCOPING;
+    for (size_t i = 0; i < table->rows.count; i++)
+        compares_nothing |= !evd_uuid_is_nil(table->rows.items[i].analysis);
+    return compares_nothing && table->intervention.size_bytes == 0;
+}
+
+static struct evd_text *columns_of(const struct run *run, const struct evd_grade_definition *table) {
+    struct evd_arena *arena = run->arena;
+    struct evd_text columns[EVD_GRADE_COLUMNS] = {
+        [EVD_GRADE_COLUMN_OUTCOME] = EVD_TEXT("Outcome"),
+        [EVD_GRADE_COLUMN_PARTICIPANTS] =
+            evd_text_print(arena, "%s (studies)", evd_grade_capitalised(run->words.review.subjects, arena)),
+        [EVD_GRADE_COLUMN_RELATIVE] =
+            run->words.review.is_association ? EVD_TEXT("Association (95% CI)") : EVD_TEXT("Effect (95% CI)"),
+        [EVD_GRADE_COLUMN_COMPARATOR] = evd_text_from(heading_of(run, table->comparator, run->words.with_untreated)),
+        [EVD_GRADE_COLUMN_INTERVENTION] =
+            evd_text_print(arena, "%s (95%% CI)", heading_of(run, table->intervention, run->words.with_treated)),
+        [EVD_GRADE_COLUMN_DIFFERENCE] = EVD_TEXT("Difference (95% CI)"),
+        [EVD_GRADE_COLUMN_CERTAINTY] = EVD_TEXT("Certainty (GRADE)"),
+        [EVD_GRADE_COLUMN_STATEMENT] = EVD_TEXT("What this means")};
+    if (is_of_single_groups(run, table)) {
+        columns[EVD_GRADE_COLUMN_RELATIVE] = EVD_TEXT("Estimate (95% CI)");
+        columns[EVD_GRADE_COLUMN_COMPARATOR] = EVD_TEXT("Range of the studies");
+        columns[EVD_GRADE_COLUMN_INTERVENTION] = EVD_TEXT("Frequency (95% CI)");
+        columns[EVD_GRADE_COLUMN_DIFFERENCE] = EVD_TEXT("95% prediction interval");
+    }
+    return evd_arena_copy(arena, columns, sizeof columns);
 }
 
 /* Of the table's pooled measures, the one whose abbreviation follows `previous` in the alphabet, or NULL. */
@@ -307,22 +382,12 @@ static struct evd_text legend_of(const struct evd_grade_table_view *table, struc
 static struct evd_grade_table_view show_table(struct run *run, const struct evd_grade_table *table) {
     struct evd_arena *arena = run->arena;
     size_t count = table->definition->rows.count;
-    const struct evd_text columns[EVD_GRADE_COLUMNS] = {
-        [EVD_GRADE_COLUMN_OUTCOME] = EVD_TEXT("Outcome"),
-        [EVD_GRADE_COLUMN_PARTICIPANTS] = EVD_TEXT("Participants (studies)"),
-        [EVD_GRADE_COLUMN_RELATIVE] = EVD_TEXT("Effect (95% CI)"),
-        [EVD_GRADE_COLUMN_COMPARATOR] = heading_of(run, table->definition->comparator, "With the comparator", ""),
-        [EVD_GRADE_COLUMN_INTERVENTION] =
-            heading_of(run, table->definition->intervention, "In the studied group", " (95% CI)"),
-        [EVD_GRADE_COLUMN_DIFFERENCE] = EVD_TEXT("Difference (95% CI)"),
-        [EVD_GRADE_COLUMN_CERTAINTY] = EVD_TEXT("Certainty (GRADE)"),
-        [EVD_GRADE_COLUMN_STATEMENT] = EVD_TEXT("What this means")};
     struct evd_grade_table_view view = {
         .id = table->id,
         .version = table->version,
         .definition = table->definition,
         .title = title_of(run, table->definition),
-        .columns = {evd_arena_copy(arena, columns, sizeof columns), EVD_GRADE_COLUMNS},
+        .columns = {columns_of(run, table->definition), EVD_GRADE_COLUMNS},
         .rows = {EVD_NEW_ARRAY(arena, struct evd_grade_row_view, count), count},
         .footnotes.items = EVD_NEW_ARRAY(arena, struct evd_grade_footnote, count * EVD_GRADE_ROW_FOOTNOTES)};
     for (size_t i = 0; i < count; i++)
@@ -349,19 +414,23 @@ static void add_proposals(struct run *run, struct evd_grade_summary *summary) {
     for (size_t i = 0; i < plan->analyses.count; i++)
         if (evd_grade_lacks_table(run->sources.set, plan->analyses.items[i].definition))
             evd_grade_propose(summary, pooling_of(run, &plan->analyses.items[i]), &totals, run->arena);
-    for (size_t i = 0; i < summary->proposals.count; i++)
-        summary->proposals.items[i].title = title_of(run, summary->proposals.items[i].definition);
+    for (size_t i = 0; i < summary->proposals.count; i++) {
+        struct evd_grade_proposal *proposal = &summary->proposals.items[i];
+        proposal->title = title_of(run, proposal->definition);
+        if (run->sources.proposes_overall_risks)
+            evd_grade_propose_overall_risks(proposal->definition, plan, run->arena);
+    }
 }
 
 struct evd_grade_summary evd_grade_summary_of(struct evd_grade_sources sources, struct evd_arena *arena) {
-    struct run run = {.sources = sources, .arena = arena};
+    struct run run = {.sources = sources, .arena = arena, .words = evd_grade_words_of(sources.data->scope)};
     size_t count = sources.set->tables.count;
     struct evd_grade_summary summary = {.tables = {EVD_NEW_ARRAY(arena, struct evd_grade_table_view, count), count}};
     for (size_t i = 0; i < count; i++) {
         summary.tables.items[i] = show_table(&run, &sources.set->tables.items[i]);
         count_ratings(&summary, &summary.tables.items[i]);
     }
-    evd_grade_show_methods(&summary, arena);
+    evd_grade_show_methods(&summary, &run.words, arena);
     if (sources.protocol != NULL) add_proposals(&run, &summary);
     return summary;
 }

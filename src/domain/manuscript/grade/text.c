@@ -6,9 +6,36 @@
 #include <assert.h>
 #include <math.h>
 
+struct evd_grade_words evd_grade_words_of(struct evd_review_scope scope) {
+    static const struct evd_grade_words of_arms = {.control = "control arm",
+                                                   .with_treated = "with the intervention",
+                                                   .with_untreated = "with the comparator",
+                                                   .treated_arms = "Intervention arms",
+                                                   .untreated_arms = "Comparator arms"};
+    static const struct evd_grade_words of_exposure = {.control = "unexposed group",
+                                                       .with_treated = "with the exposure",
+                                                       .with_untreated = "without the exposure",
+                                                       .treated_arms = "Exposed groups",
+                                                       .untreated_arms = "Unexposed groups"};
+    const struct evd_review_words review = evd_review_words_of(scope);
+    const bool is_experiment = scope.subjects == EVD_SUBJECTS_ANIMALS || scope.subjects == EVD_SUBJECTS_OTHER;
+    struct evd_grade_words words = review.is_association ? of_exposure : of_arms;
+    words.review = review;
+    words.trial = is_experiment ? "randomised experiment" : "randomised trial";
+    words.years = scope.subjects == EVD_SUBJECTS_ANIMALS ? "animal-years" : "person-years";
+    return words;
+}
+
+const char *evd_grade_capitalised(const char *word, struct evd_arena *arena) {
+    assert(word[0] >= 'a' && word[0] <= 'z');
+    return EVD_META_PRINT(arena, "%c%s", word[0] - 'a' + 'A', word + 1);
+}
+
 struct evd_grade_format evd_grade_format_of(const struct evd_evidence *evidence, struct evd_arena *arena) {
-    return (struct evd_grade_format){
-        .evidence = evidence, .meta = evd_meta_format_of(&evidence->pooling->meta, arena), .arena = arena};
+    return (struct evd_grade_format){.evidence = evidence,
+                                     .meta = evd_meta_format_of(&evidence->pooling->meta, arena),
+                                     .words = evd_grade_words_of(evidence->pooling->scope),
+                                     .arena = arena};
 }
 
 static const char *range(const char *lower, const char *upper, struct evd_arena *arena) {
@@ -42,10 +69,9 @@ static const char *amount(const struct evd_grade_format *format, int per, double
 
 static const char *unit_of(const struct evd_grade_format *format, int per) {
     const struct evd_evidence *evidence = format->evidence;
-    if (per > 0)
-        return EVD_META_PRINT(format->arena, " per %s%s", evd_count_rounded(per, format->arena),
-                              evd_meta_measure_info(evidence->measure)->assumption == EVD_ASSUMES_RATE ? " person-years"
-                                                                                                       : "");
+    if (per > 0 && evd_meta_measure_info(evidence->measure)->assumption == EVD_ASSUMES_RATE)
+        return EVD_META_PRINT(format->arena, " per %s %s", evd_count_rounded(per, format->arena), format->words.years);
+    if (per > 0) return EVD_META_PRINT(format->arena, " per %s", evd_count_rounded(per, format->arena));
     if (evidence->unit.size_bytes == 0)
         return evd_meta_measure_info(evidence->measure)->is_standardised ? " standard deviations" : "";
     return EVD_META_PRINT(format->arena, " %s", evd_meta_name(evidence->unit, "", format->arena));
@@ -72,6 +98,45 @@ struct evd_grade_phrase evd_grade_level(const struct evd_grade_format *format, i
         range(amount(format, per, level.lower), amount(format, per, level.upper), format->arena)};
 }
 
+static const char *bare_value(const struct evd_grade_format *format, double value) {
+    const int per = format->evidence->effects[0].absolute.per;
+    if (per == 0) return evd_meta_value_text(&format->meta, value);
+    return amount(format, per, format->evidence->is_event_free ? 1 - value : value);
+}
+
+const char *evd_grade_value(const struct evd_grade_format *format, double value) {
+    const struct evd_evidence *evidence = format->evidence;
+    const char *unit = unit_of(format, evidence->effects[0].absolute.per);
+    if (evd_meta_measure_info(evidence->measure)->has_unit && evidence->pooling->unit.size_bytes > 0)
+        unit = EVD_META_PRINT(format->arena, " %s", evd_meta_name(evidence->pooling->unit, "", format->arena));
+    return EVD_META_PRINT(format->arena, "%s%s", bare_value(format, value), unit);
+}
+
+const char *evd_grade_range(const struct evd_grade_format *format, double one, double other) {
+    const bool is_in_order = (one <= other) != format->evidence->is_event_free;
+    return range(bare_value(format, is_in_order ? one : other), evd_grade_value(format, is_in_order ? other : one),
+                 format->arena);
+}
+
+const char *evd_grade_study_range(const struct evd_grade_format *format) {
+    const struct evd_evidence *evidence = format->evidence;
+    double lowest = INFINITY, highest = -INFINITY;
+    if (evidence->fit->study_count < 2) return NULL;
+    for (size_t i = 0; i < evidence->row_count; i++) {
+        const struct evd_meta_row_result *result = evidence->rows[i].result;
+        if (result->effect.estimability != EVD_META_ESTIMABLE) continue;
+        lowest = fmin(lowest, result->shown.estimate);
+        highest = fmax(highest, result->shown.estimate);
+    }
+    return evd_grade_range(format, lowest, highest);
+}
+
+struct evd_meta_shown evd_grade_prediction(const struct evd_evidence *evidence) {
+    assert(evidence->fit->has_tau2);
+    return (struct evd_meta_shown){.lower = evd_meta_to_natural(evidence->measure, evidence->fit->prediction.lower),
+                                   .upper = evd_meta_to_natural(evidence->measure, evidence->fit->prediction.upper)};
+}
+
 const char *evd_grade_important(const struct evd_grade_format *format) {
     const struct evd_evidence *evidence = format->evidence;
     bool is_of_means = evd_meta_measure_info(evidence->measure)->kind == EVD_META_MEANS;
@@ -86,21 +151,37 @@ const char *evd_grade_label(const struct evd_assumed_effect *effect, struct evd_
     return effect->label.size_bytes == 0 ? "" : EVD_META_PRINT(arena, "%s: ", evd_meta_name(effect->label, "", arena));
 }
 
-const char *evd_grade_obstacle(enum evd_absolute_obstacle obstacle) {
+const char *evd_grade_obstacle(const struct evd_grade_format *format, enum evd_absolute_obstacle obstacle) {
+    const struct evd_grade_words *words = &format->words;
+    struct evd_arena *arena = format->arena;
     switch (obstacle) {
-    case EVD_ABSOLUTE_GIVEN: break;
-    case EVD_ABSOLUTE_ONE_GROUP: return "There is no absolute effect, because this measure compares no groups.";
+    case EVD_ABSOLUTE_GIVEN:
+    case EVD_ABSOLUTE_ONE_GROUP: break;
     case EVD_ABSOLUTE_NO_RISK:
-        return "There is no absolute effect, because no control arm has counts and no risk is stated.";
+        return EVD_META_PRINT(arena, "There is no absolute effect, because no %s has counts and no risk is stated.",
+                              words->control);
+    case EVD_ABSOLUTE_CASE_CONTROL:
+        return "There is no absolute effect, because the counts of a case-control study give no risk, and none is "
+               "stated.";
+    case EVD_ABSOLUTE_FEW_COUNTS:
+        return EVD_META_PRINT(
+            arena, "There is no absolute effect, because too few of the studies give a risk %s, and none is stated.",
+            words->with_untreated);
     case EVD_ABSOLUTE_EXTREME_RISK: return "There is no absolute effect, because the assumed risk is 0 or 100%.";
     case EVD_ABSOLUTE_UNSUITABLE_RISK:
-        return "The risk with the intervention is not given, because the pooled effect would take the assumed risk "
-               "below 0 or above 100%.";
+        return EVD_META_PRINT(
+            arena,
+            "The risk %s is not given, because the pooled effect would take the assumed risk below 0 or above 100%%.",
+            words->with_treated);
     case EVD_ABSOLUTE_NO_TIME:
         return "There is no absolute effect, because a hazard ratio needs a stated risk and its follow-up time.";
-    case EVD_ABSOLUTE_NO_RATE: return "There is no absolute effect, because no rate with the comparator is stated.";
+    case EVD_ABSOLUTE_NO_RATE:
+        return EVD_META_PRINT(arena, "There is no absolute effect, because no rate %s is stated.",
+                              words->with_untreated);
     case EVD_ABSOLUTE_NO_SD: return "The difference is in standard deviations, because no scale's SD is stated.";
-    case EVD_ABSOLUTE_NO_MEAN: return "There is no absolute effect, because no mean with the comparator is stated.";
+    case EVD_ABSOLUTE_NO_MEAN:
+        return EVD_META_PRINT(arena, "There is no absolute effect, because no mean %s is stated.",
+                              words->with_untreated);
     case EVD_ABSOLUTE_NO_DIRECTION:
         return "There is no absolute effect, because the stated scale's direction cannot be matched with that of the "
                "analysis.";

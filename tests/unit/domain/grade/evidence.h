@@ -40,6 +40,9 @@ static inline struct evd_pooling *pooling_of(enum evd_meta_measure measure, cons
     pooling->view.intervention = EVD_TEXT("Exercise");
     pooling->view.rows.items = EVD_NEW_ARRAY(arena, struct evd_analysis_row, count);
     pooling->view.rows.count = count;
+    pooling->view.comparator = EVD_TEXT("Rest");
+    pooling->details = EVD_NEW_ARRAY(arena, struct evd_pooled_row, count);
+    pooling->scope = (struct evd_review_scope){.kind = EVD_REVIEW_OF_INTERVENTION, .subjects = EVD_SUBJECTS_PEOPLE};
     pooling->outcome = EVD_TEXT("Death");
     pooling->meta = evd_meta_analyse((struct evd_meta_settings){.measure = measure}, rows, count, arena);
     return pooling;

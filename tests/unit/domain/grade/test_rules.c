@@ -52,6 +52,9 @@ START_TEST(each_domain_is_judged_within_its_range_and_each_step_has_a_reason) {
                  {TRIALS, "0000", "", "/judgement/steps"},
                  {TRIALS, "01000", " ", "/judgement/steps/1/reason"},
                  {TRIALS, "30000", "Why", "/judgement/steps/0/levels"},
+                 {OTHER, "30000", "Why", "/judgement/steps/0/levels"},
+                 {EVD_GRADE_DESIGN_ROBINS_I, "30000", "Why", ""},
+                 {EVD_GRADE_DESIGN_ROBINS_I, "03000", "Why", "/judgement/steps/1/levels"},
                  {TRIALS, "000001", "Why", "/judgement/steps/5/levels"},
                  {OTHER, "0000002", "Why", "/judgement/steps/6/levels"}};
     for (size_t i = 0; i < COUNT(cases); i++) {

@@ -65,6 +65,13 @@ export const DESIGNS: [Judgement['design'], string][] = [
   ['robinsI', 'Other designs, judged with ROBINS-I: start high'],
 ];
 
+export const SIZES: [Schemas['EffectSize'], string][] = [
+  ['trivial', 'Trivial'],
+  ['small', 'Small'],
+  ['moderate', 'Moderate'],
+  ['large', 'Large'],
+];
+
 const LEVELS: [Schemas['GradeCertainty'], string][] = [
   ['veryLow', 'Very low'],
   ['low', 'Low'],
@@ -72,8 +79,15 @@ const LEVELS: [Schemas['GradeCertainty'], string][] = [
   ['high', 'High'],
 ];
 
+const underRobinsI = (domain: Domain): Domain =>
+  domain.id === 'riskOfBias'
+    ? { ...domain, help: `${domain.help} A critical risk can take three levels.`, most: 3 }
+    : domain;
+
 export const domainsFor = (design?: Judgement['design']): Domain[] =>
-  DOMAINS.filter(({ raises }) => !raises || (design && design !== 'randomised'));
+  DOMAINS.filter(({ raises }) => !raises || (design && design !== 'randomised')).map((domain) =>
+    design === 'robinsI' ? underRobinsI(domain) : domain,
+  );
 
 export const stepLabel = ({ raises }: Domain, levels: number): string =>
   levels === 0 ? (raises ? 'No' : 'No concern') : `${raises ? 'Up' : 'Down'} ${levels}`;
@@ -81,10 +95,20 @@ export const stepLabel = ({ raises }: Domain, levels: number): string =>
 /** Undefined until the design and every domain that lowers the certainty are judged. */
 export function certaintyOf({ design, steps = [] }: Partial<Judgement>): (typeof LEVELS)[number] | undefined {
   let level = design === 'nonRandomised' ? 1 : 3;
-  for (const { id, raises } of domainsFor(design)) {
+  for (const { id, raises, most } of domainsFor(design)) {
     const levels = steps.find(({ domain }) => domain === id)?.levels;
-    if (levels === undefined && !raises) return undefined;
+    if (levels === undefined ? !raises : levels > most) return undefined;
     level += (raises ? 1 : -1) * (levels ?? 0);
   }
   return design && LEVELS[Math.min(Math.max(level, 0), 3)];
+}
+
+/** The daemon's sentence for this certainty and size. Where the size makes no difference, it has one for all. */
+export function suggestionOf(
+  { suggestions, sizedSuggestions = [] }: Schemas['GradeRowView'],
+  certainty?: Schemas['GradeCertainty'],
+  size?: Judgement['size'],
+): string | undefined {
+  const sized = sizedSuggestions.find((each) => each.certainty === certainty && each.size === size);
+  return (sized ?? suggestions.find((each) => each.certainty === certainty))?.statement;
 }

@@ -10,7 +10,7 @@ import { TextField } from './text-field';
 
 type Props = { analysis: Schemas['Analysis']; row: StoredRow; onChange: (change: Partial<StoredRow>) => void };
 
-const IMPORTANT = 'A smaller effect is worded as “little or no difference”.';
+const IMPORTANT = 'A smaller effect is trivial, unless the rating chooses another size.';
 
 /** The settings of a row that has an analysis. */
 export function EffectFields({ analysis: { id, definition }, row, onChange }: Props) {
@@ -32,7 +32,7 @@ export function EffectFields({ analysis: { id, definition }, row, onChange }: Pr
       )}
       {hasEvents(measure) && (
         <Choice checked={!!row.eventFree} onChange={() => onChange({ eventFree: !row.eventFree })}>
-          Count the people without the event, such as survivors. Name the outcome accordingly.
+          Count those without the event, such as survivors. Name the outcome accordingly.
         </Choice>
       )}
       {hasRisks(measure) && (
@@ -43,7 +43,7 @@ export function EffectFields({ analysis: { id, definition }, row, onChange }: Pr
             onChange={(risks) => onChange({ risks })}
           />
           <TextField
-            label={`Smallest important effect, per 1,000 ${measure.assumption === 'rate' ? 'person-years' : 'people'}`}
+            label={`Smallest important effect, per 1,000${measure.assumption === 'rate' ? ' years of follow-up' : ''}`}
             hint={IMPORTANT}
             kind="decimal"
             value={row.importantPer1000}

@@ -11,9 +11,10 @@ import { useUnsent } from '../../ui/unsent';
 import { ChangedStudies } from './changed-studies';
 import { ConflictNote } from './conflict-note';
 import { DomainFields } from './domain-fields';
-import { certaintyOf, DESIGNS, domainsFor, type Step } from './domains';
+import { certaintyOf, DESIGNS, domainsFor, suggestionOf, type Step } from './domains';
 import { Funnel } from './funnel';
 import { judgementOf, partsOf, partText, stepValue, unsentName } from './rating-edits';
+import { SizeFields } from './size-fields';
 
 type Row = Schemas['GradeRowView'];
 type Props = { table: string; row: Row; subgroup?: string; onClose: () => void };
@@ -36,9 +37,9 @@ export function RatingDialog({ table, row: latest, subgroup, onClose }: Props) {
   const draft = judgementOf(edited(stored, edits));
   const members = useMembers();
   const author = row.rating ? nameOf(row.rating.actorId, members) : 'A member';
-  const { design, steps = [], statement } = draft;
+  const { design, size, steps = [], statement } = draft;
   const certainty = certaintyOf(draft);
-  const suggestion = row.suggestions.find((each) => each.certainty === certainty?.[0])?.statement;
+  const suggestion = suggestionOf(row, certainty?.[0], size);
   const stepOf = (id: Step['domain']) => steps.find(({ domain }) => domain === id);
 
   const change = (part: string, value: string) => setUnsent(withEdit(edits, stored, part, value));
@@ -73,11 +74,16 @@ export function RatingDialog({ table, row: latest, subgroup, onClose }: Props) {
       return finish(api.post('/grade-tables/{table}/confirm', { table }, { ...base, resultId }));
     // Saving an unchanged rating would take it from its author, and drop its confirmation.
     if (row.rating && !unsent) return onClose();
-    const parts = ['design', 'statement', ...domainsFor(design).map(({ id }) => id)];
+    const parts = ['design', 'size', 'statement', ...domainsFor(design).map(({ id }) => id)];
     if (parts.some((part) => isContested(edits, stored, part)))
       throw new Error(`${author} changed what you changed. First choose “Keep mine” or “Take that” above.`);
     const judged = domainsFor(design).map(({ id }) => ({ levels: 0, ...stepOf(id), domain: id }));
-    const judgement = { design: design!, steps: judged, statement: statement?.trim() || undefined };
+    const judgement = {
+      design: design!,
+      steps: judged,
+      size: size || undefined,
+      statement: statement?.trim() || undefined,
+    };
     return finish(api.post('/grade-tables/{table}/rate', { table }, { ...base, resultId, judgement }));
   }
 
@@ -126,7 +132,16 @@ export function RatingDialog({ table, row: latest, subgroup, onClose }: Props) {
               {domain.id === 'publicationBias' && row.hasFunnel && <Funnel analysis={row.analysisId!} />}
             </DomainFields>
           ))}
+          {!!row.sizedSuggestions?.length && (
+            <SizeFields
+              size={size}
+              facts={row.sizeFacts}
+              conflict={conflictOf('size')}
+              onChange={(next) => change('size', next)}
+            />
+          )}
           <Note>
+            {' '}
             {certainty ? (
               <span>
                 <strong>{certainty[1]} certainty.</strong> {suggestion}

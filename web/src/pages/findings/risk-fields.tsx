@@ -1,6 +1,7 @@
 import type { Schemas } from '@evidenced/client';
 import type { EffectMeasure } from '../../rules/effect-measures';
 import { Button } from '../../ui/controls';
+import { Select } from '../../ui/select';
 import { TextField } from './text-field';
 
 type Risk = Schemas['AssumedRisk'];
@@ -9,23 +10,39 @@ type Props = { assumption?: Assumption; risks: Risk[]; onChange: (risks: Risk[])
 
 const MOST_RISKS = 3;
 const DEFAULTS: Partial<Record<Assumption, string>> = {
-  risk: 'Without a stated risk, the table assumes the median of the control arms.',
   riskAtTime:
-    'For an absolute effect, state the risk of the event with the comparator, and the follow-up that it is for.',
-  rate: 'For an absolute effect, state the rate with the comparator.',
+    'For an absolute effect, state the risk of the event in the reference group, and the follow-up that it is for.',
+  rate: 'For an absolute effect, state the rate in the reference group.',
 };
 
-export function RiskFields({ assumption, risks, onChange }: Props) {
+const ORIGINS: [string, string][] = [
+  ['overall', 'All control groups together'],
+  ['median', 'The median of the control groups'],
+  ['stated', 'A risk that I state'],
+];
+
+/** A number that is still empty is '', so that the choice to state one lasts. */
+const originOf = ({ per1000, overall }: Risk) => (per1000 !== undefined ? 'stated' : overall ? 'overall' : 'median');
+
+const withOrigin = ({ label }: Risk, origin?: string): Risk => ({
+  label,
+  ...(origin === 'stated' && { per1000: '' }),
+  ...(origin === 'overall' && { overall: true }),
+});
+
+export function RiskFields({ assumption, risks: stored, onChange }: Props) {
   const noun = assumption === 'rate' ? 'rate' : 'risk';
-  const change = (risk: Risk, next: Risk) =>
-    onChange(risks.map((each) => (each === risk ? { ...risk, ...next } : each)));
+  const hasControlRisk = assumption === 'risk';
+  // No risk means the median.
+  const risks: Risk[] = hasControlRisk && stored.length === 0 ? [{}] : stored;
+  const replace = (risk: Risk, next: Risk) => onChange(risks.map((each) => (each === risk ? next : each)));
   return (
     <>
-      <small>{assumption && DEFAULTS[assumption]}</small>
+      {assumption && DEFAULTS[assumption] && <small>{DEFAULTS[assumption]}</small>}
       {risks.map((risk, at) => (
         <fieldset key={at} class="stack">
           <legend>
-            Assumed {noun} {at + 1}
+            Assumed {noun} {risks.length > 1 && at + 1}
           </legend>
           {(risks.length > 1 || risk.label) && (
             <TextField
@@ -33,34 +50,51 @@ export function RiskFields({ assumption, risks, onChange }: Props) {
               hint="Such as “Low risk”"
               required={risks.length > 1}
               value={risk.label}
-              onChange={(label) => change(risk, { label })}
+              onChange={(label) => replace(risk, { ...risk, label })}
             />
           )}
-          <TextField
-            label={assumption === 'rate' ? 'Events per 1,000 person-years' : 'People with the event, per 1,000'}
-            hint={assumption === 'risk' ? 'Leave it empty for the median of the control arms.' : undefined}
-            kind="decimal"
-            required={assumption !== 'risk'}
-            value={risk.per1000}
-            onChange={(per1000) => change(risk, { per1000 })}
-          />
-          <TextField
-            label="Source"
-            maxLength={130}
-            required={!!risk.per1000}
-            value={risk.source}
-            onChange={(source) => change(risk, { source })}
-          />
-          <div>
-            <Button kind="quiet" onClick={() => onChange(risks.filter((each) => each !== risk))}>
-              Remove this {noun}
-            </Button>
-          </div>
+          {hasControlRisk && (
+            <Select
+              label="Take it from"
+              options={ORIGINS}
+              value={originOf(risk)}
+              onChange={(origin) => replace(risk, withOrigin(risk, origin))}
+            />
+          )}
+          {(!hasControlRisk || originOf(risk) === 'stated') && (
+            <>
+              <TextField
+                label={
+                  assumption === 'rate' ? 'Events per 1,000 years of follow-up' : 'Number with the event, per 1,000'
+                }
+                kind="decimal"
+                required
+                value={risk.per1000}
+                onChange={(per1000 = '') => replace(risk, { ...risk, per1000, overall: undefined })}
+              />
+              <TextField
+                label="Source"
+                maxLength={130}
+                required
+                value={risk.source}
+                onChange={(source) => replace(risk, { ...risk, source })}
+              />
+            </>
+          )}
+          {(!hasControlRisk || risks.length > 1) && (
+            <div>
+              <Button kind="quiet" onClick={() => onChange(risks.filter((each) => each !== risk))}>
+                Remove this {noun}
+              </Button>
+            </div>
+          )}
         </fieldset>
       ))}
       {risks.length < MOST_RISKS && (
         <div>
-          <Button onClick={() => onChange([...risks, {}])}>State a {noun}</Button>
+          <Button onClick={() => onChange([...risks, { per1000: '' }])}>
+            {risks.length === 0 ? 'State a' : 'Add another'} {noun}
+          </Button>
         </div>
       )}
     </>

@@ -19,6 +19,9 @@ type Props = {
   onClose: () => void;
 };
 
+/** "Animals (studies)". */
+const SUBJECTS_COLUMN = 1;
+
 const countOf = (text?: string) => (text && /^\d+$/.test(text) ? Number(text) : undefined);
 
 /** The daemon omits a count of 0. */
@@ -113,7 +116,7 @@ export function RowDialog({ table: latest, rowId, onClose }: Props) {
                   onChange={(text) => change({ studyCount: countOf(text) })}
                 />
                 <TextField
-                  label="Participants"
+                  label={table?.columns[SUBJECTS_COLUMN]?.replace(/ \(.*/, '') ?? 'Number studied'}
                   kind="count"
                   value={row.participants}
                   onChange={(text) => change({ participants: countOf(text) })}

@@ -22,7 +22,7 @@ export function ScaleFields({ isStandardised, scale, onChange }: Props) {
             onChange={(unit = '') => onChange({ ...scale, unit })}
           />
           <TextField
-            label={isStandardised ? 'Its standard deviation' : 'Its mean with the comparator'}
+            label={isStandardised ? 'Its standard deviation' : 'Its mean in the reference group'}
             kind="decimal"
             required
             value={scale[member]}

@@ -13,6 +13,7 @@ struct evd_grade_sources {
     const int64_t *included_count;      /* of studies; NULL: not known */
     /* Only for the people who rate. It adds proposals, suggested sentences and the facts of each domain. */
     const struct evd_protocol_statements *protocol;
+    bool proposes_overall_risks; /* the store's level allows them */
 };
 
 /** In the arena. */

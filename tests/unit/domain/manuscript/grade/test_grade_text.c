@@ -104,14 +104,8 @@ START_TEST(each_measure_has_its_absolute_effect_or_says_why_not) {
          {0.2, 0.13, 0.29},
          {.is_event_free = false},
          "Proportion 0.20 (0.13 to 0.29)||200 per 1,000 (130 to 290)||"},
-        {EVD_META_RATE,
-         {0.2, 0.13, 0.29},
-         {.is_event_free = false},
-         "Rate 0.20 (0.13 to 0.29)||||There is no absolute effect, because this measure compares no groups."},
-        {EVD_META_CORRELATION,
-         {0.2, 0.13, 0.29},
-         {.is_event_free = false},
-         "Correlation 0.20 (0.13 to 0.29)||||There is no absolute effect, because this measure compares no groups."},
+        {EVD_META_RATE, {0.2, 0.13, 0.29}, {.is_event_free = false}, "Rate 0.20 (0.13 to 0.29)||||"},
+        {EVD_META_CORRELATION, {0.2, 0.13, 0.29}, {.is_event_free = false}, "Correlation 0.20 (0.13 to 0.29)||||"},
     };
     for (size_t i = 0; i < COUNT(cases); i++) {
         struct evd_pooling *pooling = pooled_as(cases[i].measure, cases[i].effect);
@@ -179,7 +173,8 @@ static const char *methods_of(const char *letters, struct evd_grade_effect *effe
         rows[i].state = evd_name_of(found == NULL ? EVD_GRADE_STATE_OUTDATED : EVD_GRADE_STATE_CURRENT);
         summary.current_count += found != NULL;
     }
-    evd_grade_show_methods(&summary, test_arena());
+    const struct evd_grade_words words = evd_grade_words_of((struct evd_review_scope){0});
+    evd_grade_show_methods(&summary, &words, test_arena());
     const char *text = "";
     for (size_t i = 0; i < summary.methods.count; i++)
         text = EVD_META_PRINT(test_arena(), "%s%s ", text, summary.methods.items[i].bytes);
@@ -223,10 +218,33 @@ START_TEST(the_methods_say_what_was_assumed) {
     effect.is_overall_risk = true;
     ck_assert_ptr_nonnull(
         strstr(methods_of("-", &effect, (struct evd_grade_row){0}), "Where that median was 0 or 100%"));
+    struct evd_assumed_risk overall = {.is_overall = true};
+    ck_assert_str_eq(methods_of("-", &effect, (struct evd_grade_row){.risks = {&overall, 1}}),
+                     "For absolute effects, we applied the pooled effect to the risk in all control arms together. ");
 }
 END_TEST
 
-EVD_TEST_MAIN("formats: the summary of findings", each_measure_has_its_absolute_effect_or_says_why_not,
+START_TEST(only_an_outcome_that_was_not_reported_is_a_missing_result) {
+    struct evd_analysis_study studies[] = {{.label = TEXT("Lund"), .reason = TEXT("notReported")},
+                                           {.label = TEXT("Berg"), .reason = TEXT("notSought")},
+                                           {.label = TEXT("Dahl"), .reason = TEXT("otherComparison")}};
+    struct evd_pooling *pooling = pooled_as(EVD_META_RR, (double[]){0.5, 0.4, 0.6});
+    const struct evd_grade_row stored = {0};
+    struct evd_grade_row_view row = {0};
+    pooling->view.studies.items = studies;
+    pooling->view.studies.count = COUNT(studies);
+    const struct evd_evidence evidence = evd_evidence_of(&stored, pooling, test_arena());
+    const struct evd_grade_format format = evd_grade_format_of(&evidence, test_arena());
+    evd_grade_show_facts(&row, &format, &(struct evd_protocol_statements){0});
+    const struct evd_grade_facts *bias = &row.domains.items[4];
+    ck_assert_uint_eq(bias->facts.count, 3);
+    ck_assert_str_eq(string_of(bias->facts.items[1]), "Included studies without a result for this outcome: Lund.");
+    ck_assert_ptr_nonnull(strstr(string_of(bias->facts.items[2]), "do not count as missing results: Berg."));
+}
+END_TEST
+
+EVD_TEST_MAIN("formats: the summary of findings", only_an_outcome_that_was_not_reported_is_a_missing_result,
+              each_measure_has_its_absolute_effect_or_says_why_not,
               a_median_risk_of_zero_gives_way_to_the_overall_risk_or_asks_for_one,
               an_estimate_that_takes_the_risk_past_its_bounds_is_not_cut,
               a_mean_difference_has_its_unit_and_a_footnote_gives_the_smallest_important_effect,
