@@ -397,3 +397,27 @@ test('an overall risk and three levels under ROBINS-I wait for the activation', 
   );
   await verified(review);
 });
+
+test('a hazard ratio of survival is no harm under "higher is better", and a benefit once its event is named', async () => {
+  const survival = { outcome: 'Overall survival', estimateType: 'HR', direction: 'higher' };
+  const review = await stateKind(await reviewOf(daemon, [estimated(survival, ['0.74', '0.62', '0.88'])]));
+  const id = await analyse(review);
+  const settings = { followUp: '5 years', eventFree: true, risks: [{ per1000: '400', source: 'A registry' }] };
+  const { definition } = (await summaryOf(review)).proposals[0]!;
+  const { row, rate } = await tabled(review, { ...definition, rows: [{ ...definition.rows[0], ...settings }] });
+  await body(rate(await row(), { ...judgement(), size: 'moderate' }));
+  assert.match(
+    (await row()).statement!,
+    /^The use of drug affects overall survival.*, with a lower hazard of the event\.$/,
+  );
+
+  const [stored] = (await body(review.admin.get(`${review.path}/analyses`))).items;
+  const named = { ...stored.definition, event: { name: 'death', is: 'unwanted' } };
+  await body(review.admin.post(`${review.path}/analyses/${id}`, { baseVersion: 1, definition: named }));
+  await body(rate(await row(), { ...judgement(), size: 'moderate' }));
+  assert.match(
+    (await row()).statement!,
+    /^The use of drug improves overall survival.*, with a lower hazard of death\.$/,
+  );
+  assert.match(texts(await row())[5]!, /^85 more per 1,000/);
+});
