@@ -47536,6 +47536,27 @@ components:
         - incidence
         - correlation
         - diagnostic
+    OutcomeListOrNull:
+      type:
+        - object
+        - "null"
+      description: The review's outcomes.
+      required:
+        - questionId
+        - outcomes
+      properties:
+        questionId:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: A question of the published version that measures `listedOutcome`.
+        outcomes:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/QuestionOptionInput"
+          description: The whole list, in order. Each has `outcome`. The question's other options stay.
+      additionalProperties: false
     OutcomePage:
       type: object
       description: One page of an outcome's history.
@@ -49742,6 +49763,10 @@ components:
             - "null"
           format: uuid
           description: Identifies a preview. A publication that carries it is refused if the previewed impact has changed.
+        outcomeList:
+          $ref: "#/components/schemas/OutcomeListOrNull"
+          description: Publishes the published version with these outcomes, instead of the draft. The draft gets the same change,
+            and keeps its own.
       additionalProperties: false
     PublishProfileRequest:
       type: object

@@ -127,7 +127,7 @@ story('an analysis is planned before any study is extracted', async () => {
   const { name, outcomes, times, measure, unit, better, biasFormId } = items[0].definition;
   assert.deepEqual(
     [name, outcomes, times, measure, unit, better, biasFormId],
-    ['Pain at 6 weeks', ['Pain'], ['6 weeks'], 'MD', 'mm', 'lower', review.form],
+    ['Pain at 6 weeks', ['Pain'], ['6 weeks'], 'MD', 'mm', undefined, review.form],
   );
 
   await page.getByRole('link', { name }).click();

@@ -172,7 +172,14 @@ types:
     members: {formVersion: "The number of the version, counted from 1.", version: The form's version after this., operationId: The operation that updates the studies. Left out for the first version.}
   publish_form_request:
     description: A publication request.
-    members: {baseVersion: "The form's `version` the publisher looked at."}
+    members:
+      baseVersion: "The form's `version` the publisher looked at."
+      outcomeList: "Publishes the published version with these outcomes, instead of the draft. The draft gets the same change, and keeps its own."
+  outcome_list:
+    description: The review's outcomes.
+    members:
+      questionId: "A question of the published version that measures `listedOutcome`."
+      outcomes: "The whole list, in order. Each has `outcome`. The question's other options stay."
   question:
     description: |
       One question. Its kind decides what an answer is: text, choice and date are strings, integer a number, decimal a

@@ -1,17 +1,17 @@
 /*
- * PublishForm: the draft becomes the form's next version.
+ * PublishForm: the draft becomes the form's next version. With an `outcomeList`, the published version with that list
+ * does.
  */
 #include "commands/publication/publication.h"
 #include "evidenced/domain/forms/form_change.h"
+#include "evidenced/domain/forms/outcome_list.h"
+#include "evidenced/domain/results/measure.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/forms.h"
 
-struct evd_next_version *evd_next_version_read(struct evd_call *call, const struct evd_form *form) {
+static struct evd_next_version *next_version_of(struct evd_call *call, const struct evd_form *form,
+                                                const struct evd_form_draft *draft, struct evd_published_forms forms) {
     struct evd_arena *arena = evd_call_arena(call);
-    const struct evd_form_draft *draft;
-    EVD_WANT(call, FORM_DRAFT, form->base.id, &draft);
-    struct evd_published_forms forms = evd_published_forms_read(call);
-    if (draft == NULL) return NULL;
     struct evd_next_version *next = EVD_NEW(arena, struct evd_next_version);
     next->version = evd_form_version_of(call, draft, form->published_seq + 1);
     next->previous = evd_published_form(forms, form->base.id);
@@ -20,18 +20,86 @@ struct evd_next_version *evd_next_version_read(struct evd_call *call, const stru
     return next;
 }
 
+struct evd_next_version *evd_next_version_read(struct evd_call *call, const struct evd_form *form) {
+    const struct evd_form_draft *draft;
+    EVD_WANT(call, FORM_DRAFT, form->base.id, &draft);
+    struct evd_published_forms forms = evd_published_forms_read(call);
+    return draft == NULL ? NULL : next_version_of(call, form, draft, forms);
+}
+
 struct publish {
     const struct evd_publication *publication;
     const struct evd_definition_guard *guard;
+    const struct evd_form_draft *draft;
     struct evd_next_version *next;
+    /* With an `outcomeList`: */
+    struct evd_outcome list_refusal;
+    struct evd_form_draft *changed_draft;
 };
+
+static bool exceeds_options(const struct evd_form_draft *draft) {
+    for (size_t i = 0; i < draft->questions.count; i++)
+        if (draft->questions.items[i].options.count > EVD_LIMIT_OPTIONS) return true;
+    return false;
+}
+
+static struct evd_outcome list_refuse(struct evd_call *call, const struct evd_outcome_list *list,
+                                      const struct evd_question *question) {
+    if (question == NULL || evd_question_measure(question) != EVD_MEASURE_LISTED_OUTCOME)
+        return evd_invalid(call, "/outcomeList/questionId", EVD_ERROR_UNKNOWN_QUESTION);
+    for (size_t i = 0; i < list->outcomes.count; i++)
+        if (list->outcomes.items[i].outcome == NULL)
+            return evd_invalid(call, evd_text_print(evd_call_arena(call), "/outcomeList/outcomes/%zu/outcome", i).bytes,
+                               EVD_ERROR_EMPTY);
+    return evd_ok();
+}
+
+/* Sets `next` to the published version with the request's outcomes, and `changed_draft` likewise. */
+static struct evd_outcome change_outcomes(struct evd_call *call, struct publish *state,
+                                          struct evd_published_forms forms) {
+    const struct evd_publish_form_request *request = call->request;
+    const struct evd_outcome_list *list = request->outcome_list;
+    const struct evd_form *form = state->publication->head->form;
+    struct evd_arena *arena = evd_call_arena(call);
+    const struct evd_definition *previous = evd_published_form(forms, form->base.id);
+    const struct evd_outcome_list_change change = {
+        .published = previous == NULL ? NULL : evd_definition_question(previous, list->question),
+        .outcomes = list->outcomes.items,
+        .count = list->outcomes.count};
+    const struct evd_outcome refusal = list_refuse(call, list, change.published);
+    if (refusal.code != EVD_OK) return refusal;
+    const struct evd_form_version *version = evd_definition_version(previous);
+    struct evd_form_draft *draft = EVD_CHANGE(call, form_draft, state->draft), published = {.form = form->base.id};
+    draft->questions.items = evd_outcome_list_apply(change, draft->questions.items, draft->questions.count, arena);
+    published.questions.items =
+        evd_outcome_list_apply(change, version->questions.items, version->questions.count, arena);
+    published.questions.count = version->questions.count;
+    if (exceeds_options(draft) || exceeds_options(&published))
+        return evd_invalid(call, "/outcomeList/outcomes", EVD_ERROR_OUT_OF_RANGE);
+    /* Namespaces are assigned only to a valid definition. */
+    const struct evd_outcome checked =
+        evd_form_refuse(call, NULL, published.questions.items, published.questions.count);
+    if (checked.code != EVD_OK) return checked;
+    state->changed_draft = draft;
+    state->next = next_version_of(call, form, &published, forms);
+    return evd_ok();
+}
 
 static void publish_read(struct evd_call *call) {
     const struct evd_publish_form_request *request = call->request;
     struct publish *state = EVD_CALL_STATE(call, publish);
     EVD_WANT(call, DEFINITION_GUARD, call->ids.project, &state->guard);
     state->publication = evd_publication_read(call, request->preview_digest);
-    if (state->publication->head != NULL) state->next = evd_next_version_read(call, state->publication->head->form);
+    state->list_refusal = evd_ok();
+    if (state->publication->head == NULL) return;
+    const struct evd_form *form = state->publication->head->form;
+    EVD_WANT(call, FORM_DRAFT, form->base.id, &state->draft);
+    const struct evd_published_forms forms = evd_published_forms_read(call);
+    if (state->draft == NULL) return;
+    if (request->outcome_list != NULL)
+        state->list_refusal = change_outcomes(call, state, forms);
+    else
+        state->next = next_version_of(call, form, state->draft, forms);
 }
 
 static struct evd_outcome validate(struct evd_call *call, const struct evd_next_version *next) {
@@ -51,6 +119,7 @@ static struct evd_outcome publish_refuse(struct evd_call *call) {
     const struct evd_next_version *next = state->next;
     struct evd_outcome outcome = evd_publication_refuse(call, state->publication, request->base_version);
     if (outcome.code != EVD_OK) return outcome;
+    if (state->list_refusal.code != EVD_OK) return state->list_refusal;
     if (next == NULL || (next->version.seq > 1 && next->previous == NULL)) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     if (state->publication->head->form->bound_stages.count == 0) return evd_invalid(call, "", EVD_ERROR_NO_STAGE);
     if (next->previous != NULL && evd_text_equal(evd_definition_version(next->previous)->digest, next->version.digest))
@@ -69,6 +138,10 @@ static void publish_derive(struct evd_call *call) {
     evd_definition_guard_write(call, state->guard);
     EVD_INSERT_RECORD(call, form_version, version);
     form->published_seq = version->seq;
+    if (state->changed_draft != NULL) {
+        EVD_REPLACE_RECORD(call, form_draft, state->changed_draft);
+        form->edited_in = form->base.version + 1;
+    }
     struct evd_definition_change change = {.mappings = {request->mappings.items, request->mappings.count}};
     evd_uuid operation = evd_publication_commit(call, state->publication, request->policy, change);
     struct evd_publication_receipt receipt = {.command_id = call->command_id,

@@ -67,16 +67,14 @@ story('a mistyped unit is replaced by listing the outcome again', async () => {
       .fill('Pain')
       .then(() => textbox(page, 'Unit or scale').fill('nm')),
   );
-  await visit(lead, 'Forms and criteria');
-  await click(lead, 'Edit the form');
+  await visit(lead, 'Protocol');
+  await click(lead, 'Edit the outcomes');
   await click(lead, 'Remove');
   await click(lead, 'Add an outcome');
   await textbox(lead, 'Outcome').fill('Pain');
   await textbox(lead, 'Unit or scale').fill('mm');
-  await click(lead, 'Review and publish');
-  await click(lead.getByRole('dialog'), 'Publish');
-  await lead.getByRole('dialog').waitFor({ state: 'detached' });
-  await sees(lead, 'Version 2');
+  await click(lead, 'Save');
+  await sees(lead, 'Edit the outcomes');
   const form = `${review.path}/forms/${review.form}`,
     { publishedVersionId } = await body(review.admin.get(form));
   assert.match(JSON.stringify(await body(review.admin.get(`${form}/versions/${publishedVersionId}`))), /"unit":"mm"/);

@@ -77,10 +77,11 @@ story('a renamed outcome keeps its judgements, in the exports and the analysis',
   await extractBoth(started, () =>
     outcomeTables([[{ outcome: 'Death', listed: 'outcome_1', format: 'events', ...ROB_LOW }, row, row]]),
   );
-  await visit(lead, 'Forms and criteria');
-  await click(lead, 'Edit the form');
+  await visit(lead, 'Protocol');
+  await click(lead, 'Edit the outcomes');
   await outcomeName(lead, 1).fill('Mortality');
-  await publishForm(lead);
+  await click(lead, 'Save');
+  await sees(lead, 'Edit the outcomes');
   assert.deepEqual(cells(await exported(review, 'risk-of-bias.csv'), 'Study', 'Overall'), [
     'Abbott 2020 (Mortality)|Low',
     'Baker 2020 (Mortality)|Low',

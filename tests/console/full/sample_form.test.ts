@@ -16,15 +16,19 @@ story('with outcome tables, the sample form asks for design, arms and outcomes o
   const { review, ada, ben, show, effects } = await trial(SAMPLE_QUESTIONS);
   const lead = await open(review.admin, `/projects/${review.project}/forms/${review.form}`);
   await click(lead, 'Add outcome tables');
-  await click(lead, 'Add an outcome');
-  await question(lead, 'Outcome 1').getByLabel('Outcome').fill('Death');
-  await question(lead, 'Outcome 1').getByLabel('Usual time points').fill('1 year');
   await click(lead, 'Review and publish');
   await lead
     .getByRole('dialog')
     .getByRole('button', { name: /^Publish/ })
     .click();
   await lead.getByRole('dialog').waitFor({ state: 'detached' });
+  await click(lead, 'Edit them in the Protocol');
+  await click(lead, 'List the outcomes');
+  await click(lead, 'Add an outcome');
+  await question(lead, 'Outcome 1').getByLabel('Outcome').fill('Death');
+  await question(lead, 'Outcome 1').getByLabel('Usual time points').fill('1 year');
+  await click(lead, 'Save');
+  await sees(lead, 'Edit the outcomes');
   const form = `${review.path}/forms/${review.form}`,
     { versionIds } = await body(ada.get(form));
   const questions: Question[] = (await body(ada.get(`${form}/versions/${versionIds[1]}`))).questions;

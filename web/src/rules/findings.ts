@@ -43,6 +43,7 @@ export function remedyOf({ id, kind, studies, studyCount, analysisId }: Finding,
       return { label: 'Open the summary of findings', path: ['findings'] };
     case 'mixedComparison':
     case 'unclearDirection':
+      if (analysisId) return { label: 'Say which way is better', path: ['analyses', analysisId] };
       return { label: 'Define an analysis', path: ['analyses', 'proposals'] };
     case 'goldDiffers':
     case 'goldOutdated':

@@ -1,25 +1,29 @@
-// The fields of one outcome in the review's list.
+// The fields of one outcome in the review's list, apart from its meaning.
 import { useState } from 'preact/hooks';
-import { DIRECTIONS, FORMATS } from '../../rules/outcome-table';
+import { basisOf } from '../../rules/outcome-meaning';
+import { FORMATS, type Format } from '../../rules/outcome-table';
 import { Field } from '../../ui/controls';
-import { parseTimes, type ListedOutcome } from './listed-outcome';
+import { Select } from '../../ui/select';
+import { parseTimes, RANKS, type ListedOutcome } from './listed-outcome';
 
-type Details = ListedOutcome['outcome'];
-type Props = { listed: ListedOutcome; onChange: (changed: ListedOutcome, member: string) => void };
+type Props = { listed: ListedOutcome; published?: ListedOutcome; onChange: (changed: ListedOutcome) => void };
 
-const optionsOf = (labels: Record<string, string>) =>
-  Object.entries(labels).map(([id, label]) => <option value={id}>{label}</option>);
-
-export function OutcomeFields({ listed, onChange }: Props) {
-  const { type, unit, direction, times = [] } = listed.outcome;
+export function OutcomeFields({ listed, published, onChange }: Props) {
+  const { type, unit, times = [], rank } = listed.outcome;
   // Kept while the box has the focus, or a separator would vanish as it is typed.
   const [typedTimes, setTypedTimes] = useState<string>();
-  const set = (changes: Partial<Details>) =>
-    onChange({ ...listed, outcome: { ...listed.outcome, ...changes } }, Object.keys(changes).join());
+  const set = (changes: Partial<ListedOutcome['outcome']>) =>
+    onChange({ ...listed, outcome: { ...listed.outcome, ...changes } });
 
   function enterTimes(text: string) {
     setTypedTimes(text);
     set({ times: parseTimes(text) });
+  }
+
+  /** A published meaning still applies to the results that were extracted. */
+  function chooseType(chosen: Format = type) {
+    const keepsMeaning = published || basisOf(chosen) === basisOf(type);
+    set({ type: chosen, ...(!keepsMeaning && { event: undefined, direction: undefined }) });
   }
 
   return (
@@ -27,40 +31,33 @@ export function OutcomeFields({ listed, onChange }: Props) {
       <Field label="Outcome">
         <input
           id={`outcome/${listed.id}`}
-          maxLength={100}
           value={listed.label}
-          onInput={(event) => onChange({ ...listed, label: event.currentTarget.value }, 'label')}
+          onInput={(event) => onChange({ ...listed, label: event.currentTarget.value })}
         />
       </Field>
-      <Field label="Usually reported as">
-        <select value={type} onChange={(event) => set({ type: event.currentTarget.value as Details['type'] })}>
-          {optionsOf(FORMATS)}
-        </select>
-      </Field>
+      <Select label="Usually reported as" options={Object.entries(FORMATS)} value={type} onChange={chooseType} />
       <Field label="Unit or scale">
         <input
-          maxLength={100}
+          readOnly={Boolean(published?.outcome.unit)}
           value={unit ?? ''}
           onInput={(event) => set({ unit: event.currentTarget.value || undefined })}
         />
       </Field>
-      <Field label="Benefit">
-        <select
-          value={direction ?? ''}
-          onChange={(event) => set({ direction: (event.currentTarget.value as Details['direction']) || undefined })}
-        >
-          {optionsOf({ '': 'Not stated', ...DIRECTIONS })}
-        </select>
-      </Field>
       <Field label="Usual time points">
         <input
           placeholder="e.g. 6 weeks, 1 year"
-          maxLength={400}
           value={typedTimes ?? times.join(', ')}
           onInput={(event) => enterTimes(event.currentTarget.value)}
           onBlur={() => setTypedTimes(undefined)}
         />
       </Field>
+      <Select
+        label="Rank"
+        none="Not stated"
+        options={Object.entries(RANKS)}
+        value={rank}
+        onChange={(chosen) => set({ rank: chosen })}
+      />
     </>
   );
 }

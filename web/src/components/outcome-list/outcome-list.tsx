@@ -1,34 +1,37 @@
 // The lead lists the review's outcomes once. Reviewers then tick those that a paper reports.
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { Scope } from '../../rules/outcome-meaning';
 import type { Format } from '../../rules/outcome-table';
-import type { ListedOutcome } from './listed-outcome';
+import { newOutcomeId, type ListedOutcome } from './listed-outcome';
+import { MeaningFields } from './meaning-fields';
 import { OutcomeFields } from './outcome-fields';
 import { SubgroupsField } from './subgroups-field';
 
 type Props = {
   outcomes: ListedOutcome[];
-  newId: () => string;
   newFormat?: Format;
   /** Whether the form's tables have rows for subgroups. */
   hasSubgroups?: boolean;
-  /** `step` is the same for successive edits of one field. */
-  onChange: (outcomes: ListedOutcome[], step?: string) => void;
+  /** The list that is being changed. Without it this is a new review's, which has its own heading. */
+  published?: ListedOutcome[];
+  scope?: Scope;
+  onChange: (outcomes: ListedOutcome[]) => void;
 };
 
-export function OutcomeList({ outcomes, newId, newFormat = 'events', hasSubgroups, onChange }: Props) {
+export function OutcomeList(props: Props) {
+  const { outcomes, newFormat = 'events', hasSubgroups, published, scope, onChange } = props;
   const focusNext = useRef('');
   useLayoutEffect(() => {
     if (focusNext.current) document.getElementById(`outcome/${focusNext.current}`)?.focus();
     focusNext.current = '';
   });
 
-  function replace(index: number, count: number, added: ListedOutcome[], step?: string) {
-    const changed = [...outcomes.slice(0, index), ...added, ...outcomes.slice(index + count)];
-    onChange(changed, step);
+  function replace(index: number, count: number, added: ListedOutcome[]) {
+    onChange([...outcomes.slice(0, index), ...added, ...outcomes.slice(index + count)]);
   }
 
   function add() {
-    focusNext.current = newId();
+    focusNext.current = newOutcomeId();
     replace(outcomes.length, 0, [{ id: focusNext.current, label: '', outcome: { type: newFormat } }]);
   }
 
@@ -52,10 +55,10 @@ export function OutcomeList({ outcomes, newId, newFormat = 'events', hasSubgroup
   return (
     <>
       <div>
-        <h2>The review’s outcomes</h2>
+        {!published && <h2>The review’s outcomes</h2>}
         <small>
-          Reviewers tick those that a paper reports, and get a table for each. They can add other outcomes and times. An
-          outcome’s unit cannot change later.
+          Reviewers tick those that a paper reports, and get a table for each. They can add others. A saved unit cannot
+          change.
         </small>
       </div>
       {outcomes.map((listed, index) => (
@@ -68,7 +71,8 @@ export function OutcomeList({ outcomes, newId, newFormat = 'events', hasSubgroup
         >
           <OutcomeFields
             listed={listed}
-            onChange={(changed, member) => replace(index, 1, [changed], `${listed.id} ${member}`)}
+            published={published?.find(({ id }) => id === listed.id)}
+            onChange={(changed) => replace(index, 1, [changed])}
           />
           <div class="label-row">
             <button
@@ -84,12 +88,16 @@ export function OutcomeList({ outcomes, newId, newFormat = 'events', hasSubgroup
               ×
             </button>
           </div>
+          <MeaningFields
+            key={listed.outcome.type}
+            outcome={listed.outcome}
+            scope={scope}
+            onChange={(outcome) => replace(index, 1, [{ ...listed, outcome }])}
+          />
           {hasSubgroups && (
             <SubgroupsField
               subgroups={listed.outcome.subgroups ?? []}
-              onChange={(subgroups) =>
-                replace(index, 1, [{ ...listed, outcome: { ...listed.outcome, subgroups } }], `${listed.id} subgroups`)
-              }
+              onChange={(subgroups) => replace(index, 1, [{ ...listed, outcome: { ...listed.outcome, subgroups } }])}
             />
           )}
         </div>

@@ -6,8 +6,9 @@ import { parseSubgroups } from './listed-outcome';
 type Props = { subgroups: string[]; onChange: (subgroups?: string[]) => void };
 
 export function SubgroupsField({ subgroups, onChange }: Props) {
-  // Kept while the box has the focus, or a new line would vanish as it is typed.
-  const [typed, setTyped] = useState<string>();
+  // Empty lines stay: a box that shrank on blur would move the button that is being clicked.
+  const [typed, setTyped] = useState('');
+  const listed = subgroups.join('\n');
 
   function enter(text: string) {
     const names = parseSubgroups(text);
@@ -21,9 +22,8 @@ export function SubgroupsField({ subgroups, onChange }: Props) {
       <Field label="Subgroups, one on each line" hint="Reviewers are offered these in its table.">
         <textarea
           rows={3}
-          value={typed ?? subgroups.join('\n')}
+          value={parseSubgroups(typed).join('\n') === listed ? typed : listed}
           onInput={(event) => enter(event.currentTarget.value)}
-          onBlur={() => setTyped(undefined)}
         />
       </Field>
     </details>

@@ -69,7 +69,7 @@ export function ReviewForm({ templates, submit, onSubmit, first, forLargeTeam, c
       {usualFormat && (
         <OutcomeList
           outcomes={rows ?? [{ id: 'first', label: '', outcome: { type: usualFormat } }]}
-          newId={() => crypto.randomUUID()}
+          scope={{ kind: chosen.kind }}
           newFormat={usualFormat}
           onChange={setRows}
         />

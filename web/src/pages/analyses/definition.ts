@@ -45,6 +45,7 @@ export const SETTINGS: Record<keyof Definition, string> = {
   measure: 'Effect measure',
   unit: 'Unit or scale',
   better: 'Direction of benefit',
+  event: 'Event',
   scales: 'Other units or scales',
   score: 'Final scores or changes',
   model: 'Model',

@@ -31,6 +31,9 @@ export const comparisonText = ({ interventionId, comparatorId }: Definition, sor
     .flatMap((id) => sorting.interventions.find((each) => each.id === id)?.name ?? [])
     .join(' versus ');
 
+export const treatedGroupText = ({ interventionId }: Definition, { interventions }: Schemas['ArmSorting']): string =>
+  interventions.find(({ id }) => id === interventionId)?.name ?? 'the intervention';
+
 /** A row's label, with its subgroup if the study has other rows. */
 export const rowText = (row: Schemas['AnalysisRow'], { rows }: Schemas['AnalysisResult']) =>
   row.subgroup && rows.some((other) => other !== row && other.label === row.label)

@@ -6,19 +6,17 @@ import { isWorkAtRisk, KEEP_TAB_OPEN } from '../../api/storage';
 import { Button, Download } from '../../ui/controls';
 import { useAction, useRedraw } from '../../ui/hooks';
 import { Badge, ErrorNote, Note, type Tone } from '../../ui/layout';
-import { inOrder, provisionalId } from './edit';
+import { inOrder } from './edit';
 import type { FormDraft } from './form-draft';
-import { OutcomeList } from '../../components/outcome-list/outcome-list';
+import { ListedOutcomes } from './listed-outcomes';
 import { useTemplates } from '../../api/templates';
 import { judgesBias } from '../../rules/outcome-table';
 import { templateOf } from '../../rules/templates';
 import {
   outcomeListOf,
-  outcomesIn,
   replacedByTables,
   withArmSubgroups,
   withOutcomeBias,
-  withOutcomes,
   withOutcomeTables,
   withOwnDirections,
 } from './outcomes';
@@ -123,12 +121,7 @@ export function Builder({ draft, reopen }: { draft: FormDraft; reopen: () => Pro
       </div>
       {outcomeList && (
         <fieldset class="card stack" disabled={archived || action.busy}>
-          <OutcomeList
-            outcomes={outcomesIn(outcomeList)}
-            newId={provisionalId}
-            hasSubgroups={!withSubgroups && draft.questions.some(({ measures }) => measures === 'subgroup')}
-            onChange={(outcomes, step) => draft.edit(withOutcomes(draft.questions, outcomeList, outcomes), step)}
-          />
+          <ListedOutcomes list={outcomeList} isPublished={outcomeListOf(draft.published)?.id === outcomeList.id} />
           {withSubgroups && (
             <div class="row">
               <span>Let reviewers enter each arm’s numbers for men and women, or other subgroups:</span>

@@ -12,9 +12,11 @@ const optionsOnlyIn = (one: Question, other: Question): Option[] =>
 
 function describeOutcome({ label, outcome }: Option, before?: Option['outcome']): string[] {
   if (!outcome || !before || JSON.stringify(outcome) === JSON.stringify(before)) return [];
-  return outcome.unit === before.unit && outcome.direction === before.direction
-    ? [`“${label}” starts with another table, or other time points or subgroups, from now on.`]
-    : [`“${label}” has another unit or direction of benefit, also in earlier results. No number is converted.`];
+  return outcome.unit === before.unit &&
+    outcome.direction === before.direction &&
+    outcome.event?.is === before.event?.is
+    ? [`“${label}” has another table, rank, time points, subgroups or name of its event from now on.`]
+    : [`“${label}” has another unit, event or direction of benefit, also in earlier results. No number is converted.`];
 }
 
 function describeOptions(before: Question, after: Question): string {

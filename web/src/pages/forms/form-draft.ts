@@ -4,6 +4,7 @@ import { BRIEFLY, type ProjectApi } from '../../api/project-api';
 import { EditCopy } from '../../api/edit-copy';
 import { FormTree, type Question } from '../../rules/tree';
 import { inOrder, withFinalIds } from './edit';
+import { withStoredOutcomes } from './outcomes';
 
 const MAX_UNDO_STEPS = 100;
 
@@ -46,6 +47,7 @@ export class FormDraft {
     this.questions = unsent?.questions ?? inOrder(new FormTree(stored, [])).filter(({ id }) => id !== PLACEHOLDER.id);
     this.#base = unsent?.base ?? JSON.stringify(stored);
     this.hasUnsent = unsent !== null;
+    this.#followOutcomes();
   }
 
   static async open(api: ProjectApi, form: string): Promise<FormDraft> {
@@ -125,7 +127,19 @@ export class FormDraft {
       published: this.published,
       stored: this.#stored,
     } = await readForm(this.api, this.view.id, patience));
+    this.#followOutcomes();
     this.onChange();
+  }
+
+  /** A list that was saved in the Protocol is no conflict, and “Replace theirs with mine” must not undo it. */
+  #followOutcomes(): void {
+    const base: Question[] = JSON.parse(this.#base);
+    const follow = (questions: Question[]) => withStoredOutcomes(questions, base, this.#stored);
+    const followed = JSON.stringify(follow(base));
+    if (followed === this.#base || follow(this.questions) === this.questions) return;
+    this.#base = followed;
+    this.questions = follow(this.questions);
+    this.#history = this.#history.map(follow);
   }
 
   #set(questions: Question[]): void {

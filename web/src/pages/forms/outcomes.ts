@@ -1,18 +1,17 @@
 // The review's list of outcomes: the options of the question that measures `listedOutcome`. Pure.
 import { FormTree, type Question } from '../../rules/tree';
-import type { ListedOutcome } from '../../components/outcome-list/listed-outcome';
 import { templateOf, withFirst, withIds, type Templates } from '../../rules/templates';
 import { containerOf, inOrder, provisionalId, remove, update } from './edit';
 
 export const outcomeListOf = (questions: Question[]): Question | undefined =>
   questions.find(({ measures }) => measures === 'listedOutcome');
 
-export const outcomesIn = (list: Question): ListedOutcome[] =>
-  (list.options ?? []).filter((option): option is ListedOutcome => Boolean(option.outcome));
-
-/** The option for outcomes that a reviewer adds stays last. */
-export const withOutcomes = (questions: Question[], list: Question, outcomes: ListedOutcome[]): Question[] =>
-  update(questions, list.id, { options: [...outcomes, ...(list.options ?? []).filter(({ outcome }) => !outcome)] });
+/** `questions` with the list that the Protocol saved in `stored`, unless they have changed that of `base` themselves. */
+export function withStoredOutcomes(questions: Question[], base: Question[], stored: Question[]): Question[] {
+  const [own, before, now] = [questions, base, stored].map(outcomeListOf);
+  const isUntouched = own?.id === before?.id && JSON.stringify(own?.options) === JSON.stringify(before?.options);
+  return own && now?.id === own.id && isUntouched ? update(questions, own.id, { options: now.options }) : questions;
+}
 
 /** Of the sample form, which releases up to 0.4.0 gave a new project. */
 const SAMPLE_OUTCOMES = [

@@ -16,7 +16,8 @@ export function QuestionSettings({ draft, question }: { draft: FormDraft; questi
   const set = (changes: Partial<Question>, step?: string) =>
     draft.edit(update(draft.questions, id, changes), step && `${id} ${step}`);
 
-  if (question.measures === 'listedOutcome') return <small>Its options are the review’s outcomes, above.</small>;
+  if (question.measures === 'listedOutcome')
+    return <small>Its options are the review’s outcomes, which you edit in the Protocol.</small>;
 
   if (hasOptions(kind))
     return (

@@ -1,13 +1,14 @@
 import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
+import type { FormOutcomes } from '../../components/outcome-list/form-outcomes';
 import { measureOf, measureWithId, modelOf, type ModelChoice } from '../../rules/analysis';
+import type { Scope } from '../../rules/outcome-meaning';
 import { Button } from '../../ui/controls';
 import { Table } from '../../ui/layout';
 import { PlanDialog } from './plan-dialog';
 import { plannableOutcomes } from './planned-analysis';
 import { Section } from './section';
-import type { FormOutcomes } from './use-definitions';
 
 const MODELS: Record<ModelChoice, string> = {
   reml: 'Random effects',
@@ -24,9 +25,9 @@ function methodText(definition: Schemas['AnalysisDefinition']) {
   return `${MODELS[modelOf(definition)]}, ${scale === measureWithId(stored)!.scale ? stored : name}`;
 }
 
-type Props = { plan: Schemas['AnalysisList']; forms: FormOutcomes[] };
+type Props = { plan: Schemas['AnalysisList']; forms: FormOutcomes[]; scope: Scope };
 
-export function AnalysesSection({ plan: { items, sorting }, forms }: Props) {
+export function AnalysesSection({ plan: { items, sorting }, forms, scope }: Props) {
   const { archived, link } = useProject();
   const [isPlanning, setPlanning] = useState(false);
   const outcomes = plannableOutcomes(forms);
@@ -39,7 +40,7 @@ export function AnalysesSection({ plan: { items, sorting }, forms }: Props) {
       {items.length === 0 ? (
         <p class="muted">
           No analysis is stored.
-          {outcomes.length === 0 && ' To plan one ahead, first list the outcomes in the extraction form.'}
+          {outcomes.length === 0 && ' To plan one ahead, first list the outcomes above.'}
         </p>
       ) : (
         <Table
@@ -60,7 +61,9 @@ export function AnalysesSection({ plan: { items, sorting }, forms }: Props) {
           </a>
         </div>
       )}
-      {isPlanning && <PlanDialog outcomes={outcomes} sorting={sorting} onClose={() => setPlanning(false)} />}
+      {isPlanning && (
+        <PlanDialog outcomes={outcomes} sorting={sorting} scope={scope} onClose={() => setPlanning(false)} />
+      )}
     </Section>
   );
 }

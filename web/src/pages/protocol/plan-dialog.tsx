@@ -3,20 +3,21 @@ import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { explainStale } from '../../api/failure';
 import { comparesArms, measureOf } from '../../rules/analysis';
+import type { Scope } from '../../rules/outcome-meaning';
 import { Button, Field, Form, textOf } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
 import { Select } from '../../ui/select';
-import { MEASURES_OF, plannedAnalysis, type ListedOutcome } from './planned-analysis';
+import { measuresOf, plannedAnalysis, type ListedOutcome } from './planned-analysis';
 
 type Measure = Schemas['EffectMeasure'];
-type Props = { outcomes: ListedOutcome[]; sorting: Schemas['ArmSorting']; onClose: () => void };
+type Props = { outcomes: ListedOutcome[]; sorting: Schemas['ArmSorting']; scope: Scope; onClose: () => void };
 
-export function PlanDialog({ outcomes, sorting, onClose }: Props) {
+export function PlanDialog({ outcomes, sorting, scope, onClose }: Props) {
   const { api } = useProject();
   const [at, setAt] = useState(0);
   const [chosen, setChosen] = useState<Measure>();
   const outcome = outcomes[at]!;
-  const measures = MEASURES_OF[outcome.type];
+  const measures = measuresOf(outcome);
   const measure = chosen && measures.includes(chosen) ? chosen : measures[0]!;
   const [intervention, comparator] = sorting.interventions;
   async function save(data: FormData) {
@@ -50,7 +51,7 @@ export function PlanDialog({ outcomes, sorting, onClose }: Props) {
         />
         {comparesArms({ measure }) && (
           <div class="columns">
-            <Field label="Intervention">
+            <Field label={scope.kind === 'association' ? 'Exposure' : 'Intervention'}>
               <input name="intervention" required defaultValue={intervention?.name ?? ''} />
             </Field>
             <Field label="Compared with">

@@ -1,8 +1,9 @@
 // An analysis of a listed outcome, defined before any study has results. Pure.
 import type { Schemas } from '@evidenced/client';
+import type { FormOutcomes } from '../../components/outcome-list/form-outcomes';
 import { biasFormFor, comparesArms, hasUnit, interventionNamed, withIntervention } from '../../rules/analysis';
 import { EFFECT_MEASURES, type EffectMeasure } from '../../rules/effect-measures';
-import type { FormOutcomes } from './use-definitions';
+import { basisOfAnalysis } from '../../rules/outcome-meaning';
 
 type Measure = Schemas['EffectMeasure'];
 type Sorting = Schemas['ArmSorting'];
@@ -15,7 +16,7 @@ const measuresFrom = (source: EffectMeasure['source']): Measure[] =>
 const OF_MEANS = measuresFrom('continuous');
 
 /** The usual one comes first. */
-export const MEASURES_OF: Record<ListedOutcome['type'], Measure[]> = {
+const MEASURES_OF: Record<ListedOutcome['type'], Measure[]> = {
   events: measuresFrom('dichotomous'),
   meanSd: OF_MEANS,
   meanSe: OF_MEANS,
@@ -29,17 +30,23 @@ export const MEASURES_OF: Record<ListedOutcome['type'], Measure[]> = {
   diagnostic: [],
 };
 
+/** The measures that suit the outcome's meaning come first. */
+export function measuresOf({ type, event, direction, unit }: ListedOutcome): Measure[] {
+  const all = MEASURES_OF[type];
+  const isScore = type === 'estimate' && !event && direction && unit;
+  return isScore ? [...new Set([...all.filter((measure) => basisOfAnalysis({ measure }) === 'score'), ...all])] : all;
+}
+
 export function plannableOutcomes(forms: FormOutcomes[]): ListedOutcome[] {
   const judging = forms.map(({ form, judgesBias }) => ({ id: form, judgesBias }));
   return forms
     .flatMap(({ form, outcomes }) =>
-      outcomes.flatMap(({ label, outcome }) =>
-        outcome ? { form, biasForm: biasFormFor(form, judging), label, ...outcome } : [],
-      ),
+      outcomes.map(({ label, outcome }) => ({ form, biasForm: biasFormFor(form, judging), label, ...outcome })),
     )
     .filter(({ type }) => MEASURES_OF[type].length > 0);
 }
 
+/** It has no direction of its own, so it follows the listed outcome's. */
 export function plannedAnalysis({ outcome, time, measure, intervention, comparator }: Plan, stored: Sorting) {
   const sorting = comparesArms({ measure })
     ? withIntervention(withIntervention(stored, intervention), comparator)
@@ -54,7 +61,6 @@ export function plannedAnalysis({ outcome, time, measure, intervention, comparat
     times: [time],
     measure,
     unit: hasUnit({ measure }) ? outcome.unit : undefined,
-    better: outcome.direction,
   };
   return { definition, sorting };
 }

@@ -36,8 +36,8 @@ export function ProtocolPage() {
                   protocol={protocol}
                 />
                 <CriteriaSection criteria={criteria} />
-                <OutcomesSection forms={outcomes} />
-                {plan && <AnalysesSection plan={plan} forms={outcomes} />}
+                <OutcomesSection forms={outcomes} scope={protocol.statements} />
+                {plan && <AnalysesSection plan={plan} forms={outcomes} scope={protocol.statements} />}
                 {mayExport && <SearchesSection protocol={protocol} />}
                 {mayExport && <AmendmentsSection protocol={protocol} />}
                 <StatementsSection

@@ -1,11 +1,10 @@
-import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../api/context';
 import type { ProjectApi } from '../../api/project-api';
 import { useRead } from '../../api/query';
+import { readFormOutcomes } from '../../components/outcome-list/form-outcomes';
 
 /** Profiles with the same criteria share an item. */
 export type Criteria = { names: string[]; text: string; reasons: string[] };
-export type FormOutcomes = { form: string; name: string; outcomes: Schemas['QuestionOption'][]; judgesBias: boolean };
 
 async function readCriteria(api: ProjectApi, ids: string[]): Promise<Criteria[]> {
   const byContent = new Map<string, Criteria>();
@@ -21,14 +20,6 @@ async function readCriteria(api: ProjectApi, ids: string[]): Promise<Criteria[]>
   return [...byContent.values()];
 }
 
-async function readOutcomes(api: ProjectApi, form: string): Promise<FormOutcomes> {
-  const { name, publishedVersion } = await api.get('/forms/{form}', { form });
-  const questions = publishedVersion ? await api.questions(form, publishedVersion) : [];
-  const options = questions.flatMap(({ measures, options }) => (measures === 'listedOutcome' ? (options ?? []) : []));
-  const judgesBias = questions.some(({ measures }) => measures === 'biasDomain' || measures === 'biasOverall');
-  return { form, name, outcomes: options.filter(({ outcome }) => outcome), judgesBias };
-}
-
 /** The published criteria and outcomes of the project's stages, in the order of the work. */
 export function useDefinitions() {
   const { api, stages } = useProject();
@@ -37,7 +28,7 @@ export function useDefinitions() {
   return useRead(['protocol definitions', profiles, forms], async () => {
     const [criteria, outcomes] = await Promise.all([
       readCriteria(api, profiles),
-      Promise.all(forms.map((form) => readOutcomes(api, form))),
+      Promise.all(forms.map((form) => readFormOutcomes(api, form))),
     ]);
     return { criteria, outcomes };
   });

@@ -1,6 +1,7 @@
 import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../../api/context';
 import { biasFormFor } from '../../../rules/analysis';
+import { basisOfAnalysis } from '../../../rules/outcome-meaning';
 import { Button, Field } from '../../../ui/controls';
 import { useAction, useNavigate } from '../../../ui/hooks';
 import { Card, ErrorNote, Note } from '../../../ui/layout';
@@ -12,6 +13,7 @@ import { NoData } from '../proposals/no-data';
 import { explainStale } from '../../../api/failure';
 import { ChangedNote } from './changed-note';
 import { ComparisonFields } from './comparison-fields';
+import { MeaningFields } from './meaning-fields';
 import { MoreFields } from './more-fields';
 import { OutcomeFields } from './outcome-fields';
 import { PlotFields } from './plot-fields';
@@ -82,6 +84,7 @@ export function Editor(props: Props) {
           <ComparisonFields {...fields} sorting={suggested ?? list.sorting} />
           <OutcomeFields {...fields} />
           <UnitFields {...fields} />
+          {basisOfAnalysis(definition) === 'event' && <MeaningFields {...fields} sorting={suggested ?? list.sorting} />}
           <MoreFields {...fields} sorting={suggested ?? list.sorting} />
           <RegressionFields {...fields} />
           <PlotFields {...fields} />

@@ -21,6 +21,7 @@ export function OutcomeFields(props: FieldsProps) {
       times: times.length > 0 || definition.window ? times : first.times.slice(0, 1).map(({ name }) => name),
       unit: first.units[0]?.name || undefined,
       better: first.units[0]?.better,
+      event: undefined,
       scales: undefined,
       changes: undefined,
       biasResults: undefined,

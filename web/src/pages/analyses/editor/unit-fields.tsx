@@ -1,4 +1,5 @@
 import { comparesArms, hasUnit, sameName } from '../../../rules/analysis';
+import { basisOfAnalysis } from '../../../rules/outcome-meaning';
 import { DIRECTIONS } from '../../../rules/outcome-table';
 import { Field } from '../../../ui/controls';
 import {
@@ -33,7 +34,7 @@ export function UnitFields(props: FieldsProps) {
           onChange={(unit = '') => onChange(unitChange(definition, unit))}
         />
       )}
-      {comparesArms(definition) && (
+      {basisOfAnalysis(definition) === 'score' && (
         <Select
           label={SETTINGS.better}
           {...direction}

@@ -6,6 +6,7 @@ import { Card, Loaded } from '../../../ui/layout';
 import type { Sorting } from '../sorting/sorting';
 import type { Analysis } from '../definition';
 import { explainStale } from '../../../api/failure';
+import { MeaningQuestion } from '../meaning/meaning-question';
 import { StudyLists } from '../studies/study-lists';
 import { comparisonText } from '../wording';
 import { Figures } from './figures';
@@ -50,6 +51,7 @@ export function ResultView({ analysis, sorting }: { analysis: Analysis; sorting:
           {(value) => (
             <>
               <Summary result={value} />
+              {value.unconfirmed && !archived && <MeaningQuestion result={value} sorting={sorting} />}
               {value.rows.length > 0 && <Figures result={value} />}
             </>
           )}

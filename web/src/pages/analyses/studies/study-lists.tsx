@@ -11,12 +11,14 @@ const LISTS = [
   { key: 'waiting', title: 'Need your attention', isOpen: true },
   { key: 'leftOut', title: 'Left out by choice', isOpen: true },
   { key: 'pooled', title: 'In the plot' },
+  { key: 'notSought', title: 'Extracted without looking for this outcome' },
   { key: 'other', title: 'Without this outcome, time or comparison' },
 ];
 
 function listOf({ needsAttention, reason }: Schemas['AnalysisStudy']): string {
   if (needsAttention) return 'waiting';
   if (reason === 'excluded' || reason === 'highRisk') return 'leftOut';
+  if (reason === 'notSought') return reason;
   return reason ? 'other' : 'pooled';
 }
 

@@ -1,0 +1,25 @@
+/*
+ * A change to the review's outcomes that leaves the rest of a form as it is. Pure.
+ */
+#ifndef EVIDENCED_DOMAIN_OUTCOME_LIST_H
+#define EVIDENCED_DOMAIN_OUTCOME_LIST_H
+
+#include "evidenced/domain/forms/definition.h"
+
+struct evd_outcome_list_change {
+    const struct evd_question *published;       /* measures `listedOutcome` */
+    const struct evd_question_option *outcomes; /* its new list; each has `outcome` */
+    size_t count;
+};
+
+/**
+ * A copy of `questions`, in the arena, with the change applied. They are the published questions, or a draft.
+ *
+ * A draft keeps what it added to the list, and what it edited or removed unless the change edits that outcome too.
+ * Options that are no outcomes come last. If no question is that list any more, the copy is unchanged.
+ * The list can have more than EVD_LIMIT_OPTIONS options afterwards.
+ */
+struct evd_question *evd_outcome_list_apply(struct evd_outcome_list_change change, const struct evd_question *questions,
+                                            size_t count, struct evd_arena *arena);
+
+#endif

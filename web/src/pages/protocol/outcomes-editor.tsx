@@ -1,0 +1,82 @@
+import { useProject } from '../../api/context';
+import { publishOutcomes, storedOutcomes, type FormOutcomes } from '../../components/outcome-list/form-outcomes';
+import {
+  checkedOutcomes,
+  combinedOutcomes,
+  isSameList,
+  type ListedOutcome,
+} from '../../components/outcome-list/listed-outcome';
+import { OutcomeList } from '../../components/outcome-list/outcome-list';
+import { OutcomeTable } from '../../components/outcome-list/outcome-table';
+import type { Scope } from '../../rules/outcome-meaning';
+import { Button } from '../../ui/controls';
+import { useAction } from '../../ui/hooks';
+import { ErrorNote, Note } from '../../ui/layout';
+
+/** `base` is the list that the edits started from, and `sent` what the last Save sent. */
+export type OutcomesDraft = { base: ListedOutcome[]; rows: ListedOutcome[]; sent?: ListedOutcome[] };
+type Props = { list: FormOutcomes; scope: Scope; draft: OutcomesDraft; onChange: (draft?: OutcomesDraft) => void };
+
+export function OutcomesEditor({ list, scope, draft: { base, rows }, onChange }: Props) {
+  const { api } = useProject();
+  const action = useAction();
+  const isOvertaken = !isSameList(base, list.outcomes);
+  const isEdited = !isSameList(base, rows);
+  const removed = base.filter(({ id }) => !rows.some((row) => row.id === id)).map(({ label }) => `“${label}”`);
+  const combine = () => onChange({ base: list.outcomes, rows: combinedOutcomes(base, rows, list.outcomes) });
+
+  async function save() {
+    const seen = { ...list, outcomes: base };
+    const sent = await storedOutcomes(api, seen, checkedOutcomes(rows, base));
+    onChange({ base, rows, sent });
+    await publishOutcomes(api, seen, sent);
+    onChange(undefined);
+  }
+
+  return (
+    <form
+      onSubmit={(event) => {
+        event.preventDefault();
+        void action.run(save);
+      }}
+    >
+      <fieldset class="stack" disabled={action.busy}>
+        <OutcomeList
+          outcomes={rows}
+          published={base}
+          scope={scope}
+          newFormat={rows.at(-1)?.outcome.type ?? (scope.kind === 'singleGroup' ? 'proportion' : undefined)}
+          hasSubgroups={list.hasSubgroups}
+          onChange={(changed) => onChange({ base, rows: changed })}
+        />
+        {removed.length > 0 && (
+          <Note tone="warn">
+            Saving removes {removed.join(', ')} from the list. The results that were extracted stay in the exports.
+          </Note>
+        )}
+        {isOvertaken ? (
+          <>
+            <Note tone="warn">
+              <span class="grow">Somebody has changed the outcomes since you began. Their list is below.</span>
+              <Button action={action} onClick={combine}>
+                Add my changes to theirs
+              </Button>
+            </Note>
+            <OutcomeTable outcomes={list.outcomes} scope={scope} />
+          </>
+        ) : (
+          <ErrorNote error={action.error} />
+        )}
+        <div class="row">
+          <button class="primary" disabled={isOvertaken} aria-disabled={action.busy || undefined}>
+            Save
+          </button>
+          <Button confirm={isEdited ? 'Discard what you typed?' : undefined} onClick={() => onChange(undefined)}>
+            {isEdited ? 'Discard' : 'Cancel'}
+          </Button>
+          <small>Saving publishes the list in “{list.name}”. Finished extractions keep counting.</small>
+        </div>
+      </fieldset>
+    </form>
+  );
+}
