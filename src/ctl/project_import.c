@@ -226,7 +226,8 @@ const struct evd_ctl_verb evd_ctl_verb_project_import = {
         "Reads CSV, TSV, XLSX, RevMan 5 files and RevMan data packages. Prints how the file was read, the totals "
         "of its analyses, and what is not taken. If the file does not say something, such as which arm is the "
         "control, nothing is imported: the exit status is 3, and the questions are listed with the --answer for "
-        "each choice.",
+        "each choice. --answer kind=KIND and --answer subjects=SUBJECTS state the review's kind of question and who "
+        "was studied.",
     .example = "evidencectl project import results.xlsx --answer control=Placebo --answer direction=lower",
     .run = import_project,
 };

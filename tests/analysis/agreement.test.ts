@@ -1,101 +1,101 @@
 // The C statistics and the exported scripts against the real metafor and meta. The R files beside this compare them.
-import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
-import { describe, test } from "node:test";
-import { promisify } from "node:util";
-import { metaRscript, skip } from "./r.js";
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { describe, test } from 'node:test';
+import { promisify } from 'node:util';
+import { metaRscript, skip } from './r.js';
 
 /** Fails on any disagreement, or if the cases cover less than `least`. Returns what they cover. */
-async function agree(command: string[], least: Record<string, number>, rscript = "Rscript"): Promise<string> {
-    const [file, ...cases] = command;
-    const { stdout } = await promisify(execFile)(rscript, [`tests/analysis/${file}`, ...cases]);
-    const disagreements = stdout.trim().split("\n");
-    const summary = disagreements.pop() ?? "";
-    assert.deepEqual(disagreements, []);
-    const covered = JSON.parse(summary) as Record<string, number | undefined>;
-    for (const [what, count] of Object.entries(least))
-        assert.ok((covered[what] ?? 0) >= count, `too few ${what}: ${summary}`);
-    return summary;
+async function agree(command: string[], least: Record<string, number>, rscript = 'Rscript'): Promise<string> {
+  const [file, ...cases] = command;
+  const { stdout } = await promisify(execFile)(rscript, [`tests/analysis/${file}`, ...cases]);
+  const disagreements = stdout.trim().split('\n');
+  const summary = disagreements.pop() ?? '';
+  assert.deepEqual(disagreements, []);
+  const covered = JSON.parse(summary) as Record<string, number | undefined>;
+  for (const [what, count] of Object.entries(least))
+    assert.ok((covered[what] ?? 0) >= count, `too few ${what}: ${summary}`);
+  return summary;
 }
 
-describe("every model and statistic agrees with metafor to four decimals", { skip, concurrency: 3 }, () => {
-    test("on published data sets", async (t) => {
-        t.diagnostic(
-            await agree(["agreement.R", "published"], {
-                sets: 30,
-                scripts: 30,
-                egger_tests: 20,
-                corrected_tests: 4,
-                subgroup_tests: 3,
-            }),
-        );
-    });
+describe('every model and statistic agrees with metafor to four decimals', { skip, concurrency: 3 }, () => {
+  test('on published data sets', async (t) => {
+    t.diagnostic(
+      await agree(['agreement.R', 'published'], {
+        sets: 30,
+        scripts: 30,
+        egger_tests: 20,
+        corrected_tests: 4,
+        subgroup_tests: 3,
+      }),
+    );
+  });
 
-    test("where the likelihood has two maxima", async (t) => {
-        t.diagnostic(await agree(["agreement.R", "bimodal"], { local_maxima: 1 }));
-    });
+  test('where the likelihood has two maxima', async (t) => {
+    t.diagnostic(await agree(['agreement.R', 'bimodal'], { local_maxima: 1 }));
+  });
 
-    for (const seeds of [
-        ["1", "500"],
-        ["501", "1000"],
-    ]) {
-        test(`on random sets ${seeds.join(" to ")}`, async (t) => {
-            const kinds = [
-                "one_study",
-                "two_studies",
-                "zero_cells",
-                "zero_tau2",
-                "extreme_weights",
-                "combined",
-                "egger_tests",
-                "subgroup_tests",
-                "regressions",
-                "three_level_scripts",
-                "warnings",
-            ];
-            t.diagnostic(
-                await agree(["agreement.R", ...seeds], {
-                    scripts: 500,
-                    ...Object.fromEntries(kinds.map((kind) => [kind, 25])),
-                }),
-            );
-        });
-    }
+  for (const seeds of [
+    ['1', '500'],
+    ['501', '1000'],
+  ]) {
+    test(`on random sets ${seeds.join(' to ')}`, async (t) => {
+      const kinds = [
+        'one_study',
+        'two_studies',
+        'zero_cells',
+        'zero_tau2',
+        'extreme_weights',
+        'combined',
+        'egger_tests',
+        'subgroup_tests',
+        'regressions',
+        'three_level_scripts',
+        'warnings',
+      ];
+      t.diagnostic(
+        await agree(['agreement.R', ...seeds], {
+          scripts: 500,
+          ...Object.fromEntries(kinds.map((kind) => [kind, 25])),
+        }),
+      );
+    });
+  }
 });
 
-const SEEDS = ["1", "1000"];
+const SEEDS = ['1', '1000'];
 
-describe("each further model agrees with metafor on 1,000 sets of its own", { skip, concurrency: 3 }, () => {
-    const kinds = {
-        peto: { zero_cells: 100, full_cells: 100 },
-        ratio_of_means: { numbers: 10000 },
-        one_sided: { corrected: 800 },
-        exact: { exact_totals: 100 },
-        three_levels: { fits: 900, agreed_from_own_start: 900, both_variances: 100, zero_variance: 100 },
-        regression: { fits: 800, agreed_from_own_start: 500, three_levels: 100, hartung_knapp: 100, refusals: 25 },
-    };
-    for (const [kind, least] of Object.entries(kinds))
-        test(kind, async (t) => {
-            t.diagnostic(await agree(["models.R", kind, ...SEEDS], least));
-        });
+describe('each further model agrees with metafor on 1,000 sets of its own', { skip, concurrency: 3 }, () => {
+  const kinds = {
+    peto: { zero_cells: 100, full_cells: 100 },
+    ratio_of_means: { numbers: 10000 },
+    one_sided: { corrected: 800 },
+    exact: { exact_totals: 100 },
+    three_levels: { fits: 900, agreed_from_own_start: 900, both_variances: 100, zero_variance: 100 },
+    regression: { fits: 800, agreed_from_own_start: 500, three_levels: 100, hartung_knapp: 100, refusals: 25 },
+  };
+  for (const [kind, least] of Object.entries(kinds))
+    test(kind, async (t) => {
+      t.diagnostic(await agree(['models.R', kind, ...SEEDS], least));
+    });
 });
 
 const META_RSCRIPT = metaRscript();
-const withMeta = { skip: META_RSCRIPT === undefined && "needs the R package meta 8, or micromamba", concurrency: 3 };
+const withMeta = { skip: META_RSCRIPT === undefined && 'needs the R package meta 8, or micromamba', concurrency: 3 };
 
-describe("RevMan 5’s conventions agree with meta on 1,000 sets of each kind", withMeta, () => {
-    const counts = { fits: 900, zero_cells: 100, full_cells: 100 };
-    const kinds = {
-        RR: counts,
-        OR: counts,
-        RD: counts,
-        PETO: counts,
-        SMD: { fits: 1000, corrected_tests: 100 },
-        ROM: { fits: 1000 },
-        uncorrected: { fits: 700 },
-    };
-    for (const [kind, least] of Object.entries(kinds))
-        test(kind, async (t) => {
-            t.diagnostic(await agree(["revman.R", kind, ...SEEDS], least, META_RSCRIPT));
-        });
+describe('RevMan 5’s conventions agree with meta on 1,000 sets of each kind', withMeta, () => {
+  const counts = { fits: 900, zero_cells: 100, full_cells: 100 };
+  const kinds = {
+    RR: counts,
+    OR: counts,
+    RD: counts,
+    PETO: counts,
+    SMD: { fits: 1000, corrected_tests: 100 },
+    ROM: { fits: 1000 },
+    uncorrected: { fits: 700 },
+  };
+  for (const [kind, least] of Object.entries(kinds))
+    test(kind, async (t) => {
+      t.diagnostic(await agree(['revman.R', kind, ...SEEDS], least, META_RSCRIPT));
+    });
 });

@@ -126,7 +126,7 @@ test('a study that an analysis of the file omits is not said to have left the ou
   const { get } = await imported(revman([row('a', 9), row('b', 9)]), []);
   const [{ id }] = (await get('/analyses')).items;
   const { studies } = await get(`/analyses/${id}/result`);
-  assert.equal(studies.find(({ label }: any) => label === 'B').explanation, 'No result was entered for this outcome.');
+  assert.equal(studies.find(({ label }: any) => label === 'B').reason, 'notSought');
 });
 
 test('an outcome that the studies measure on different scales is listed without a unit', async () => {

@@ -19,6 +19,7 @@
 #include "evidenced/runtime/copy.h"
 #include "evidenced/runtime/optional_part.h"
 #include "evidenced/runtime/pacing.h"
+#include "evidenced/workflow/protocol_write.h"
 
 #include <assert.h>
 
@@ -183,6 +184,14 @@ static void write_analyses(struct evd_call *call, const struct evd_imported_proj
     EVD_INSERT_RECORD(call, analysis_head, &head);
 }
 
+static void write_scope(struct evd_call *call, const struct evd_imported_review *review) {
+    struct evd_protocol_statements statements = {.kind = evd_name_of(review->question_type),
+                                                 .subjects = evd_name_of(review->subjects)};
+    const struct evd_protocol_entry entry = {
+        .subject = call->ids.project, .seq = 1, .statements = &statements, .at = call->now_ms};
+    if (review->question_type != 0 || review->subjects != 0) evd_protocol_entry_write(call, NULL, entry);
+}
+
 static void respond(struct evd_call *call, struct evd_project_import_report *report, evd_uuid version) {
     const struct evd_project_import_receipt receipt = {.command_id = call->command_id,
                                                        .stamp = call->stamp,
@@ -198,6 +207,7 @@ static void finish(struct evd_call *call, const struct importing *state) {
     struct evd_project_origin origin = evd_review_source_origin(source);
     origin.imported_at = evd_stamp_ms(call->stamp); /* the published version is cut there */
     write_analyses(call, source->project);
+    write_scope(call, source->project->review);
     evd_project_insert(call, &(struct evd_project){.name = source->name, .is_strict = true, .origin = &origin},
                        (struct evd_texts){roles, sizeof roles / sizeof *roles});
     EVD_DELETE_RECORD(call, project_deletion, state->deletion);

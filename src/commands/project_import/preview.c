@@ -109,6 +109,17 @@ static void add_studies(struct evd_project_import_report *report, const struct e
     }
 }
 
+static int64_t count_outcomes(const struct evd_imported_review *review) {
+    int64_t count = 0;
+    for (size_t i = 0; i < review->outcome_count; i++) {
+        size_t first = 0;
+        while (!evd_text_equal(review->outcomes[first].name, review->outcomes[i].name))
+            first++;
+        count += first == i;
+    }
+    return count;
+}
+
 struct evd_project_import_report *evd_review_source_report(const struct evd_review_source *source, bool is_preview,
                                                            struct evd_arena *arena) {
     const struct evd_imported_project *project = source->project;
@@ -117,7 +128,7 @@ struct evd_project_import_report *evd_review_source_report(const struct evd_revi
                                            .excluded = origin.excluded,
                                            .awaiting = origin.awaiting,
                                            .ongoing = origin.ongoing,
-                                           .outcomes = (int64_t)project->review->outcome_count,
+                                           .outcomes = count_outcomes(project->review),
                                            .analyses = (int64_t)project->plan.analyses.count};
     struct evd_project_import_report *report = EVD_NEW(arena, struct evd_project_import_report);
     *report = (struct evd_project_import_report){

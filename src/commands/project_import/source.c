@@ -3,6 +3,7 @@
 #include "commands/project/setup.h"
 #include "commands/project/templates.h"
 #include "evidenced/base/buffer.h"
+#include "evidenced/domain/imported/scope.h"
 #include "evidenced/formats/input/imported_review.h"
 #include "evidenced/records/json.h"
 #include "evidenced/records/keys.h"
@@ -49,7 +50,8 @@ static struct evd_outcome read_review(const struct evd_call *call, const struct 
     const struct evd_review_file file = {.content = call->body,
                                          .name = source->file_name,
                                          .choices = choices,
-                                         .choice_count = source->answers.items.count};
+                                         .choice_count = source->answers.items.count,
+                                         .states_events = evd_call_level(call) >= EVD_LEVEL_MEANINGS};
     struct evd_table_refusal refusal;
     for (size_t i = 0; i < file.choice_count; i++)
         choices[i] = (struct evd_imported_choice){.id = source->answers.items.items[i].id,
@@ -57,7 +59,9 @@ static struct evd_outcome read_review(const struct evd_call *call, const struct 
     bool is_read = evd_revman_detect(file.content, scratch)
                        ? evd_revman_read(&file, arena, ret_review, &refusal)
                        : evd_result_sheets_read(&file, arena, ret_review, &refusal);
-    return is_read ? evd_ok() : ((struct evd_outcome){.code = EVD_MALFORMED, .detail = refusal.message});
+    if (!is_read) return (struct evd_outcome){.code = EVD_MALFORMED, .detail = refusal.message};
+    evd_imported_scope_ask(ret_review, choices, file.choice_count, arena);
+    return evd_ok();
 }
 
 static struct evd_text default_name(const struct evd_review_source *source) {

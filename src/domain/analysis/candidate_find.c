@@ -1,4 +1,5 @@
 #include "domain/analysis/candidate.h"
+#include "domain/analysis/namesakes.h"
 #include "evidenced/records/keys.h"
 
 #include <assert.h>
@@ -154,6 +155,8 @@ static struct evd_obstacle lack_of_outcome(const struct search *search) {
         if (!evd_sorted_name_find(&search->rules->names.outcomes, study->id, study->typed_outcomes[i]).is_sorted)
             evd_obstacle_add_name(&unsorted, study->typed_outcomes[i], search->rules->arena);
     if (unsorted.name_count > 0) return unsorted;
+    const struct evd_obstacle namesake = evd_namesake_obstacle(search->rules, study);
+    if (namesake.reason != EVD_POOLED) return namesake;
     if (!was_sought(search)) return (struct evd_obstacle){.reason = EVD_UNPOOLED_NOT_SOUGHT};
     unsorted = unsorted_arms(search);
     return unsorted.name_count > 0 ? unsorted : (struct evd_obstacle){.reason = EVD_UNPOOLED_NOT_REPORTED};

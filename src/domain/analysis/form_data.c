@@ -1,6 +1,7 @@
 #include "evidenced/domain/analysis/form_data.h"
 
 #include "domain/analysis/form_questions.h"
+#include "domain/analysis/namesakes.h"
 #include "domain/results/arm_results.h"
 #include "domain/results/reported.h"
 #include "evidenced/domain/analysis/sorted_names.h"
@@ -293,7 +294,8 @@ static void copy_results(const struct copying *copying, const struct evd_effect_
             evd_uuid_map_put(&seen, outcome.key, typed);
             typed[study->typed_outcome_count++] = copy_term(copying, outcome);
         }
-        if (outcomes->arena == NULL || evd_uuid_map_get(outcomes, outcome.key) != NULL)
+        if (outcomes->arena == NULL || evd_uuid_map_get(outcomes, outcome.key) != NULL ||
+            (!study->is_imported && evd_uuid_map_get(outcomes, evd_namesake_key(outcome, copying->scratch)) != NULL))
             found[study->result_count++] = found[i];
     }
     if (study->typed_outcome_count > 0)
@@ -359,8 +361,11 @@ void evd_review_data_restrict(struct evd_review_data *data, const struct evd_ana
     const struct evd_sorted_names sorted = evd_sorted_names_of(plan, data->arena);
     for (size_t i = 0; i < count; i++) {
         const struct evd_texts names = evd_analysis_outcome_names(&sorted, analyses[i].definition, data->arena);
-        for (size_t at = 0; at < names.count; at++)
-            evd_uuid_map_put(&data->outcomes, evd_term_of(names.items[at], data->arena).key, data);
+        for (size_t at = 0; at < names.count; at++) {
+            const struct evd_term name = evd_term_of(names.items[at], data->arena);
+            evd_uuid_map_put(&data->outcomes, name.key, data);
+            evd_uuid_map_put(&data->outcomes, evd_namesake_key(name, data->arena), data);
+        }
     }
 }
 

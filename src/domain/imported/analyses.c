@@ -1,3 +1,4 @@
+#include "domain/imported/mapping.h"
 #include "domain/imported/parts.h"
 #include "evidenced/domain/analysis/pooling.h"
 #include "evidenced/domain/analysis/proposals.h"
@@ -96,6 +97,28 @@ static struct evd_texts only(struct evd_text text, struct evd_arena *arena) {
     return (struct evd_texts){evd_arena_copy(arena, &text, sizeof text), 1};
 }
 
+/* NULL if the form's list states the event. */
+static struct evd_outcome_event *unlisted_event(const struct evd_imported_project *project,
+                                                const struct evd_imported_outcome *outcome, struct evd_arena *arena) {
+    const struct evd_question *list = project->mapping->first[EVD_MEASURE_LISTED_OUTCOME];
+    for (size_t i = 0; list != NULL && i < list->options.count; i++) {
+        const struct evd_question_option *option = &list->options.items[i];
+        if (option->outcome != NULL && option->outcome->event != NULL &&
+            evd_text_equal_ignoring_case(option->label, outcome->name))
+            return NULL;
+    }
+    return evd_imported_event_of(outcome, arena);
+}
+
+static void exclude(const struct evd_imported_project *project, const struct evd_imported_analysis *given,
+                    struct evd_analysis_definition *definition, struct evd_arena *arena) {
+    definition->exclusions.items = EVD_NEW_ARRAY(arena, struct evd_analysis_exclusion, given->left_out_count);
+    for (size_t i = 0; i < given->left_out_count && i < EVD_LIMIT_ANALYSIS_ROWS; i++)
+        definition->exclusions.items[definition->exclusions.count++] = (struct evd_analysis_exclusion){
+            .study = evd_imported_report_id(project, given->left_out[i], 0),
+            .reason = EVD_TEXT("The imported review has its result only in another comparison")};
+}
+
 static struct evd_analysis_definition *definition_of(const struct evd_imported_project *project,
                                                      const struct evd_imported_analysis *given, bool judges_bias,
                                                      struct sorter *sorter) {
@@ -109,6 +132,8 @@ static struct evd_analysis_definition *definition_of(const struct evd_imported_p
     definition->intervention = intervention_named(sorter, given->intervention);
     definition->comparator = intervention_named(sorter, given->comparator);
     definition->outcomes = only(evd_term_of(project->review->outcomes[given->outcome].name, arena).name, arena);
+    definition->event = unlisted_event(project, &project->review->outcomes[given->outcome], arena);
+    exclude(project, given, definition, arena);
     if (definition->times.count == 0) definition->times = only(EVD_TEXT(EVD_IMPORTED_NO_TIME), arena);
     if (given->subgroup_count == 0) return definition;
     definition->subgroups_within = evd_name_of(EVD_WITHIN_PARTICIPANTS);
@@ -258,6 +283,12 @@ static void add_proposed(struct evd_imported_project *project, struct evd_analys
                          const struct evd_review_data *data, struct evd_arena *arena, struct evd_arena *scratch) {
     static const struct evd_imported_analysis nothing_given;
     prefer_score(project, definition, arena);
+    for (size_t i = 0; i < project->review->outcome_count; i++) {
+        const struct evd_imported_outcome *each = &project->review->outcomes[i];
+        if (each->event != 0 && (int)each->estimate_type == definition->measure.value &&
+            evd_text_equal_ignoring_case(each->name, definition->outcomes.items[0]))
+            definition->event = unlisted_event(project, each, arena);
+    }
     const struct evd_pooling *pooling = add_analysis(project, definition, &nothing_given, data, arena, scratch);
     list_unpooled(project, definition->name, pooling, arena, scratch);
 }

@@ -1,4 +1,5 @@
 #include "domain/imported/parts.h"
+#include "evidenced/domain/imported/names.h"
 
 #include <assert.h>
 
@@ -87,21 +88,36 @@ static void add_characteristics(struct draft *draft) {
 
 /* Outcome tables. */
 
-/* Each analysis of a file has an outcome of its own. */
 static void list_subgroups(const struct draft *draft, size_t outcome, struct evd_listed_outcome *listed) {
     enum { MOST_LISTED = 100 };
     const struct evd_imported_review *review = draft->review;
     for (size_t at = 0; at < review->analysis_count; at++) {
         const struct evd_imported_analysis *analysis = &review->analyses[at];
         if (analysis->outcome != outcome || analysis->subgroup_count == 0) continue;
-        listed->subgroups.items = EVD_NEW_ARRAY(draft->arena, struct evd_text, analysis->subgroup_count);
+        if (listed->subgroups.items == NULL)
+            listed->subgroups.items = EVD_NEW_ARRAY(draft->arena, struct evd_text, MOST_LISTED);
         for (size_t i = 0; i < analysis->subgroup_count && listed->subgroups.count < MOST_LISTED; i++) {
             const struct evd_text name = evd_term_of(analysis->subgroups[i].name, draft->arena).name;
-            if (name.size_bytes > 0 && name.size_bytes <= EVD_LIMIT_NAME_BYTES)
-                listed->subgroups.items[listed->subgroups.count++] = name;
+            bool is_new = name.size_bytes > 0 && name.size_bytes <= EVD_LIMIT_NAME_BYTES;
+            for (size_t each = 0; is_new && each < listed->subgroups.count; each++)
+                is_new = !evd_text_equal_ignoring_case(listed->subgroups.items[each], name);
+            if (is_new) listed->subgroups.items[listed->subgroups.count++] = name;
         }
-        return;
     }
+}
+
+struct evd_outcome_event *evd_imported_event_of(const struct evd_imported_outcome *outcome, struct evd_arena *arena) {
+    const struct evd_outcome_event event = {.is = evd_name_of(outcome->event)};
+    return outcome->event == 0 ? NULL : evd_arena_copy(arena, &event, sizeof event);
+}
+
+/* The list says only what holds for all outcomes of the name. Each analysis then says the rest. */
+static void list_again(const struct draft *draft, const struct evd_imported_outcome *each, struct evd_text unit,
+                       struct evd_listed_outcome *listed) {
+    if (unit.size_bytes > 0 && !evd_text_equal_ignoring_case(unit, listed->unit)) listed->unit = (struct evd_text){0};
+    if (listed->event != NULL && listed->event->is.value != (int)each->event) listed->event = NULL;
+    if (draft->review->analysis_count > 0 && listed->direction.value != (int)each->better)
+        listed->direction = evd_name_of(0);
 }
 
 static void list_outcomes(const struct draft *draft, struct evd_question *list) {
@@ -114,17 +130,19 @@ static void list_outcomes(const struct draft *draft, struct evd_question *list) 
         const struct evd_imported_outcome *each = &review->outcomes[i];
         const struct evd_term term = evd_term_of(each->name, draft->arena);
         if (evd_term_is_empty(term) || term.name.size_bytes > EVD_LIMIT_NAME_BYTES || each->format == 0) continue;
-        const struct evd_text unit = evd_text_cut(evd_text_trim(each->unit), EVD_LIMIT_NAME_BYTES);
+        const struct evd_text unit =
+            evd_imported_name_fit(evd_text_trim(each->unit), EVD_LIMIT_NAME_BYTES, draft->arena);
         struct evd_listed_outcome *listed = evd_uuid_map_get(&seen, term.key);
         if (listed != NULL) {
-            /* Of several scales, none is the review's. */
-            if (unit.size_bytes > 0 && !evd_text_equal_ignoring_case(unit, listed->unit))
-                listed->unit = (struct evd_text){0};
+            list_again(draft, each, unit, listed);
+            list_subgroups(draft, i, listed);
             continue;
         }
         listed = EVD_NEW(draft->arena, struct evd_listed_outcome);
-        *listed = (struct evd_listed_outcome){
-            .type = evd_name_of(each->format), .unit = unit, .direction = evd_name_of(each->better)};
+        *listed = (struct evd_listed_outcome){.type = evd_name_of(each->format),
+                                              .unit = unit,
+                                              .direction = evd_name_of(each->better),
+                                              .event = evd_imported_event_of(each, draft->arena)};
         list_subgroups(draft, i, listed);
         evd_uuid_map_put(&seen, term.key, listed);
         options[count++] = (struct evd_question_option){

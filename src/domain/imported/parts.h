@@ -9,6 +9,9 @@
 struct evd_form_version evd_imported_form(const struct evd_imported_review *review, const struct evd_question *tables,
                                           size_t table_count, struct evd_arena *arena);
 
+/** NULL unless the outcome says whether its event is wanted. */
+struct evd_outcome_event *evd_imported_event_of(const struct evd_imported_outcome *outcome, struct evd_arena *arena);
+
 /** Sets the plan and the totals: of the file's analyses, or else of those that the data suggest. */
 void evd_imported_analyses_plan(struct evd_imported_project *project, const struct evd_review_data *data,
                                 struct evd_arena *arena, struct evd_arena *scratch);

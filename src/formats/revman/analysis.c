@@ -385,10 +385,19 @@ static struct evd_analysis_definition definition_of(const struct conversion *con
                                             .order = evd_name_of(order_of(given->order))};
 }
 
+/* RevMan Web prints a placeholder where a comparison's analyses differ. The title "A versus B" then names the arms. */
+static void replace_placeholders(struct evd_text title, struct evd_text groups[2]) {
+    const size_t at = find(title, " versus ");
+    const struct evd_text named[] = {strip(head(title, at)), strip(tail(title, at + strlen(" versus ")))};
+    for (size_t i = 0; i < 2; i++)
+        if (equals(groups[i], "[Not identical]")) groups[i] = at < title.size_bytes ? named[i] : EVD_TEXT("");
+}
+
 static void name_arms(struct conversion *conversion) {
     struct evd_revman_builder *builder = conversion->builder;
     struct evd_imported_analysis *analysis = &conversion->analysis;
-    const struct evd_text *groups = conversion->given->groups;
+    struct evd_text groups[] = {conversion->given->groups[0], conversion->given->groups[1]};
+    replace_placeholders(conversion->given->comparison, groups);
     analysis->intervention = groups[0].size_bytes > 0 ? groups[0] : EVD_TEXT("Experimental");
     analysis->comparator = groups[1].size_bytes > 0 ? groups[1] : EVD_TEXT("Control");
     if (evd_uuid_equal(evd_revman_key(builder, "arm", 0, analysis->intervention),
@@ -459,12 +468,13 @@ static void convert(struct conversion conversion, const char *suffix) {
     }
     const struct evd_text title = given->name.size_bytes > 0 ? given->name : EVD_TEXT("Unnamed outcome");
     const bool is_swapped = given->swaps_events && given->type == EVD_REVMAN_DICHOTOMOUS;
-    const struct evd_text name = evd_text_print(builder->arena, EVD_TEXT_FMT "%s%s",
-                                                EVD_TEXT_ARG(evd_text_cut(title, EVD_REVMAN_NAME_BYTES - 24)),
+    const struct evd_text fitted = evd_imported_name_fit(title, EVD_REVMAN_NAME_BYTES - 24, builder->arena);
+    const struct evd_text name = evd_text_print(builder->arena, EVD_TEXT_FMT "%s%s", EVD_TEXT_ARG(fitted),
                                                 is_swapped ? " (non-event)" : "", suffix);
     *analysis =
         (struct evd_imported_analysis){.number = given->number,
                                        .comparison = given->comparison,
+                                       .outcome_title = name,
                                        .outcome = EVD_REVMAN_COUNT(builder->outcomes, struct evd_imported_outcome)};
     name_arms(&conversion);
     const struct evd_imported_outcome outcome = outcome_of(&conversion, name);

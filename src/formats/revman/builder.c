@@ -67,7 +67,7 @@ static bool claim(struct evd_revman_builder *builder, evd_uuid key) {
 }
 
 struct evd_text evd_revman_name(struct evd_revman_builder *builder, struct evd_text text) {
-    text = strip(evd_text_cut(strip(text), EVD_REVMAN_NAME_BYTES));
+    text = strip(text);
     char *bytes = evd_arena_alloc(builder->arena, text.size_bytes + 1);
     size_t size = 0;
     for (size_t i = 0; i < text.size_bytes; i++) {
@@ -78,7 +78,7 @@ struct evd_text evd_revman_name(struct evd_revman_builder *builder, struct evd_t
         else if (size > 0 && bytes[size - 1] != ' ')
             bytes[size++] = ' ';
     }
-    return (struct evd_text){bytes, size};
+    return evd_imported_name_fit((struct evd_text){bytes, size}, EVD_REVMAN_NAME_BYTES, builder->arena);
 }
 
 struct evd_text evd_revman_distinct(struct evd_revman_builder *builder, const char *kind, size_t owner,

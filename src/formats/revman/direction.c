@@ -2,6 +2,7 @@
 #include "formats/revman/revman.h"
 
 #include "evidenced/domain/results/control_name.h"
+#include "evidenced/domain/results/effect_measure.h"
 
 enum side { NEITHER, INTERVENTION, COMPARATOR };
 
@@ -11,14 +12,6 @@ static bool holds(struct evd_text text, struct evd_text part) {
             !is_letter(char_at(text, at - 1)) && !is_letter(char_at(text, at + part.size_bytes)))
             return true;
     return false;
-}
-
-static bool is_negated(struct evd_text name) {
-    return is_listed(until(name, " -"), "no|non|not|without");
-}
-
-static bool resembles(struct evd_text name, struct evd_text group) {
-    return is_negated(name) == is_negated(group) && (holds(name, group) || holds(group, name));
 }
 
 /* Whom the label favours. Empty if it says something else, such as "More with the drug". */
@@ -36,10 +29,9 @@ static enum side side_of(struct evd_text label, const struct evd_text groups[2])
     if (name.size_bytes == 0) return NEITHER;
     if (evd_text_equal_ignoring_case(name, groups[0])) return INTERVENTION;
     if (evd_text_equal_ignoring_case(name, groups[1])) return COMPARATOR;
-    if (resembles(name, groups[0]) != resembles(name, groups[1]))
-        return resembles(name, groups[0]) ? INTERVENTION : COMPARATOR;
-    if (is_listed(name, "experimental|treatment|intervention")) return INTERVENTION;
-    return evd_name_is_control(name, EVD_CONTEXT_PLOT_LABEL) ? COMPARATOR : NEITHER;
+    /* A role such as "treatment" is in doubt beside a comparator called "Conventional treatment". */
+    if (is_listed(name, "experimental|treatment|intervention")) return holds(groups[1], name) ? NEITHER : INTERVENTION;
+    return evd_name_is_control(name, EVD_CONTEXT_PLOT_LABEL) && !holds(groups[0], name) ? COMPARATOR : NEITHER;
 }
 
 enum evd_benefit_direction evd_revman_direction(const struct evd_text groups[2],
@@ -47,4 +39,12 @@ enum evd_benefit_direction evd_revman_direction(const struct evd_text groups[2],
     const enum side left = side_of(graph_labels[0], groups), right = side_of(graph_labels[1], groups);
     if (left == right) return 0;
     return left == INTERVENTION || right == COMPARATOR ? EVD_BENEFIT_LOWER : EVD_BENEFIT_HIGHER;
+}
+
+enum evd_event_value evd_revman_event(const struct evd_imported_outcome *outcome) {
+    const bool is_of_events = outcome->format == EVD_REPORTED_AS_EVENTS ||
+                              (outcome->format == EVD_REPORTED_AS_ESTIMATE &&
+                               !evd_effect_measure_is_from(outcome->estimate_type, EVD_RESULT_CONTINUOUS));
+    if (!is_of_events || outcome->better == 0) return 0;
+    return outcome->better == EVD_BENEFIT_LOWER ? EVD_EVENT_UNWANTED : EVD_EVENT_WANTED;
 }

@@ -142,7 +142,8 @@ static struct evd_text cell(const struct package *package, const char *names) {
 }
 
 static struct evd_text name_in(const struct package *package, const char *names) {
-    return evd_revman_name(package->builder, cell(package, names));
+    struct evd_buffer decoded = {.arena = package->builder->arena};
+    return evd_revman_name(package->builder, evd_entities_decode(cell(package, names), &decoded));
 }
 
 static bool is_true(const struct package *package, const char *names) {

@@ -1,6 +1,7 @@
 /* Tells the two RevMan formats from other files, and from each other. */
 #include "formats/revman/revman.h"
 
+#include "evidenced/domain/imported/shared_outcomes.h"
 #include "evidenced/formats/input/imported_review.h"
 
 enum { SEARCHED_BYTES = 64 * 1024, DECLARATION_BYTES = 200 };
@@ -47,9 +48,13 @@ bool evd_revman_read(const struct evd_review_file *file, struct evd_arena *arena
         evd_revman_read_xml(&builder);
     if (builder.studies.size_bytes == 0)
         evd_source_failf(source, EVD_ERROR_UNREADABLE_FILE, "The review has no studies. It may be a protocol.");
-    if (source->failed)
+    if (source->failed) {
         *ret_refusal = source->error;
-    else
-        *ret_review = evd_revman_builder_finish(&builder);
-    return !source->failed;
+        return false;
+    }
+    *ret_review = evd_revman_builder_finish(&builder);
+    evd_imported_outcomes_share(ret_review, arena);
+    for (size_t i = 0; file->states_events && i < ret_review->outcome_count; i++)
+        ret_review->outcomes[i].event = evd_revman_event(&ret_review->outcomes[i]);
+    return true;
 }

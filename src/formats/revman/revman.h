@@ -8,6 +8,7 @@
 #define FORMATS_REVMAN_REVMAN_H
 
 #include "evidenced/base/uuid_map.h"
+#include "evidenced/domain/imported/names.h"
 #include "evidenced/domain/imported/review.h"
 #include "formats/input/source.h"
 
@@ -60,7 +61,7 @@ evd_uuid evd_revman_key(struct evd_revman_builder *builder, const char *kind, si
 struct evd_text evd_revman_distinct(struct evd_revman_builder *builder, const char *kind, size_t owner,
                                     struct evd_text name, struct evd_text suffix);
 
-/** A trimmed copy on one line, of at most EVD_REVMAN_NAME_BYTES. */
+/** A trimmed copy on one line, made to fit EVD_REVMAN_NAME_BYTES. */
 struct evd_text evd_revman_name(struct evd_revman_builder *builder, struct evd_text text);
 
 /** Is `count` still below the limit? If not, the file is refused. False also after any other error. */
@@ -163,6 +164,9 @@ void evd_revman_add_analysis(struct evd_revman_builder *builder, const struct ev
 
 /** The direction that the labels under a plot state, or 0. In direction.c. */
 enum evd_benefit_direction evd_revman_direction(const struct evd_text groups[2], const struct evd_text graph_labels[2]);
+
+/** What that direction says of the event of a count, a rate or a hazard. 0 for any other outcome. */
+enum evd_event_value evd_revman_event(const struct evd_imported_outcome *outcome);
 
 /* The two formats. */
 

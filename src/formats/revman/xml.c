@@ -486,6 +486,11 @@ void evd_revman_read_xml(struct evd_revman_builder *builder) {
         return;
     }
     builder->review.doi = copy_attribute(&reader, "DOI");
+    if (equals(attribute(&reader, "TYPE"), "INTERVENTION")) {
+        builder->review.question_type = EVD_REVIEW_OF_INTERVENTION;
+        /* Reviews of animals are written in RevMan too, but are not Cochrane Reviews. */
+        if (begins(builder->review.doi, "10.1002/14651858.CD")) builder->review.subjects = EVD_SUBJECTS_PEOPLE;
+    }
     while (next_child(&reader, 1)) {
         if (is_at(&reader, "COVER_SHEET"))
             read_cover_sheet(&reader);

@@ -175,7 +175,7 @@ static void name_groups(struct evd_result_sheet *sheet, struct evd_arena *arena)
                                                   : evd_text_from(is_drug         ? "Drug"
                                                                   : faces_control ? "treatment"
                                                                                   : "0");
-        size_t group = evd_sheet_group(sheet, evd_text_cut(key, EVD_SHEET_NAME_BYTES), arena);
+        size_t group = evd_sheet_group(sheet, evd_imported_name_fit(key, EVD_SHEET_NAME_BYTES, arena), arena);
         EACH_COLUMN(column, sheet) {
             if (!is_free(column) || !evd_text_equal_ignoring_case(column->heading.rest, rest)) continue;
             if (column->role == EVD_HOLDS_ESTIMATE) break;
@@ -186,13 +186,14 @@ static void name_groups(struct evd_result_sheet *sheet, struct evd_arena *arena)
 }
 
 /* In "Intervention (walking) mean" and "Control (usual care) mean", the other words name no outcome. */
-static void take_arm_names(struct evd_result_sheet *sheet) {
+static void take_arm_names(struct evd_result_sheet *sheet, struct evd_arena *arena) {
     EACH_COLUMN(column, sheet)
     if (column->group != 0 && is_arm_value(column->role) && count_groups_with_values(sheet, column) > 1) return;
     EACH_COLUMN(column, sheet) {
         if (column->group == 0 || column->heading.rest.size_bytes == 0 || column->role == EVD_HOLDS_ARM) continue;
         if (is_arm_value(column->role))
-            sheet->groups[column->group].name = evd_text_cut(column->heading.rest, EVD_SHEET_NAME_BYTES);
+            sheet->groups[column->group].name =
+                evd_imported_name_fit(column->heading.rest, EVD_SHEET_NAME_BYTES, arena);
         column->heading.rest = EVD_TEXT("");
     }
 }
@@ -294,7 +295,7 @@ static void find_groups(struct evd_sheet_reader *reader, struct evd_result_sheet
     if (!has_arm_rows || count_groups_with_values(sheet, NULL) > 0) name_groups(sheet, reader->arena);
     bool is_wide = count_groups_with_values(sheet, NULL) > 1;
     bool names_pair = count_role(sheet, EVD_HOLDS_ARM) == 2 && count_role(sheet, EVD_HOLDS_ESTIMATE) > 0;
-    if (is_wide) take_arm_names(sheet);
+    if (is_wide) take_arm_names(sheet, reader->arena);
     EACH_COLUMN(column, sheet) {
         if (column->role != EVD_HOLDS_ARM && column->role != EVD_HOLDS_IS_CONTROL) continue;
         const struct evd_text key = key_of(&column->heading);
@@ -319,7 +320,7 @@ static struct evd_sheet_block *block_of(struct evd_sheet_reader *reader, struct 
 
 static struct evd_text outcome_of(const struct evd_sheet_column *column) {
     const struct evd_heading *heading = &column->heading;
-    return evd_text_cut(heading->rest.size_bytes > 0 ? heading->rest : heading->event, EVD_SHEET_NAME_BYTES);
+    return heading->rest.size_bytes > 0 ? heading->rest : heading->event;
 }
 
 /* Higher for a column that is more surely this block's. One that names no outcome serves every block. */

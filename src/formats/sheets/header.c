@@ -126,7 +126,7 @@ static void prefix_row(const struct evd_sheet_reader *reader, struct evd_result_
                        const struct evd_sheet_row *row) {
     struct evd_text cover = EVD_TEXT(""), *upper = EVD_NEW_ARRAY(reader->arena, struct evd_text, sheet->column_count);
     for (size_t i = 0; i < sheet->column_count; i++)
-        upper[i] = evd_text_cut(text_at(row, i), HEADING_BYTES);
+        upper[i] = evd_imported_name_fit(text_at(row, i), EVD_LIMIT_RESULT_NAME_BYTES, reader->arena);
     spread_over_repeats(sheet, upper);
     for (size_t i = 0; i < sheet->column_count; i++) {
         struct evd_sheet_column *column = &sheet->columns[i];
@@ -215,7 +215,9 @@ bool evd_sheet_find_header(struct evd_sheet_reader *reader, struct evd_result_sh
     sheet->columns = EVD_NEW_ARRAY(reader->arena, struct evd_sheet_column, sheet->column_count);
     for (size_t i = 0; i < sheet->column_count; i++)
         sheet->columns[i] = (struct evd_sheet_column){
-            .index = i, .name = evd_text_cut(text_at(&sheet->rows[last], i), HEADING_BYTES), .item = EVD_IMPORTED_NONE};
+            .index = i,
+            .name = evd_imported_name_fit(text_at(&sheet->rows[last], i), EVD_LIMIT_RESULT_NAME_BYTES, reader->arena),
+            .item = EVD_IMPORTED_NONE};
     for (size_t at = last; at > first; at--)
         prefix_row(reader, sheet, &sheet->rows[at - 1]);
     const struct evd_heading_context context = read_headings(reader, sheet);

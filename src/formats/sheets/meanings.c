@@ -34,7 +34,8 @@ static struct evd_text chosen_meaning(const struct evd_sheet_reader *reader, con
 void evd_sheet_apply_choices(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
     for (struct evd_sheet_column *column = sheet->columns; column < sheet->columns + sheet->column_count; column++) {
         const struct evd_text given = chosen_meaning(reader, sheet, column), id = until(given, "@");
-        const struct evd_text key = evd_text_cut(tail(given, id.size_bytes + 1), EVD_SHEET_NAME_BYTES);
+        const struct evd_text key =
+            evd_imported_name_fit(tail(given, id.size_bytes + 1), EVD_SHEET_NAME_BYTES, reader->arena);
         int role = 0;
         while (role < EVD_COLUMN_ROLES && !equals(id, roles[role].id))
             role++;

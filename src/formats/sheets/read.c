@@ -133,16 +133,39 @@ static void read_sheets(struct evd_sheet_reader *reader) {
     }
 }
 
+/* "Higher is better" beside a hazard ratio may speak of survival or of the ratio, so only this answer decides. */
+static void ask_for_event(struct evd_sheet_reader *reader, struct evd_imported_outcome *outcome) {
+    static struct evd_imported_option options[] = {
+        {EVD_TEXT_INIT("unwanted"), EVD_TEXT_INIT("Unwanted, such as death: a ratio below 1 favours the intervention")},
+        {EVD_TEXT_INIT("wanted"), EVD_TEXT_INIT("Wanted, such as recovery: a ratio above 1 favours the intervention")},
+        {EVD_TEXT_INIT("none"), EVD_TEXT_INIT("Not known: the plot favours neither side")}};
+    const struct evd_text answer = evd_sheet_ask(
+        reader, (struct evd_imported_question){
+                    .id = evd_sheet_question_id(reader, "event", outcome->name),
+                    .topic = EVD_IMPORTED_ASKS_OTHER,
+                    .text = evd_text_print(reader->arena, EVD_TEXT_FMT ": is the event of its hazard ratio wanted?",
+                                           EVD_TEXT_ARG(outcome->name)),
+                    .options = options,
+                    .option_count = sizeof options / sizeof *options,
+                    .answer = EVD_TEXT("none")});
+    if (equals(answer, "unwanted")) outcome->event = EVD_EVENT_UNWANTED;
+    if (equals(answer, "wanted")) outcome->event = EVD_EVENT_WANTED;
+}
+
 static void ask_for_directions(struct evd_sheet_reader *reader) {
     static struct evd_imported_option options[] = {{EVD_TEXT_INIT("lower"), EVD_TEXT_INIT("Lower is better")},
                                                    {EVD_TEXT_INIT("higher"), EVD_TEXT_INIT("Higher is better")},
                                                    {EVD_TEXT_INIT("none"), EVD_TEXT_INIT("Neither, or not known")}};
     for (size_t at = 0; at < reader->review.outcome_count; at++) {
         struct evd_imported_outcome *outcome = &reader->review.outcomes[at];
+        const struct evd_text id = evd_sheet_question_id(reader, "direction", outcome->name);
+        const bool has_event = reader->file->states_events && outcome->estimate_type == EVD_EFFECT_HR;
+        if (has_event) ask_for_event(reader, outcome);
         if (outcome->better != 0 || outcome->format > EVD_REPORTED_AS_ESTIMATE) continue;
+        if (has_event && evd_sheet_choice(reader, id).size_bytes == 0) continue;
         const struct evd_text answer =
             evd_sheet_ask(reader, (struct evd_imported_question){
-                                      .id = evd_sheet_question_id(reader, "direction", outcome->name),
+                                      .id = id,
                                       .topic = EVD_IMPORTED_ASKS_DIRECTION,
                                       .text = evd_text_print(reader->arena, EVD_TEXT_FMT ": is lower or higher better?",
                                                              EVD_TEXT_ARG(outcome->name)),

@@ -31,6 +31,20 @@ size_t *evd_sheet_position(struct evd_sheet_reader *reader, const char *kind, co
     return position;
 }
 
+/* Release 0.6.0 cut a name at 100 bytes and a heading at 200, and scripts still answer with what it showed. */
+static bool is_cut_from(struct evd_text given, struct evd_text name) {
+    enum { RELEASED_NAME_BYTES = 100, RELEASED_HEADING_BYTES = 200 };
+    return evd_text_equal_ignoring_case(strip(given), strip(evd_text_cut(name, RELEASED_NAME_BYTES))) ||
+           evd_text_equal_ignoring_case(strip(given), strip(evd_text_cut(name, RELEASED_HEADING_BYTES)));
+}
+
+static bool names_question(struct evd_text given, struct evd_text id, bool may_be_cut) {
+    const size_t start = until(id, ":").size_bytes + 1;
+    if (!may_be_cut) return evd_text_equal_ignoring_case(given, id);
+    return evd_text_equal_ignoring_case(head(given, start), head(id, start)) &&
+           is_cut_from(tail(given, start), tail(id, start));
+}
+
 struct evd_text evd_sheet_choice(const struct evd_sheet_reader *reader, struct evd_text id) {
     const struct evd_text topic = until(id, ":");
     /* Answers about an outcome still hold when a person renames it. */
@@ -40,10 +54,11 @@ struct evd_text evd_sheet_choice(const struct evd_sheet_reader *reader, struct e
                                        ? id
                                        : evd_text_print(reader->arena, EVD_TEXT_FMT ":" EVD_TEXT_FMT,
                                                         EVD_TEXT_ARG(topic), EVD_TEXT_ARG(reader->renamed_from));
-    const struct evd_text ids[] = {id, former, topic};
+    const struct evd_text ids[] = {id, former, id, topic};
+    const size_t cut_pass = 2;
     for (size_t pass = 0; pass < sizeof ids / sizeof *ids; pass++)
         for (size_t i = 0; i < reader->file->choice_count; i++)
-            if (evd_text_equal_ignoring_case(reader->file->choices[i].id, ids[pass]))
+            if (names_question(reader->file->choices[i].id, ids[pass], pass == cut_pass))
                 return strip(reader->file->choices[i].value);
     return (struct evd_text){0};
 }
@@ -60,6 +75,8 @@ struct evd_text evd_sheet_ask(struct evd_sheet_reader *reader, struct evd_import
     const struct evd_text given = evd_sheet_choice(reader, question.id);
     if (given.size_bytes > 0)
         question.answer = question.option_count == 0 ? evd_sheet_name(reader, given) : EVD_TEXT("");
+    for (size_t i = question.option_count; given.size_bytes > 0 && i-- > 0;)
+        if (is_cut_from(given, question.options[i].value)) question.answer = question.options[i].value;
     for (size_t i = 0; i < question.option_count && given.size_bytes > 0; i++)
         if (evd_text_equal_ignoring_case(question.options[i].value, given)) question.answer = question.options[i].value;
     question.is_open |= question.answer.size_bytes == 0;
@@ -123,9 +140,9 @@ bool evd_sheet_has_room(struct evd_sheet_reader *reader, size_t count, size_t li
 
 struct evd_text evd_sheet_name(const struct evd_sheet_reader *reader, struct evd_text text) {
     if (evd_sheet_cell_is_missing(text)) return EVD_TEXT("");
-    text = strip(evd_text_cut(text, EVD_SHEET_NAME_BYTES));
+    text = strip(text);
     if (find_any(text, "\t\r\n") == text.size_bytes && !contains(text, "  ") && !contains(text, NO_BREAK_SPACE))
-        return text;
+        return evd_imported_name_fit(text, EVD_SHEET_NAME_BYTES, reader->arena);
     struct evd_buffer out;
     evd_buffer_init(&out, reader->arena, text.size_bytes);
     while (text.size_bytes > 0) {
@@ -134,5 +151,5 @@ struct evd_text evd_sheet_name(const struct evd_sheet_reader *reader, struct evd
         evd_buffer_add_text(&out, word);
         text = strip(tail(text, word.size_bytes));
     }
-    return evd_buffer_text(&out);
+    return evd_imported_name_fit(evd_buffer_text(&out), EVD_SHEET_NAME_BYTES, reader->arena);
 }

@@ -26,7 +26,7 @@ static struct evd_text outcome_of_sheet(struct evd_sheet_reader *reader, const s
     if (reader->sheet_count == 1 &&
         !is_listed(in_headings,
                    "|adjusted|adj|unadjusted|crude|fully adjusted|multivariable|multivariate|reported|raw"))
-        name = in_headings;
+        name = evd_imported_name_fit(in_headings, EVD_SHEET_NAME_BYTES, reader->arena);
     const struct evd_text where = evd_sheet_where(reader, sheet, NULL, NULL);
     reader->renamed_from = name.size_bytes > 0 ? name : EVD_TEXT(EVD_UNNAMED_OUTCOME);
     reader->renamed_to = evd_sheet_ask(
@@ -58,7 +58,8 @@ static struct evd_sheet_result describe(struct evd_sheet_reader *reader, const s
     if (name->size_bytes > 0 && block->outcome.size_bytes > 0 && place->sheet->block_count > 1)
         *name = evd_sheet_name(reader, evd_text_print(reader->arena, EVD_TEXT_FMT ", " EVD_TEXT_FMT,
                                                       EVD_TEXT_ARG(*name), EVD_TEXT_ARG(block->outcome)));
-    if (name->size_bytes == 0 && place->sheet->block_count > 1) *name = block->outcome;
+    if (name->size_bytes == 0 && place->sheet->block_count > 1)
+        *name = evd_imported_name_fit(block->outcome, EVD_SHEET_NAME_BYTES, reader->arena);
     if (name->size_bytes == 0) *name = outcome_of_sheet(reader, place->sheet, block->outcome);
     if (begins(direction, "lower")) common.outcome.better = EVD_BENEFIT_LOWER;
     if (begins(direction, "higher")) common.outcome.better = EVD_BENEFIT_HIGHER;

@@ -8,17 +8,18 @@
 #define FORMATS_SHEETS_SHEETS_H
 
 #include "evidenced/base/uuid_map.h"
+#include "evidenced/domain/imported/names.h"
 #include "evidenced/formats/input/imported_review.h"
 #include "evidenced/formats/tables/decimal_mark.h"
 #include "formats/input/source.h"
 #include "formats/sheets/heading.h"
 
 enum {
-    EVD_SHEET_CELLS = 1000000, /* of a file, up to the last one with text in each row */
-    EVD_SHEET_ROWS = 100000,   /* of a file */
-    EVD_SHEET_COLUMNS = 2000,  /* of a file */
-    EVD_SHEET_GROUPS = 12,     /* arms in a row */
-    EVD_SHEET_NAME_BYTES = 100 /* of a study, an arm, an outcome or a time */
+    EVD_SHEET_CELLS = 1000000,                       /* of a file, up to the last one with text in each row */
+    EVD_SHEET_ROWS = 100000,                         /* of a file */
+    EVD_SHEET_COLUMNS = 2000,                        /* of a file */
+    EVD_SHEET_GROUPS = 12,                           /* arms in a row */
+    EVD_SHEET_NAME_BYTES = EVD_LIMIT_NAME_BYTES - 40 /* of any name; leaves room for what makes it distinct */
 };
 
 struct evd_sheet_row {
@@ -143,7 +144,7 @@ void evd_sheet_reject(struct evd_sheet_reader *reader, const struct evd_sheet_pl
 /** Refuse the file if `count` has reached the limit. */
 bool evd_sheet_has_room(struct evd_sheet_reader *reader, size_t count, size_t limit, const char *what);
 
-/** On one line, and at most EVD_SHEET_NAME_BYTES. Empty for a missing value. */
+/** On one line, and made to fit EVD_SHEET_NAME_BYTES. Empty for a missing value. */
 struct evd_text evd_sheet_name(const struct evd_sheet_reader *reader, struct evd_text text);
 
 /* grid.c: fills `sheets`. */

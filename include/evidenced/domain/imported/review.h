@@ -46,11 +46,12 @@ struct evd_imported_arm {
     struct evd_text intervention;
 };
 
-/* Two outcomes may have one name if they differ in format, as when some studies give an SD and others an SE. */
+/* Outcomes with one name are listed once. Some studies may give an SD and others an SE, or analyses may share it. */
 struct evd_imported_outcome {
     struct evd_text name, unit;
     enum evd_outcome_format format;
     enum evd_benefit_direction better;
+    enum evd_event_value event; /* only where the file or a person says whether the event is wanted */
     enum evd_score_type score;
     enum evd_effect_measure estimate_type; /* of the format `estimate` */
     struct evd_text ci_level;              /* in percent; empty: 95 */
@@ -117,13 +118,16 @@ struct evd_imported_subgroup {
 };
 
 /*
- * An analysis that the file defines. It pools every result of its outcome, and that outcome's name is distinct and
- * belongs to no other analysis. That is how one trial keeps different counts in two analyses.
+ * An analysis that the file defines. Its outcome has a name of its own unless it can be shared (shared_outcomes.h).
+ * That is how one trial keeps different counts in two analyses.
  */
 struct evd_imported_analysis {
     struct evd_text number;     /* "1.2" */
     struct evd_text comparison; /* the title of its group of analyses */
     size_t outcome;
+    struct evd_text outcome_title; /* the outcome's name before it was made distinct */
+    size_t *left_out;              /* studies with its arms that only other analyses of its outcome have */
+    size_t left_out_count;
     struct evd_text intervention, comparator; /* the names of the arms of its results */
     /* Its name, measure, method, conventions, totals, order and axis. The import adds what refers to the project. */
     struct evd_analysis_definition definition;
@@ -188,6 +192,8 @@ struct evd_imported_review {
     enum evd_imported_kind kind;
     struct evd_text format, encoding; /* of a table: "csv", "tsv" or "xlsx", and an iconv name */
     struct evd_text title, doi;
+    enum evd_question_type question_type;
+    enum evd_review_subjects subjects;
     struct evd_text published_on, searched_on; /* YYYY, YYYY-MM or YYYY-MM-DD */
     struct evd_imported_study *studies;
     size_t study_count;

@@ -15,6 +15,7 @@ struct evd_review_file {
     struct evd_text name; /* may be empty */
     const struct evd_imported_choice *choices;
     size_t choice_count;
+    bool states_events; /* the project can store whether an outcome's event is wanted */
     /* For tables that go into an existing form. */
     bool needs_design;                       /* ask for the studies' design, unless the table gives it */
     bool needs_outcome_names;                /* ask for an outcome's name, rather than calling it unnamed */

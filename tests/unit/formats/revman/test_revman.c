@@ -360,6 +360,9 @@ START_TEST(graph_labels_give_the_direction_or_none) {
         {{"Surgery", "Splint"}, {"Splint better", "Surgery better"}, EVD_BENEFIT_HIGHER},
         {{"Zinc 10 mg", "Zinc 5 mg"}, {"Favours zinc", "Favours low dose"}, 0},
         {{"Zinc", "Placebo"}, {"Favours zinc", "Favours zinc"}, 0},
+        {{"Intensive glucose control", "Conventional treatment"}, {"Favours treatment", "Favours control"}, 0},
+        {{"Zinc", "Conventional treatment"}, {"Favours treatment", "Favours control"}, EVD_BENEFIT_LOWER},
+        {{"Zinc with iron", "Usual diet"}, {"Favours iron", "Favours diet"}, 0},
         {{"Zinc", "Placebo"}, {"More with placebo", "More with zinc"}, 0},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {

@@ -1,0 +1,59 @@
+#include "domain/analysis/namesakes.h"
+
+#include <string.h>
+
+static bool is_addition(struct evd_text bracket) {
+    return evd_text_starts_with(bracket, EVD_TEXT("(Analysis ")) || evd_text_equal(bracket, EVD_TEXT("(total)")) ||
+           evd_text_equal(bracket, EVD_TEXT("(non-event)"));
+}
+
+/* Without what the import added. */
+static struct evd_text stem_of(struct evd_text name) {
+    while (name.size_bytes > 0 && name.bytes[name.size_bytes - 1] == ')') {
+        const char *open = memrchr(name.bytes, '(', name.size_bytes);
+        if (open == NULL || open == name.bytes) break;
+        const size_t at = (size_t)(open - name.bytes);
+        if (!is_addition((struct evd_text){open, name.size_bytes - at})) break;
+        name = evd_text_trim((struct evd_text){name.bytes, at});
+    }
+    return name;
+}
+
+static bool has_imported_study(const struct evd_form_data *form) {
+    const struct evd_study_data *study = form->studies;
+    while (study != NULL && !study->is_imported)
+        study = study->next;
+    return study != NULL;
+}
+
+evd_uuid evd_namesake_key(struct evd_term name, struct evd_arena *scratch) {
+    const struct evd_text stem = stem_of(name.name);
+    const evd_uuid key = stem.size_bytes == name.name.size_bytes ? name.key : evd_term_of(stem, scratch).key;
+    const struct evd_text part = evd_uuid_part(&key);
+    return evd_uuid_derive("namesakes", &part, 1);
+}
+
+static bool are_namesakes(struct evd_text a, struct evd_text b) {
+    return evd_text_equal_ignoring_case(stem_of(a), stem_of(b));
+}
+
+struct evd_obstacle evd_namesake_obstacle(const struct evd_analysis_rules *rules, const struct evd_study_data *study) {
+    const struct evd_texts wanted = rules->definition->outcomes;
+    if (study->is_imported) return (struct evd_obstacle){0};
+    for (const struct evd_study_result *each = study->results; each < study->results + study->result_count; each++)
+        for (size_t i = 0; !each->is_blank && i < wanted.count; i++) {
+            const struct evd_sorted_name sorted =
+                evd_sorted_name_find(&rules->names.outcomes, study->id, each->outcome);
+            if (sorted.is_ignored || !are_namesakes(sorted.term.name, wanted.items[i])) continue;
+            if (!has_imported_study(rules->form)) return (struct evd_obstacle){0};
+            return (struct evd_obstacle){
+                .reason = EVD_UNPOOLED_OTHER_OUTCOME,
+                .detail = evd_text_print(
+                    rules->arena,
+                    "Reports “" EVD_TEXT_FMT
+                    "”, which the imported review keeps apart from this analysis. Enter the result under “" EVD_TEXT_FMT
+                    "” too, or leave the study out.",
+                    EVD_TEXT_ARG(sorted.term.name), EVD_TEXT_ARG(wanted.items[i]))};
+        }
+    return (struct evd_obstacle){0};
+}
