@@ -319,13 +319,13 @@ const struct evd_ctl_verb evd_ctl_verb_export_characteristics = {
 };
 
 static enum evd_ctl_exit not_pooled(struct evd_ctl *ctl) {
-    return stream_csv(ctl, EVD_CTL_PATH_NOT_POOLED_CSV);
+    return stream_table(ctl, EVD_CTL_PATH_NOT_POOLED_CSV, EVD_CTL_PATH_NOT_POOLED_XLSX);
 }
 
 const struct evd_ctl_verb evd_ctl_verb_export_not_pooled = {
     .name = "export not-pooled",
     .operands = "",
-    .takes = EXPORTING,
+    .takes = EXPORTING | EVD_CTL_TAKES(XLSX),
     .needs = EVD_CTL_TAKES(PROJECT),
     .summary = "Export the results that are in no analysis, with reasons.",
     .run = not_pooled,

@@ -104,7 +104,8 @@ EXPORT(analysis_proposals, "ProposeAnalyses", "analysis-proposals", analysis_pro
        .query = EVD_QUERY(&evd_parameter_as_of), .answer = &evd_type_analysis_proposals);
 EXPORT(not_pooled, "ListResultsNotPooled", "results-not-pooled", not_pooled, .query = EVD_QUERY(&evd_parameter_as_of),
        .answer = &evd_type_results_not_pooled);
-EXPORT(not_pooled_csv, "ExportNotPooled", "exports/not-pooled.csv", not_pooled_csv, CSV(&evd_parameter_as_of));
+EXPORT(not_pooled_csv, "ExportNotPooledCsv", "exports/not-pooled.csv", not_pooled_table, CSV(&evd_parameter_as_of));
+EXPORT(not_pooled_xlsx, "ExportNotPooledXlsx", "exports/not-pooled.xlsx", not_pooled_table, XLSX(&evd_parameter_as_of));
 EXPORT(analysis_result, "GetAnalysisResult", "analyses/{analysis}/result", analysis_result,
        .query = EVD_QUERY(&evd_parameter_as_of), .answer = &evd_type_analysis_result);
 EXPORT(analysis_forest, "ExportAnalysisForest", ANALYSIS("forest.svg"), analysis_forest, SVG(&evd_parameter_as_of));

@@ -187,6 +187,7 @@ static void look_at_sessions(const char *version) {
                                                        &evd_command_export_characteristics_xlsx,
                                                        &evd_command_export_not_pooled,
                                                        &evd_command_export_not_pooled_csv,
+                                                       &evd_command_export_not_pooled_xlsx,
                                                        &evd_command_export_codebook_xlsx,
                                                        &evd_command_export_left_out_xlsx,
                                                        &evd_command_verify_project};

@@ -102,7 +102,7 @@ const rights: [Role[], string[]][] = [
   [['admin', 'reconciler'], [
     'listAnalyses', 'createAnalysis', 'updateAnalysis', 'deleteAnalysis', 'sortArms', 'sortOutcomes', 'proposeAnalyses', 'getAnalysisResult',
     'exportAnalysisForest', 'exportAnalysisFunnel', 'exportAnalysisBubble', 'exportAnalysisRows', 'exportAnalysisMethods', 'exportAnalysisMetafor',
-    'listResultsNotPooled', 'exportNotPooled',
+    'listResultsNotPooled', 'exportNotPooledCsv', 'exportNotPooledXlsx',
   ]],
   [['admin', 'reconciler'], ['listGradeTables', 'createGradeTable', 'updateGradeTable', 'deleteGradeTable', 'rateCertainty', 'confirmRating', 'withdrawRating', 'getSummaryOfFindings']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getProtocol']],

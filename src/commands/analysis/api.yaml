@@ -69,11 +69,16 @@ operations:
       results:
         - {studyId: 6f5e4d3c-2b1a-8f0e-9d8c-7b6a59483726, label: Lee 2020, formId: 7a6b5c4d-3e2f-4a1b-8c9d-0e1f2a3b4c5d, outcome: Stroke, type: estimate, result: "Exposed v Unexposed: HR 1.02 (95% CI 0.95 to 1.10)", "n": 48000, adjustedFor: "age, sex", reason: otherMeasure, explanation: Does not give the odds ratio that is pooled.}
       unreadStudies: 0
-  ExportNotPooled:
+  ExportNotPooledCsv:
     tag: Analyses
     summary: Export the results that are in no analysis
     description: The list of ListResultsNotPooled as CSV. It is refused if that list is incomplete.
     response: "study,design,outcome,time,subgroup,unit,change,type,result,n,adjusted_for,reason,explanation,study_id\r\n"
+  ExportNotPooledXlsx:
+    tag: Analyses
+    summary: Export the results that are in no analysis as a workbook
+    description: The table of `not-pooled.csv` as XLSX, with the limits of `results.xlsx`.
+    response: "(binary)"
   GetAnalysisResult:
     tag: Analyses
     summary: Pool an analysis

@@ -58,9 +58,10 @@ struct file {
 
 /* A file cannot say that it is incomplete. */
 static struct evd_outcome refuse_incomplete(const struct evd_results_not_pooled *list, struct evd_arena *arena) {
-    return list->unread_studies == 0 ? evd_ok()
-                                     : evd_size_exceeded(arena, EVD_MOST_ANALYSED_ITEMS,
-                                                         "results, or 16 MiB of their text, in not-pooled.csv");
+    return list->unread_studies == 0
+               ? evd_ok()
+               : evd_size_exceeded(arena, EVD_MOST_ANALYSED_ITEMS,
+                                   "results, or 16 MiB of their text, in the table of those not pooled");
 }
 
 static void file_read(struct evd_call *call, const struct evd_export_stream *stream) {
@@ -80,7 +81,7 @@ static void file_read(struct evd_call *call, const struct evd_export_stream *str
 
 static struct evd_outcome file_refuse(struct evd_call *call, struct evd_export_stream *stream) {
     const struct file *file = call->state;
-    if (file->outcome.code != EVD_OK || stream->part.source != &evd_source_not_pooled_csv) return file->outcome;
+    if (file->outcome.code != EVD_OK || stream->part.source != &evd_source_not_pooled_table) return file->outcome;
     return refuse_incomplete(file->list, evd_call_arena(call));
 }
 
@@ -91,9 +92,10 @@ static bool json_write(struct evd_call *call, struct evd_export_stream *stream, 
     return false;
 }
 
-static bool csv_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
+static bool table_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
     const struct file *file = call->state;
-    struct evd_sheet_writer writer = evd_export_page_start(stream, out, HEADER);
+    (void)evd_export_page_start(stream, out, HEADER);
+    struct evd_sheet_writer writer = evd_sheet_paper_writer(&stream->sheet, out);
     for (size_t i = 0; i < file->list->results.count; i++)
         write_row(&writer, &file->list->results.items[i]);
     return false;
@@ -101,8 +103,8 @@ static bool csv_write(struct evd_call *call, struct evd_export_stream *stream, s
 
 const struct evd_export_source evd_source_not_pooled = {
     .read = file_read, .refuse = file_refuse, .write = json_write, .is_report = true};
-const struct evd_export_source evd_source_not_pooled_csv = {
-    .read = file_read, .refuse = file_refuse, .write = csv_write, .is_report = true};
+const struct evd_export_source evd_source_not_pooled_table = {
+    .read = file_read, .refuse = file_refuse, .write = table_write, .is_report = true};
 
 /* paper.zip */
 

@@ -13,6 +13,6 @@ const struct evd_results_not_pooled *evd_report_not_pooled(struct evd_call *call
 /** Nothing if every result is pooled, or if the analyses are left out. */
 void evd_paper_add_not_pooled(struct evd_paper *paper);
 
-extern const struct evd_export_source evd_source_not_pooled, evd_source_not_pooled_csv;
+extern const struct evd_export_source evd_source_not_pooled, evd_source_not_pooled_table;
 
 #endif

@@ -16,7 +16,7 @@ export function NotPooledTable({ list: { results, unreadStudies } }: { list: Sch
   if (results.length === 0 && unreadStudies === 0) return <Empty>No final result is left out.</Empty>;
   const hasCovariates = results.some(({ adjustedFor }) => adjustedFor);
   return (
-    <div class="stack analysis-table">
+    <div class="stack">
       {unreadStudies > 0 && (
         <Note tone="warn">
           The review has too many results to list them all. Studies missing here: {unreadStudies}.
