@@ -20,7 +20,9 @@ static enum evd_ctl_exit create(struct evd_ctl *ctl) {
         setup = json_loadb(text.bytes, text.size_bytes, 0, NULL);
         if (setup == NULL) return EVD_CTL_FAIL(ctl, "%s must hold a JSON object.", path);
     }
-    json_t *body = json_pack("{s:s, s:o*}", "name", ctl->operands[0], "setup", setup);
+    json_t *body = json_pack("{s:s, s:o*, s:s*, s:s*}", "name", ctl->operands[0], "setup", setup, "kind",
+                             evd_ctl_value(ctl, EVD_CTL_OPTION_QUESTION_KIND), "subjects",
+                             evd_ctl_value(ctl, EVD_CTL_OPTION_SUBJECTS));
     struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_CREATE_PROJECT, NULL, NULL);
     return evd_ctl_make(ctl, &call, body, NULL);
 }
@@ -30,7 +32,7 @@ const struct evd_ctl_verb evd_ctl_verb_project_create = {
     .operands = "NAME",
     .least = 1,
     .most = 1,
-    .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(SETUP),
+    .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(SETUP) | EVD_CTL_TAKES(QUESTION_KIND) | EVD_CTL_TAKES(SUBJECTS),
     .summary = "Create a project and print its id.",
     .details = "The creator becomes its administrator. Over the control socket that is the operator.",
     .example = "export EVIDENCED_PROJECT=$(evidencectl project create 'Asthma self-management')",

@@ -67,7 +67,7 @@ const struct evd_ctl_verb evd_ctl_verb_protocol_set = {
     EVD_CTL_PROJECT_VERB("protocol set", "FILE", FILE, 1, EVD_CTL_CHANGING, 0),
     .summary = "Replace the protocol's statements.",
     .details = "FILE is the output of protocol show --json, with its statements edited. It is refused if somebody has "
-               "changed them since.",
+               "changed them since. The statements kind and subjects stay as they are if FILE leaves them out.",
     .run = set,
 };
 

@@ -366,7 +366,7 @@ types:
       gapCount: How many runs are gaps.
       sections: In reading order. Each belongs to the nearest earlier section of a lower level.
       references: In the order in which they are first cited.
-      checklist: The 27 items of PRISMA 2020. The section `checklist` has them as a table.
+      checklist: The 27 items of PRISMA 2020, or for a scoping review the 22 of PRISMA-ScR. The section `checklist` has them as a table.
   manuscript_cut:
     description: The state of a project that a manuscript shows.
     members:

@@ -10,7 +10,7 @@ import { importCsv } from './support/flow.js';
 import { approve, choose, reconcile, taskPath } from './support/gold.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { itemsWith, manuscriptOf, textOf, type Manuscript } from './support/manuscript.js';
-import { add, choice, reviewOf } from './support/outcome-form.js';
+import { add, choice, reviewOf as unstatedReviewOf } from './support/outcome-form.js';
 import { posted, read } from './support/publishing.js';
 import { complete } from './support/results.js';
 import { Review } from './support/review.js';
@@ -29,6 +29,13 @@ const pain = (drug: number, risk = 'Low') =>
   trialWith({ '8 weeks': [drug, 40] }, { outcome: LOWER, study: { biasOverall: risk, children: drug % 2 === 0 } });
 const idsOf = ({ sections }: Manuscript) => sections.map(({ id }) => id);
 const twoPlaces = (decimal: string) => Number(decimal).toFixed(2).replace('-', '−');
+
+async function reviewOf(...given: Parameters<typeof unstatedReviewOf>): Promise<Review> {
+  const review = await unstatedReviewOf(...given);
+  const statements = { kind: 'intervention', subjects: 'people' };
+  await body(review.admin.post(`${review.path}/protocol`, { baseVersion: 0, statements }));
+  return review;
+}
 
 function exported(review: Review, ...words: string[]): string {
   const token = `${dataOf(daemon)}/token`;
@@ -353,7 +360,7 @@ test('a review from a sheet is called imported, and nobody screened or extracted
   assert.match(textOf(manuscript, 'collection'), /used without a second extraction \(2 studies\)\./);
   assert.match(textOf(manuscript, 'flow'), /The review included 2 studies\./);
   assert.match(textOf(manuscript, 'characteristics'), /\nBerg 2019 \[\d\] \|/);
-  assert.match(textOf(manuscript, 'analysis-'), /^In 2 studies with 400 participants, the pooled risk ratio/);
+  assert.match(textOf(manuscript, 'analysis-'), /^In 2 studies \(n = 400\), the pooled risk ratio/);
   assert.match(textOf(manuscript, 'flow'), /Every included study was in a meta-analysis\./);
   assert.deepEqual(
     manuscript.references

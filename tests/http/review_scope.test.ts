@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { asOperator } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
+import { ctl, dataOf } from './support/integrity.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
 
@@ -69,4 +70,13 @@ test('a new review states its scope, and a client that leaves it out does not er
   assert.deepEqual((await body(admin.get(path))).statements, { ...scope, question: 'Why?' });
   await body(admin.post(path, { baseVersion: 2, statements: { subjects: 'people' } }));
   assert.deepEqual((await body(admin.get(path))).statements, { kind: 'association', subjects: 'people' });
+});
+
+test('evidencectl creates a project with its scope, and shows it', async (context) => {
+  const { daemon } = await start(context);
+  const control = ['--control', `${dataOf(daemon)}/control.sock`];
+  const id = ctl(['project', 'create', 'Lead', '--kind', 'singleGroup', '--subjects', 'animals', ...control]).trim();
+  const shown = ctl(['protocol', 'show', '--project', id, ...control]);
+  assert.match(shown, /singleGroup/);
+  assert.match(shown, /animals/);
 });

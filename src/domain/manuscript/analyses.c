@@ -162,6 +162,31 @@ static void ask_for_outcome_names(struct evd_written_analyses analyses, struct e
                         scope.count == 1 ? "analysis" : "analyses", numbers_of(scope, builder));
 }
 
+/* Of single groups, in a review that is not about interventions. */
+static bool compare_nothing(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    for (size_t i = 0; i < analyses.count; i++)
+        if (analyses.items[i].comparison.size_bytes > 0) return false;
+    return !evd_review_words_of(*evd_builder_scope(builder)).may_favour;
+}
+
+static void add_analyses_table(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    static const char *const compared[] = {"Analysis", "Comparison", "Outcome", "Measure", NULL};
+    static const char *const single[] = {"Analysis", "Outcome", "Measure", NULL};
+    const bool is_single = compare_nothing(analyses, builder);
+    evd_builder_table(builder, "analyses-table");
+    evd_builder_print(builder, "The analyses");
+    evd_builder_headings(builder, is_single ? single : compared);
+    for (size_t i = 0; i < analyses.count; i++) {
+        const struct evd_written_analysis *analysis = &analyses.items[i];
+        const struct evd_text cells[] = {analysis->comparison, analysis->outcome, analysis->measure};
+        begin_row(analysis, builder);
+        for (size_t at = is_single ? 1 : 0; at < sizeof cells / sizeof *cells; at++) {
+            evd_builder_cell(builder);
+            evd_builder_text(builder, cells[at].size_bytes > 0 ? cells[at] : EVD_TEXT("None"));
+        }
+    }
+}
+
 static void add_measures(struct evd_written_analyses analyses, struct evd_builder *builder) {
     struct scope scope = scope_new(analyses, builder);
     size_t measure_count = 0;
@@ -169,7 +194,7 @@ static void add_measures(struct evd_written_analyses analyses, struct evd_builde
         set_measure(&scope, i);
         measure_count += starts_at(scope, i);
     }
-    evd_prose_section(builder, 2, "measures", "Effect measures");
+    evd_prose_section(builder, 2, "measures", evd_builder_worded(builder, "{Measure}s"));
     evd_builder_print(builder, "Results were expressed as ");
     for (size_t i = 0, named = 0; i < analyses.count; i++) {
         set_measure(&scope, i);
@@ -180,20 +205,10 @@ static void add_measures(struct evd_written_analyses analyses, struct evd_builde
     }
     evd_builder_print(builder, ", with 95%% confidence intervals (CI). ");
     evd_builder_refer(builder, "analyses-table");
-    evd_builder_print(builder, " gives the comparison and the outcome of each analysis. ");
+    evd_builder_print(builder, " gives %sthe outcome of each analysis. ",
+                      compare_nothing(analyses, builder) ? "" : "the comparison and ");
     ask_for_outcome_names(analyses, builder);
-    evd_builder_table(builder, "analyses-table");
-    evd_builder_print(builder, "The analyses");
-    evd_builder_headings(builder, (const char *const[]){"Analysis", "Comparison", "Outcome", "Measure", NULL});
-    for (size_t i = 0; i < analyses.count; i++) {
-        const struct evd_written_analysis *analysis = &analyses.items[i];
-        const struct evd_text cells[] = {analysis->comparison, analysis->outcome, analysis->measure};
-        begin_row(analysis, builder);
-        for (size_t at = 0; at < sizeof cells / sizeof *cells; at++) {
-            evd_builder_cell(builder);
-            evd_builder_text(builder, cells[at].size_bytes > 0 ? cells[at] : EVD_TEXT("None"));
-        }
-    }
+    add_analyses_table(analyses, builder);
 }
 
 static void add_reporting_bias_methods(struct evd_written_analyses analyses, struct evd_builder *builder) {
@@ -219,9 +234,11 @@ void evd_analyses_write_methods(struct evd_written_analyses analyses, struct evd
         evd_builder_gap(builder, EVD_PLACE_AUTHORS, "No analysis is stored. Say how the findings were summarised.");
         return;
     }
-    evd_builder_print(builder, "A study entered an analysis if it had a usable result for its comparison, outcome and "
-                               "times. Each forest plot shows these results, and lists the other included studies with "
-                               "the reason. ");
+    evd_builder_print(builder,
+                      "A study entered an analysis if it had a usable result for its %soutcome and "
+                      "times. Each forest plot shows these results, and lists the other included studies with "
+                      "the reason. ",
+                      compare_nothing(analyses, builder) ? "" : "comparison, ");
     add_topic(analyses, EVD_META_RESTRICTION, builder);
     add_topic(analyses, EVD_META_PREPARATION, builder);
     evd_builder_paragraph(builder);
@@ -292,6 +309,17 @@ static void add_asymmetry(struct evd_written_analyses analyses, struct evd_build
         evd_builder_print(builder, "No test indicated asymmetry at the 5%% level. ");
 }
 
+static void add_uncounted(bool has_comparisons, bool has_unsought, struct evd_builder *builder) {
+    if (has_comparisons || has_unsought) evd_builder_table_note(builder);
+    if (has_comparisons)
+        evd_builder_print(builder, "Studies that are known to make only other comparisons are not counted.");
+    if (has_unsought)
+        evd_builder_print(builder,
+                          "%s the outcome was not sought, because it was added to the review later or their data were "
+                          "imported without it. They may have reported it.",
+                          has_comparisons ? " Nor are those in which" : "Studies are not counted if");
+}
+
 static void add_reporting_bias(struct evd_written_analyses analyses, struct evd_builder *builder) {
     bool names_tests = false;
     for (size_t i = 0; i < analyses.count; i++)
@@ -303,7 +331,7 @@ static void add_reporting_bias(struct evd_written_analyses analyses, struct evd_
                                "plot asymmetry where there was one. ");
     add_asymmetry(analyses, builder);
     evd_builder_table(builder, "reporting-bias-table");
-    evd_builder_print(builder, "Missing results and small-study effects");
+    evd_builder_print(builder, "%s", evd_builder_worded(builder, "Missing results and {asymmetry}"));
     evd_builder_headings(builder,
                          (const char *const[]){"Analysis", "Studies with a result", "Studies without this outcome",
                                                "Studies left out for other reasons",
@@ -326,11 +354,7 @@ static void add_reporting_bias(struct evd_written_analyses analyses, struct evd_
         evd_builder_refer(builder, evd_builder_id(builder, "funnel", analysis->id));
         evd_builder_print(builder, ")");
     }
-    evd_builder_table_note(builder);
-    evd_builder_print(builder, "Studies that are known to make only other comparisons are not counted.");
-    if (has_unsought)
-        evd_builder_print(builder, " Nor are those in which the outcome was not sought, because it was added to the "
-                                   "review later or their data were imported without it. They may have reported it.");
+    add_uncounted(!compare_nothing(analyses, builder), has_unsought, builder);
     for (size_t i = 0; i < analyses.count; i++)
         add_plot(&analyses.items[i], EVD_FIGURE_FUNNEL, builder);
 }

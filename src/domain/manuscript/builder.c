@@ -32,6 +32,7 @@ struct evd_builder {
     struct evd_buffer plain;     /* text that is not yet a run */
     struct evd_uuid_map sources; /* struct evd_manuscript_reference by study */
     struct evd_counted_unit unit;
+    struct evd_review_scope scope;
     size_t table_count, figure_count, size_bytes;
 };
 
@@ -409,6 +410,14 @@ void evd_builder_verbatim(struct evd_builder *builder, struct evd_text text) {
 void evd_builder_references(struct evd_builder *builder) {
     end_block(builder);
     add_block(builder, EVD_BLOCK_REFERENCES);
+}
+
+struct evd_review_scope *evd_builder_scope(struct evd_builder *builder) {
+    return &builder->scope;
+}
+
+const char *evd_builder_worded(struct evd_builder *builder, const char *sentence) {
+    return evd_review_sentence(builder->scope, sentence, evd_builder_arena(builder));
 }
 
 struct evd_counted_unit *evd_builder_unit(struct evd_builder *builder) {

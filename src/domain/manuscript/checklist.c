@@ -2,11 +2,13 @@
 
 #include "evidenced/domain/manuscript/prose.h"
 
-enum { ITEMS = 27, MOST_SECTIONS = 2 };
+enum { MOST_SECTIONS = 2 };
 
-static const struct {
+struct item {
     const char *topic, *sections[MOST_SECTIONS];
-} items[ITEMS] = {
+};
+
+static const struct item review_items[] = {
     {"A title that names the kind of review", {NULL}},
     {"A structured abstract", {NULL}},
     {"Why the review was needed", {NULL}},
@@ -18,7 +20,7 @@ static const struct {
     {"Who collected the data, and how", {"collection"}},
     {"Which outcomes and other data were sought", {"items"}},
     {"How the risk of bias was judged", {"bias-methods"}},
-    {"How effects were measured", {"measures"}},
+    {"How results were expressed", {"measures"}},
     {"How results were combined", {"synthesis"}},
     {"How missing results were looked for", {"reporting-bias-methods"}},
     {"How certainty was rated", {"certainty-methods"}},
@@ -36,10 +38,51 @@ static const struct {
     {"Where the data and code are", {"availability"}},
 };
 
-static const struct evd_manuscript_reference statement = {
-    .text = EVD_TEXT_INIT("Page MJ, McKenzie JE, Bossuyt PM, et al. The PRISMA 2020 statement: an updated guideline "
-                          "for reporting systematic reviews. BMJ. 2021;372:n71."),
-    .doi = EVD_TEXT_INIT("10.1136/bmj.n71")};
+static const struct item scoping_items[] = {
+    {"A title that names a scoping review", {NULL}},
+    {"A structured summary", {NULL}},
+    {"Why the review was needed, and why as a scoping review", {NULL}},
+    {"The questions that it asks", {"question"}},
+    {"Protocol and registration", {"registration"}},
+    {"Which sources of evidence were eligible", {"criteria"}},
+    {"Where and when they were sought", {"sources"}},
+    {"A search as it was run", {"strategies"}},
+    {"How they were selected", {"selection"}},
+    {"How their data were charted", {"collection"}},
+    {"Which data were sought", {"items"}},
+    {"How they were appraised, if they were", {"bias-methods"}},
+    {"How the data were summarised", {"synthesis"}},
+    {"Which records were included and excluded", {"flow", "excluded"}},
+    {"What the included sources were like", {"characteristics"}},
+    {"Each source's appraisal, if there was one", {"bias"}},
+    {"Each source's charted data", {"characteristics"}},
+    {"The data in summary", {"analyses"}},
+    {"The main findings", {NULL}},
+    {"The limits of the review", {NULL}},
+    {"What the findings mean", {NULL}},
+    {"Who funded the review and its sources", {"funding"}},
+};
+
+static const struct guideline {
+    const char *name, *heading;
+    const struct item *items;
+    size_t count;
+    struct evd_manuscript_reference paper;
+} prisma = {.name = "PRISMA 2020",
+            .heading = "PRISMA 2020 checklist",
+            .items = review_items,
+            .count = sizeof review_items / sizeof *review_items,
+            .paper = {.text = EVD_TEXT_INIT("Page MJ, McKenzie JE, Bossuyt PM, et al. The PRISMA 2020 statement: an "
+                                            "updated guideline for reporting systematic reviews. BMJ. 2021;372:n71."),
+                      .doi = EVD_TEXT_INIT("10.1136/bmj.n71")}},
+  prisma_scr = {.name = "PRISMA-ScR",
+                .heading = "PRISMA-ScR checklist",
+                .items = scoping_items,
+                .count = sizeof scoping_items / sizeof *scoping_items,
+                .paper = {.text = EVD_TEXT_INIT("Tricco AC, Lillie E, Zarin W, et al. PRISMA Extension for Scoping "
+                                                "Reviews (PRISMA-ScR): checklist and explanation. Ann Intern Med. "
+                                                "2018;169(7):467-73."),
+                          .doi = EVD_TEXT_INIT("10.7326/M18-0850")}};
 
 struct survey {
     bool has_content, has_gap;
@@ -79,7 +122,8 @@ static bool survey_section(struct survey *survey, const struct evd_manuscript *m
     return first != NULL;
 }
 
-static struct evd_checklist_item item_of(const struct evd_manuscript *manuscript, size_t at, struct evd_arena *arena) {
+static struct evd_checklist_item item_of(const struct evd_manuscript *manuscript, const struct item *items, size_t at,
+                                         struct evd_arena *arena) {
     struct evd_checklist_item item = {.number = (int64_t)at + 1,
                                       .topic = evd_text_from(items[at].topic),
                                       .sections.items = EVD_NEW_ARRAY(arena, struct evd_text, MOST_SECTIONS)};
@@ -122,16 +166,17 @@ static void add_row(const struct evd_checklist_item *item, struct evd_builder *b
 void evd_checklist_write(struct evd_builder *builder) {
     struct evd_arena *arena = evd_builder_arena(builder);
     struct evd_manuscript *manuscript = evd_builder_so_far(builder);
-    evd_prose_section(builder, 1, "checklist", "PRISMA 2020 checklist");
-    manuscript->checklist.items = EVD_NEW_ARRAY(arena, struct evd_checklist_item, ITEMS);
-    manuscript->checklist.count = ITEMS;
+    const struct guideline *guideline = evd_builder_scope(builder)->kind == EVD_REVIEW_SCOPING ? &prisma_scr : &prisma;
+    evd_prose_section(builder, 1, "checklist", guideline->heading);
+    manuscript->checklist.items = EVD_NEW_ARRAY(arena, struct evd_checklist_item, guideline->count);
+    manuscript->checklist.count = guideline->count;
     evd_builder_table(builder, "checklist-table");
-    evd_builder_print(builder, "Where the items of PRISMA 2020");
-    evd_builder_cite(builder, statement);
+    evd_builder_print(builder, "Where the items of %s", guideline->name);
+    evd_builder_cite(builder, guideline->paper);
     evd_builder_print(builder, " are reported");
     evd_builder_headings(builder, (const char *const[]){"Item", "Topic", "Section", NULL});
-    for (size_t i = 0; i < ITEMS; i++) {
-        manuscript->checklist.items[i] = item_of(manuscript, i, arena);
+    for (size_t i = 0; i < guideline->count; i++) {
+        manuscript->checklist.items[i] = item_of(manuscript, guideline->items, i, arena);
         add_row(&manuscript->checklist.items[i], builder);
     }
 }

@@ -67,7 +67,7 @@ void evd_meta_add_regression_method(const struct evd_meta_report *report, struct
     }
     evd_buffer_print(out, " We fitted a %s on %s to %s, with %s intervals and tests.", model_of(result),
                      moderator_names(result, arena),
-                     evd_meta_count(regression->row_count, regression->study_count, arena),
+                     evd_meta_count(result, regression->row_count, regression->study_count, arena),
                      regression->is_hartung_knapp ? "Hartung-Knapp" : "Wald");
     if (regression->lacking_count > 0)
         evd_buffer_print(out, " It left out %zu %s without a value.", regression->lacking_count,
@@ -129,7 +129,7 @@ static void add_results(const struct evd_meta_result *result, struct evd_meta_li
     struct evd_buffer about;
     evd_buffer_init(&about, arena, 256);
     evd_buffer_print(&about, "A %s of the %s%s in %s, with 95%% %s intervals.", model_of(result), scales[info->scale],
-                     info->name, evd_meta_count(regression->row_count, regression->study_count, arena),
+                     info->name, evd_meta_count(result, regression->row_count, regression->study_count, arena),
                      regression->is_hartung_knapp ? "Hartung-Knapp" : "Wald");
     add_warnings(regression, &about);
     lines->items[lines->count++] = evd_text_copy(arena, evd_buffer_text(&about)).bytes;

@@ -14,6 +14,11 @@ void evd_meta_add_if(bool condition, const char *sentence, struct evd_buffer *ou
     if (condition) evd_meta_add(sentence, out);
 }
 
+void evd_meta_say_if(const struct evd_meta_report *report, bool condition, const char *sentence,
+                     struct evd_buffer *out) {
+    if (condition) evd_meta_add(evd_review_sentence(report->scope, sentence, out->arena), out);
+}
+
 const char *evd_meta_excess(const struct evd_meta_report *report, struct evd_arena *arena) {
     assert(report->excess_row_count > 0);
     return EVD_META_PRINT(arena, "The analysis has %s rows, more than the limit of %s, so nothing was pooled.",
@@ -21,8 +26,9 @@ const char *evd_meta_excess(const struct evd_meta_report *report, struct evd_are
                           evd_count_digits(EVD_LIMIT_ANALYSIS_ROWS, arena));
 }
 
-static void add_exact_intervals(const struct evd_meta_result *result, const struct evd_meta_survey *survey,
+static void add_exact_intervals(const struct evd_meta_report *report, const struct evd_meta_survey *survey,
                                 struct evd_buffer *out) {
+    const struct evd_meta_result *result = report->result;
     bool is_proportion = evd_meta_measure_info(result->settings.measure)->source == EVD_RESULT_PROPORTION,
          has_exact_row = false;
     for (size_t i = 0; i < result->row_count; i++)
@@ -32,10 +38,11 @@ static void add_exact_intervals(const struct evd_meta_result *result, const stru
                                     "(Clopper-Pearson) interval."
                                   : "A study without events is shown with its exact Poisson interval.",
                     out);
-    evd_meta_add_if(survey->has_exact,
-                    is_proportion ? "A total in which nobody or everybody had the event is that of the summed counts, "
-                                    "with its exact interval."
-                                  : "A total without events has the exact interval of the summed time.",
+    evd_meta_say_if(report, survey->has_exact,
+                    is_proportion
+                        ? "A total in which {nobody} or {everybody} had the event is that of the summed counts, "
+                          "with its exact interval."
+                        : "A total without events has the exact interval of the summed time.",
                     out);
 }
 
@@ -51,21 +58,27 @@ void evd_meta_add_exceptions(const struct evd_meta_report *report, struct evd_bu
     bool is_pooled = survey.has_total || survey.has_subtotal;
     bool is_revman = result->settings.conventions == EVD_META_REVMAN_5;
     evd_meta_add_if(is_revman && result->row_count > 0, "Calculations follow the conventions of RevMan 5.", out);
-    evd_meta_add_if(is_pooled && result->is_model_replaced,
-                    "Mantel-Haenszel was not used, because it needs both arms' counts from every study.", out);
-    evd_meta_add_if(is_pooled && result->is_level_dropped,
-                    "Three levels were not used, because they need two studies, one of them with several comparisons.",
-                    out);
+    evd_meta_say_if(report, is_pooled && result->is_model_replaced,
+                    "Mantel-Haenszel was not used, because it needs both {arms}' counts from every study.", out);
+    evd_meta_add_if(
+        is_pooled && result->is_level_dropped,
+        EVD_META_PRINT(out->arena,
+                       "Three levels were not used, because they need two studies, one of them with several %s.",
+                       evd_meta_row_noun(result, 2)),
+        out);
     evd_meta_add_if(result->settings.model == EVD_META_THREE_LEVEL && has_subtotal_without_levels(result),
-                    "A subtotal has two levels if it has only one study, or only one comparison from each.", out);
-    evd_meta_add_if(survey.has_wald && result->settings.is_hartung_knapp,
-                    "Where all effects are equal, Hartung-Knapp's interval has no width, and Wald's is given.", out);
+                    EVD_META_PRINT(out->arena,
+                                   "A subtotal has two levels if it has only one study, or only one %s from each.",
+                                   evd_meta_row_noun(result, 1)),
+                    out);
+    evd_meta_say_if(report, survey.has_wald && result->settings.is_hartung_knapp,
+                    "Where all {effects} are equal, Hartung-Knapp's interval has no width, and Wald's is given.", out);
     evd_meta_add_if(survey.has_corrected_sums,
                     is_revman ? "The Mantel-Haenszel sums include 0.5 in each cell of a study with a zero cell."
                               : "Where zero cells left the Mantel-Haenszel estimate undefined, its sums include 0.5 in "
                                 "each cell of those studies.",
                     out);
-    add_exact_intervals(result, &survey, out);
+    add_exact_intervals(report, &survey, out);
 }
 
 /* Empty unless the settings rule out a test that the subtotals would allow. */
@@ -73,22 +86,23 @@ static const char *untested_sentence(const struct evd_meta_report *report) {
     const struct evd_meta_settings *settings = &report->result->settings;
     if (settings->totals == EVD_META_NO_TOTALS || !settings->omits_subgroup_test) return "";
     if (report->has_overlap)
-        return "The subgroups may share participants, so they are neither added up nor tested for differences.";
+        return "The subgroups may share {subjects}, so they are neither added up nor tested for differences.";
     if (evd_meta_has_mark(report, EVD_META_MARK_SHARED))
-        return "The subgroups share control groups, so they are not tested for differences.";
+        return "The subgroups share {control} groups, so they are not tested for differences.";
     return "The subgroups are not tested for differences.";
 }
 
 void evd_meta_add_subgroup_rules(const struct evd_meta_report *report, struct evd_buffer *out) {
     const struct evd_meta_result *result = report->result;
     const char *untested = untested_sentence(report);
-    evd_meta_add_if(evd_meta_fit_pools(&result->overall) && result->total_rows != result->rows,
-                    "For the total, a study's arms with the same control group are combined, so that nobody counts "
-                    "twice.",
-                    out);
-    evd_meta_add_if(report->has_overlap && result->subgroup_count < 2,
-                    "Several rows may share participants, so there is no total.", out);
-    evd_meta_add_if(result->subgroup_count > 1 && untested[0] != '\0', untested, out);
+    evd_meta_say_if(
+        report, evd_meta_fit_pools(&result->overall) && result->total_rows != result->rows,
+        "For the total, a study's {arms} with the same {control} group are combined, so that {nobody} counts "
+        "twice.",
+        out);
+    evd_meta_say_if(report, report->has_overlap && result->subgroup_count < 2,
+                    "Several rows may share {subjects}, so there is no total.", out);
+    evd_meta_say_if(report, result->subgroup_count > 1 && untested[0] != '\0', untested, out);
     for (size_t i = 0; result->subgroup_test.df > 0 && i < result->subgroup_count; i++)
         evd_meta_add_if(result->subgroups[i].is_unstated,
                         EVD_META_PRINT(out->arena, "The test for differences leaves out “%s”.",
@@ -102,9 +116,10 @@ void evd_meta_add_participant_subgroups(const struct evd_meta_report *report, st
     for (size_t i = 0; report->details != NULL && i < result->row_count; i++)
         count += report->details[i].is_of_some_participants;
     if (count == 0) return;
-    evd_meta_add(count == 1 ? "One result is for only a subgroup of its study's participants:"
-                            : "Some results are for only a subgroup of their study's participants:",
-                 out);
+    evd_meta_say_if(report, true,
+                    count == 1 ? "One result is for only a subgroup of its study's {subjects}:"
+                               : "Some results are for only a subgroup of their study's {subjects}:",
+                    out);
     for (size_t i = 0, named = 0; i < result->row_count; i++)
         if (report->details[i].is_of_some_participants)
             evd_buffer_print(out, " %s%s", evd_meta_name(result->rows[i].label, "", out->arena),

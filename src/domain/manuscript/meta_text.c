@@ -31,9 +31,38 @@ const char *evd_meta_levels(double between, double within, struct evd_arena *are
                           evd_meta_significant(within, arena));
 }
 
-const char *evd_meta_count(size_t row_count, size_t study_count, struct evd_arena *arena) {
+const char *evd_meta_row_noun(const struct evd_meta_result *result, size_t count) {
+    if (evd_meta_measure_info(result->settings.measure)->has_comparator)
+        return count == 1 ? "comparison" : "comparisons";
+    return count == 1 ? "result" : "results";
+}
+
+const char *evd_meta_event(const struct evd_meta_report *report, struct evd_arena *arena) {
+    const enum evd_meta_kind kind = evd_meta_measure_info(report->result->settings.measure)->kind;
+    if (kind == EVD_META_MEANS || kind == EVD_META_R) return "";
+    return evd_name_in_sentence(evd_text_from(evd_meta_name(report->event, "", arena)), arena).bytes;
+}
+
+static const char *quantity_of(const struct evd_meta_report *report) {
+    const struct evd_meta_measure_info *info = evd_meta_measure_info(report->result->settings.measure);
+    if (info->is_of_odds) return "odds";
+    if (info->assumption == EVD_ASSUMES_RISK_AT_TIME) return "hazard";
+    if (info->assumption == EVD_ASSUMES_RATE) return "rate";
+    if (info->assumption != EVD_ASSUMES_RISK) return "values";
+    return report->direction == EVD_META_HIGHER_IS_BETTER ? "probability" : "risk";
+}
+
+const char *evd_meta_quantity(const struct evd_meta_report *report, struct evd_arena *arena) {
+    const char *event = evd_meta_event(report, arena);
+    return EVD_META_PRINT(arena, "%s%s%s", quantity_of(report), event[0] != '\0' ? " of " : "", event);
+}
+
+const char *evd_meta_count(const struct evd_meta_result *result, size_t row_count, size_t study_count,
+                           struct evd_arena *arena) {
     const char *studies = EVD_META_PRINT(arena, "%zu %s", study_count, study_count == 1 ? "study" : "studies");
-    return row_count == study_count ? studies : EVD_META_PRINT(arena, "%zu comparisons from %s", row_count, studies);
+    return row_count == study_count
+               ? studies
+               : EVD_META_PRINT(arena, "%zu %s from %s", row_count, evd_meta_row_noun(result, row_count), studies);
 }
 
 const char *evd_meta_model_name(enum evd_meta_model model, enum evd_meta_measure measure) {

@@ -5,6 +5,8 @@
 #include "evidenced/domain/analysis/method.h"
 #include "evidenced/domain/analysis/plan.h"
 #include "evidenced/domain/wording/lists.h"
+#include "evidenced/domain/wording/outcomes.h"
+#include "evidenced/domain/wording/review_words.h"
 #include "evidenced/records/bson.h"
 
 #include <assert.h>
@@ -89,18 +91,35 @@ static bool compare_lines(struct wording *wording, struct evd_text before, struc
 
 /* The question. */
 
+static struct evd_text kind_text(const struct evd_protocol_statements *statements) {
+    static const struct evd_text texts[EVD_END_OF_question_type] = {
+        [EVD_REVIEW_OF_INTERVENTION] = EVD_TEXT_INIT("the effects of an intervention"),
+        [EVD_REVIEW_OF_ASSOCIATION] = EVD_TEXT_INIT("an association"),
+        [EVD_REVIEW_OF_SINGLE_GROUPS] = EVD_TEXT_INIT("a prevalence, or other single groups"),
+        [EVD_REVIEW_SCOPING] = EVD_TEXT_INIT("scoping or mapping")};
+    return texts[statements->kind.value];
+}
+
+static const char *label_of(const char *name, struct evd_arena *arena) {
+    return evd_text_print(arena, "%s: ", evd_review_capitalised(name, arena)).bytes;
+}
+
 struct evd_protocol_change evd_question_change(const struct evd_protocol_entry *before,
                                                const struct evd_protocol_entry *after, unsigned *stated,
                                                struct evd_arena *arena) {
     assert(before->statements != NULL && after->statements != NULL);
     const struct evd_protocol_statements *was = before->statements, *is = after->statements;
+    const struct evd_review_words words = evd_review_words_of((struct evd_review_scope){.kind = is->kind.value});
     const struct {
-        const char *name, *label;
+        const char *name;
         struct evd_text was, is;
-    } parts[] = {{"question", "Question: ", was->question, is->question},
-                 {"population", "Population: ", was->population, is->population},
-                 {"intervention", "Intervention: ", was->intervention, is->intervention},
-                 {"comparator", "Comparator: ", was->comparator, is->comparator}};
+    } parts[] = {{"question", was->question, is->question},
+                 {"population", was->population, is->population},
+                 {words.elements[0], was->intervention, is->intervention},
+                 {words.elements[1], was->comparator, is->comparator},
+                 {"kind of question", kind_text(was), kind_text(is)},
+                 {"kind of subjects", evd_name_text(&evd_names_review_subjects, was->subjects),
+                  evd_name_text(&evd_names_review_subjects, is->subjects)}};
     struct wording wording = wording_new(arena);
     const char *changed[sizeof parts / sizeof *parts];
     size_t count = 0;
@@ -109,8 +128,8 @@ struct evd_protocol_change evd_question_change(const struct evd_protocol_entry *
         if (old.size_bytes > 0) *stated |= 1U << i;
         if ((*stated & 1U << i) == 0 || evd_text_equal(old, new)) continue;
         changed[count++] = parts[i].name;
-        add_line(&wording.before, parts[i].label, old);
-        add_line(&wording.after, parts[i].label, new);
+        add_line(&wording.before, label_of(parts[i].name, arena), old);
+        add_line(&wording.after, label_of(parts[i].name, arena), new);
     }
     if (count > 0) {
         evd_buffer_print(&wording.summary, "The review's ");
@@ -151,9 +170,8 @@ struct evd_protocol_change evd_criteria_change(const struct evd_profile_version 
 
 /* The outcomes. */
 
-static void add_outcome(struct evd_buffer *out, const struct evd_question_option *option) {
-    const struct evd_listed_outcome *outcome = option->outcome;
-    add_line(out, "", evd_text_trim(option->label));
+static void add_outcome(struct evd_buffer *out, struct evd_text label, const struct evd_listed_outcome *outcome) {
+    add_line(out, "", evd_text_trim(label));
     if (outcome == NULL) return;
     if (outcome->unit.size_bytes > 0) evd_buffer_print(out, " (" EVD_TEXT_FMT ")", EVD_TEXT_ARG(outcome->unit));
     for (size_t i = 0; i < outcome->times.count; i++)
@@ -163,16 +181,49 @@ static void add_outcome(struct evd_buffer *out, const struct evd_question_option
     for (size_t i = 0; i < outcome->subgroups.count; i++)
         evd_buffer_print(out, "%s“" EVD_TEXT_FMT "”", i == 0 ? "; by the subgroups " : ", ",
                          EVD_TEXT_ARG(outcome->subgroups.items[i]));
+    evd_outcome_add_meaning(outcome, out);
 }
 
-static struct evd_text outcome_lines(const struct evd_form_version *version, struct evd_arena *arena) {
+/* `was` is NULL for an option that the earlier version did not describe. */
+static const struct evd_listed_outcome *without_first_statements(const struct evd_listed_outcome *is,
+                                                                 const struct evd_listed_outcome *was,
+                                                                 struct evd_arena *arena) {
+    if (is == NULL || was == NULL) return is;
+    struct evd_listed_outcome *rest = evd_arena_copy(arena, is, sizeof *is);
+    if (was->rank.value == 0) rest->rank = was->rank;
+    if (is->event == NULL) return rest;
+    if (was->event == NULL) {
+        rest->event = NULL;
+        if (is->direction.value == 0) rest->direction = was->direction; /* the event took its place */
+    } else if (was->event->name.size_bytes == 0 && was->event->is.value == is->event->is.value)
+        rest->event = was->event;
+    return rest;
+}
+
+static const struct evd_listed_outcome *listed_in(const struct evd_form_version *version, struct evd_text question,
+                                                  struct evd_text option) {
+    for (size_t i = 0; version != NULL && i < version->questions.count; i++) {
+        const struct evd_question *each = &version->questions.items[i];
+        if (!evd_text_equal(each->id, question)) continue;
+        for (size_t at = 0; at < each->options.count; at++)
+            if (evd_text_equal(each->options.items[at].id, option)) return each->options.items[at].outcome;
+    }
+    return NULL;
+}
+
+/* An event or a rank that `earlier` did not state is left out, because it only says what was meant. May be NULL. */
+static struct evd_text outcome_lines(const struct evd_form_version *version, const struct evd_form_version *earlier,
+                                     struct evd_arena *arena) {
     struct evd_buffer out;
     evd_buffer_init(&out, arena, 0);
     for (size_t i = 0; i < version->questions.count; i++) {
         const struct evd_question *question = &version->questions.items[i];
         for (size_t at = 0; question->measures.value == EVD_MEASURE_LISTED_OUTCOME && at < question->options.count;
-             at++)
-            add_outcome(&out, &question->options.items[at]);
+             at++) {
+            const struct evd_question_option *option = &question->options.items[at];
+            const struct evd_listed_outcome *was = listed_in(earlier, question->id, option->id);
+            add_outcome(&out, option->label, without_first_statements(option->outcome, was, arena));
+        }
     }
     return evd_buffer_text(&out);
 }
@@ -181,7 +232,7 @@ struct evd_protocol_change evd_outcomes_change(const struct evd_form_version *be
                                                const struct evd_form_version *after, struct evd_text name,
                                                struct evd_arena *arena) {
     struct wording wording = wording_new(arena);
-    if (compare_lines(&wording, outcome_lines(before, arena), outcome_lines(after, arena))) {
+    if (compare_lines(&wording, outcome_lines(before, NULL, arena), outcome_lines(after, before, arena))) {
         const char *verb = wording.before.size_bytes == 0  ? "added to"
                            : wording.after.size_bytes == 0 ? "removed from"
                                                            : "changed in";

@@ -287,6 +287,7 @@ struct evd_outcome evd_manuscript_finish(struct evd_manuscript_reading *reading,
     if (reading->outcome.code == EVD_OK)
         reading->outcome = evd_report_grade(reading->call, reading->report, &reading->analyses.certainty);
     if (reading->outcome.code != EVD_OK) return reading->outcome;
+    *evd_builder_scope(reading->builder) = reading->report->analyses->data.scope;
     write_open_findings(reading);
     write_methods(reading);
     write_results(reading);

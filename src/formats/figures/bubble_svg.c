@@ -107,7 +107,7 @@ static int draw_plot(const struct evd_meta_report *report, int top, struct evd_b
     y += evd_plot_paragraph(
         out, LEFT + PLOT_WIDTH / 2.0, y, PLOT_WIDTH, EVD_PLOT_MIDDLE EVD_PLOT_BOLD,
         evd_meta_name(result->settings.moderators[regression->bubble_moderator].name, "", out->arena));
-    const char *key = evd_bubble_key(result->settings.moderator_count, out->arena);
+    const char *key = evd_bubble_key(report->scope, result->settings.moderator_count, out->arena);
     return y + GAP + evd_plot_paragraph(out, MARGIN, y + GAP, TEXT_WIDTH, "", key) + GAP;
 }
 

@@ -194,8 +194,11 @@ struct evd_forest_layout evd_forest_lay_out(const struct evd_meta_report *report
         .rows = EVD_NEW_ARRAY(arena, struct evd_forest_line, result->row_count),
         .subtotals = EVD_NEW_ARRAY(arena, struct evd_forest_line, result->subgroup_count),
         .total = total_line(result, NULL, &format),
-        .arms = {{.name = evd_meta_name(report->intervention, info->has_comparator ? "Intervention" : "", arena)},
-                 {.name = evd_meta_name(report->comparator, "Comparator", arena)}},
+        .arms = {{.name = evd_meta_name(
+                      report->intervention,
+                      info->has_comparator ? evd_review_sentence(report->scope, "{Treated}", arena) : "", arena)},
+                 {.name = evd_meta_name(report->comparator, evd_review_sentence(report->scope, "{Untreated}", arena),
+                                        arena)}},
         .axis.is_logarithmic = info->scale == EVD_META_LOG,
         .has_null = info->no_effect != NULL,
     };

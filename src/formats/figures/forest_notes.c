@@ -140,17 +140,18 @@ static void draw_list(struct notes *notes, const char *heading, const struct evd
     }
 }
 
-static void draw_not_estimable(struct notes *notes, const struct evd_meta_result *result) {
+static void draw_not_estimable(struct notes *notes, const struct evd_meta_report *report) {
+    const struct evd_meta_result *result = report->result;
     struct evd_meta_omission *items = EVD_NEW_ARRAY(notes->out->arena, struct evd_meta_omission, result->row_count);
     size_t count = 0;
     for (size_t i = 0; i < result->row_count; i++) {
-        struct evd_text reason =
-            evd_text_from(evd_meta_estimability_reason(result->row_results[i].effect.estimability));
+        struct evd_text reason = evd_text_from(
+            evd_meta_not_estimable_note(report, result->row_results[i].effect.estimability, notes->out->arena));
         if (reason.size_bytes > 0)
             items[count++] = (struct evd_meta_omission){.label = result->rows[i].label, .reason = reason};
     }
     draw_list(notes, "Not estimable", items, count);
-    if (count > 0) draw_any(notes, evd_meta_left_out_note(result, notes->out->arena));
+    if (count > 0) draw_any(notes, evd_meta_left_out_note(report, notes->out->arena));
 }
 
 void evd_forest_draw_notes(const struct evd_meta_report *report, int width, struct evd_strip *strip) {
@@ -161,17 +162,17 @@ void evd_forest_draw_notes(const struct evd_meta_report *report, int width, stru
     draw_any(&notes, evd_meta_stated_size_note(report, out->arena));
     draw_any(&notes, evd_meta_time_note(report, !strip->is_paged, out->arena));
     draw_any(&notes, evd_meta_model_note(report->result, out->arena));
-    draw_any(&notes, evd_meta_heterogeneity_note(report->result));
+    draw_any(&notes, evd_meta_heterogeneity_note(report, out->arena));
     draw_pooling(&notes, report);
     draw_new(&notes, report);
     for (enum evd_meta_mark mark = 0; mark < EVD_META_MARKS; mark++)
         draw_if(&notes, evd_meta_has_mark(report, mark),
                 EVD_META_PRINT(out->arena, "%s %s", evd_meta_mark_symbol(mark),
-                               evd_meta_mark_note(mark, report->result->settings.measure)));
+                               evd_meta_mark_note(report, mark, out->arena)));
     if (report->bias_column_count > 0) draw_bias_key(&notes, report);
     if (report->result->regression != NULL) draw_regression(&notes, report);
     draw_list(&notes, "Notes", report->notes, report->note_count);
-    draw_not_estimable(&notes, report->result);
+    draw_not_estimable(&notes, report);
     draw_list(&notes, "Included studies that are not in the plot", report->omissions, report->omission_count);
     strip->height = notes.y;
 }

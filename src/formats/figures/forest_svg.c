@@ -153,7 +153,8 @@ static void draw_statistics(struct drawing *drawing, const struct evd_meta_fit *
     if (!fit->has_p) return;
     const char *statistic = fit->is_hartung_knapp ? EVD_META_PRINT(arena, "t(%zu)", fit->row_count - 1) : "z";
     draw_remark(drawing, "",
-                EVD_META_PRINT(arena, "Test for effect: %s = %s, %s", statistic,
+                EVD_META_PRINT(arena, "Test for %s: %s = %s, %s",
+                               evd_review_words_of(drawing->layout->report->scope).relation, statistic,
                                evd_meta_fixed(fit->statistic, 2, arena), evd_meta_p(fit->p, arena)));
 }
 
@@ -184,7 +185,8 @@ static void draw_total(struct drawing *drawing, const struct evd_forest_line *li
             drawing, &(struct evd_forest_line){.label = "Prediction interval", .effect = line->prediction}, false);
     }
     if (fit->row_count > fit->study_count)
-        draw_remark(drawing, "", evd_meta_count(fit->row_count, fit->study_count, drawing->out->arena));
+        draw_remark(drawing, "",
+                    evd_meta_count(drawing->result, fit->row_count, fit->study_count, drawing->out->arena));
     if (fit->status == EVD_META_FITTED) draw_statistics(drawing, fit);
 }
 
@@ -270,9 +272,12 @@ void evd_forest_draw_table(const struct evd_forest_layout *layout, struct evd_st
     strip->height = drawing.y;
 }
 
-/* Without a direction, nothing is favoured: the label says in which arm the outcome is lower. */
+/* Without a direction, or in an association, nothing is favoured: the label says in which arm the outcome is lower. */
 static const char *side_label(const struct evd_forest_layout *layout, bool is_left, struct evd_arena *arena) {
     enum evd_meta_direction direction = layout->report->direction;
+    if (!evd_review_words_of(layout->report->scope).may_favour)
+        return EVD_META_PRINT(arena, "%s %s with %s", is_left ? "Lower" : "Higher",
+                              evd_meta_quantity(layout->report, arena), layout->arms[0].name);
     if (direction == EVD_META_DIRECTION_UNKNOWN)
         return EVD_META_PRINT(arena, "%s with %s", is_left ? "Lower" : "Higher", layout->arms[0].name);
     return EVD_META_PRINT(arena, "Favours %s",

@@ -96,8 +96,8 @@ static bool is_extracted(const struct evd_analysis_row *row, const char *part, s
     return false;
 }
 
-static void write_arm(struct evd_buffer *out, const struct evd_analysis_row *row, const char *part, const char *name,
-                      const struct evd_analysis_arm *arm) {
+static void write_arm(struct evd_buffer *out, const struct evd_analysis_row *row, const char *part,
+                      struct evd_text name, const struct evd_analysis_arm *arm) {
     if (arm == NULL) return;
     const struct {
         const char *name;
@@ -105,7 +105,7 @@ static void write_arm(struct evd_buffer *out, const struct evd_analysis_row *row
     } numbers[] = {
         {"events", arm->events}, {"mean", arm->mean}, {"SD", arm->sd}, {"person-time", arm->time}, {"n", arm->n}};
     const char *separator = "";
-    evd_buffer_print(out, "<div><dt>%s</dt><dd>", name);
+    evd_html_text(out, "<div><dt>", name, "</dt><dd>");
     for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++) {
         if (numbers[i].value.size_bytes == 0) continue;
         evd_buffer_print(out, "%s%s ", separator, numbers[i].name);
@@ -123,8 +123,9 @@ static void write_analysed(const struct evd_page_writer *writer, const struct ev
     const struct evd_analysis_result *result = analysis->result;
     struct evd_buffer *out = writer->out;
     evd_html_markup(out, "<dl>");
-    write_arm(out, row, "intervention", row->comparator == NULL ? "Analysed" : "Intervention", row->intervention);
-    write_arm(out, row, "comparator", "Comparator", row->comparator);
+    write_arm(out, row, "intervention", row->comparator == NULL ? EVD_TEXT("Analysed") : result->intervention,
+              row->intervention);
+    write_arm(out, row, "comparator", result->comparator, row->comparator);
     evd_html_text(out, "<div><dt>", result->measure_name, "</dt><dd>");
     if (row->interval == NULL)
         evd_html_text(out, "", row->not_estimable, "");

@@ -29,12 +29,40 @@ export const QUESTION_KINDS = {
 
 export const SUBJECTS = { people: 'People', animals: 'Animals', other: 'Other, such as cells or plots of land' };
 
-export const QUESTION_FIELDS: TextField[] = [
-  { ...STATEMENT, name: 'question', label: 'Review question' },
-  { ...STATEMENT, name: 'population', label: 'Population' },
-  { ...STATEMENT, name: 'intervention', label: 'Intervention or exposure' },
-  { ...STATEMENT, name: 'comparator', label: 'Comparator' },
-];
+/** What the statements `intervention` and `comparator` are called. */
+const ELEMENTS: Record<string, [string, string]> = {
+  intervention: ['Intervention', 'Comparator'],
+  association: ['Exposure', 'Reference'],
+  singleGroup: ['Condition', 'Context'],
+  scoping: ['Concept', 'Context'],
+};
+
+/** Once stated, a choice can be changed but not withdrawn. */
+const choice = (stored: Values, name: string, label: string, options: Record<string, string>): TextField => ({
+  kind: 'choice',
+  name,
+  label,
+  options: stored[name] ? options : { '': 'Not stated', ...options },
+});
+
+export function questionFields(stored: Values): TextField[] {
+  const [first, second] = ELEMENTS[String(stored.kind)] ?? ['Intervention or exposure', 'Comparator'];
+  return [
+    choice(stored, 'kind', 'Kind of question', QUESTION_KINDS),
+    choice(stored, 'subjects', 'Who was studied', SUBJECTS),
+    { ...STATEMENT, name: 'question', label: 'Review question' },
+    { ...STATEMENT, name: 'population', label: 'Population' },
+    { ...STATEMENT, name: 'intervention', label: first },
+    { ...STATEMENT, name: 'comparator', label: second },
+  ];
+}
+
+/** What to ask a team that has not stated both. */
+export function scopePrompt({ kind, subjects }: Values): string | undefined {
+  const open = [!kind && 'the kind of question', !subjects && 'who was studied'].filter(Boolean);
+  if (open.length === 0) return undefined;
+  return `State ${open.join(' and ')}. Until then, plots and the manuscript use neutral words, such as “n = 338”.`;
+}
 
 export const REGISTRATION_FIELDS: TextField[] = [
   { ...LINE, name: 'registry', label: 'Registry', hint: 'For example, PROSPERO or OSF.' },

@@ -9,6 +9,7 @@
 #define EVIDENCED_DOMAIN_MANUSCRIPT_BUILDER_H
 
 #include "evidenced/base/arena.h"
+#include "evidenced/domain/wording/review_words.h"
 #include "evidenced/records/manuscript.h"
 
 #define EVD_PRINTF(at) __attribute__((format(printf, at, at + 1)))
@@ -51,6 +52,10 @@ struct evd_counted_unit {
 };
 
 struct evd_counted_unit *evd_builder_unit(struct evd_builder *builder);
+
+/** Of the review, unstated until it is set. It selects the words of evd_builder_worded (see evd_review_sentence). */
+struct evd_review_scope *evd_builder_scope(struct evd_builder *builder);
+const char *evd_builder_worded(struct evd_builder *builder, const char *sentence);
 
 /* Runs. */
 

@@ -1,4 +1,5 @@
-/* PRISMA 2020's items in our own words, and whether a manuscript has them. Pure. */
+/* The items of PRISMA 2020, or for a scoping review of PRISMA-ScR, in our own words, and whether a manuscript has them.
+ * Pure. */
 #ifndef EVIDENCED_DOMAIN_MANUSCRIPT_CHECKLIST_H
 #define EVIDENCED_DOMAIN_MANUSCRIPT_CHECKLIST_H
 

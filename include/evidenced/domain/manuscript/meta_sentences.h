@@ -9,6 +9,10 @@
 void evd_meta_add(const char *sentence, struct evd_buffer *out);
 void evd_meta_add_if(bool condition, const char *sentence, struct evd_buffer *out);
 
+/** The same for a constant sentence, in the review's words (see evd_review_sentence). */
+void evd_meta_say_if(const struct evd_meta_report *report, bool condition, const char *sentence,
+                     struct evd_buffer *out);
+
 /** That the analysis has too many rows, and what the limit is. */
 const char *evd_meta_excess(const struct evd_meta_report *report, struct evd_arena *arena);
 

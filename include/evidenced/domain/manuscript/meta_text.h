@@ -36,8 +36,18 @@ const char *evd_meta_test(const char *name, struct evd_meta_q_test test, struct 
 /** The two variances of a three-level model. */
 const char *evd_meta_levels(double between, double within, struct evd_arena *arena);
 
+/** What a row is where a study has several: a "comparison", or for single groups a "result". */
+const char *evd_meta_row_noun(const struct evd_meta_result *result, size_t count);
+
+/** What the effect compares, and of which event: "odds of lung cancer", "hazard" or "values". */
+const char *evd_meta_quantity(const struct evd_meta_report *report, struct evd_arena *arena);
+
+/** The event as a sentence names it. Empty if none is named, or if the measure is not of events. */
+const char *evd_meta_event(const struct evd_meta_report *report, struct evd_arena *arena);
+
 /** "13 studies" or "102 comparisons from 29 studies" */
-const char *evd_meta_count(size_t row_count, size_t study_count, struct evd_arena *arena);
+const char *evd_meta_count(const struct evd_meta_result *result, size_t row_count, size_t study_count,
+                           struct evd_arena *arena);
 
 /** "random-effects model (REML)" */
 const char *evd_meta_model_name(enum evd_meta_model model, enum evd_meta_measure measure);

@@ -18,11 +18,11 @@
 /* With the numbers and their sources. */
 #define EVD_NOTICE_SOURCES                                                                                             \
     "Each entry has the final numbers that were extracted from a study, and under them what the analysis made of "     \
-    "them. A number has no quote if it was imported from a file, or entered without one. Effects and weights are "     \
+    "them. A number has no quote if it was imported from a file, or entered without one. Estimates and weights are "   \
     "calculated. A page is counted from the start of the PDF, and may differ from the printed page number."
 #define EVD_NOTICE_SEVERAL_REPORTS "A page number may refer to any of these reports."
 #define EVD_NOTICE_FROM_CHART      "Read from a chart."
 #define EVD_NOTICE_CHANGES         "These are changes from baseline."
-#define EVD_NOTICE_REVERSED        "Its scale runs the other way, so the effect's sign is reversed."
+#define EVD_NOTICE_REVERSED        "Its scale runs the other way, so the estimate's sign is reversed."
 
 #endif

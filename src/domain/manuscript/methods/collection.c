@@ -3,6 +3,7 @@
 
 #include "evidenced/domain/results/characteristics.h"
 #include "evidenced/domain/wording/lists.h"
+#include "evidenced/domain/wording/outcomes.h"
 
 /* Each study is counted under one of them. Joined by "and", they would read as steps that one study went through. */
 static void add_settlements(const struct evd_methods_form *form, enum evd_methods_style style,
@@ -64,17 +65,23 @@ void evd_methods_add_extraction(const struct evd_methods_form *form, enum evd_me
 
 /* Items. */
 
-/* "Pain (mm; at 6 weeks or 12 weeks)" */
-static void add_outcome(const struct evd_question_option *option, struct evd_builder *builder) {
-    const struct evd_listed_outcome *outcome = option->outcome;
-    evd_builder_text(builder, option->label);
-    if (outcome->unit.size_bytes == 0 && outcome->times.count == 0) return;
-    evd_builder_print(builder, " (" EVD_TEXT_FMT, EVD_TEXT_ARG(outcome->unit));
-    if (outcome->times.count > 0) evd_builder_print(builder, "%sat ", outcome->unit.size_bytes > 0 ? ", " : "");
+/* "mm, at 6 weeks and 12 weeks" */
+static void add_measurement(const struct evd_listed_outcome *outcome, struct evd_buffer *out) {
+    evd_buffer_add_text(out, outcome->unit);
+    if (outcome->times.count > 0) evd_buffer_print(out, "%sat ", outcome->unit.size_bytes > 0 ? ", " : "");
     for (size_t i = 0; i < outcome->times.count; i++)
-        evd_builder_print(builder, "%s" EVD_TEXT_FMT, evd_list_separator(i, outcome->times.count),
-                          EVD_TEXT_ARG(outcome->times.items[i]));
-    evd_builder_print(builder, ")");
+        evd_buffer_print(out, "%s" EVD_TEXT_FMT, evd_list_separator(i, outcome->times.count),
+                         EVD_TEXT_ARG(outcome->times.items[i]));
+}
+
+/* "Overall survival (at 5 years; primary outcome; unwanted event: death)" */
+static void add_outcome(const struct evd_question_option *option, bool is_imported, struct evd_builder *builder) {
+    struct evd_buffer about;
+    evd_buffer_init(&about, evd_builder_arena(builder), 0);
+    if (!is_imported) add_measurement(option->outcome, &about);
+    evd_outcome_add_meaning(option->outcome, &about);
+    evd_builder_text(builder, option->label);
+    if (about.size_bytes > 0) evd_builder_print(builder, " (" EVD_TEXT_FMT ")", EVD_TEXT_ARG(evd_buffer_text(&about)));
 }
 
 /* An import lists each outcome with the unit of its first result, which other studies need not share. */
@@ -88,10 +95,7 @@ static void add_outcomes(const struct evd_methods_form *counts, const char *star
             const struct evd_question_option *option = &question->options.items[at];
             if (evd_question_measure(question) != EVD_MEASURE_LISTED_OUTCOME || option->outcome == NULL) continue;
             evd_builder_print(builder, "%s", count++ == 0 ? start : "; ");
-            if (counts->imported + counts->imported_and_extracted > 0)
-                evd_builder_text(builder, option->label);
-            else
-                add_outcome(option, builder);
+            add_outcome(option, counts->imported + counts->imported_and_extracted > 0, builder);
         }
     }
     if (count > 0)

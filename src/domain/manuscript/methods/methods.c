@@ -62,19 +62,39 @@ static void add_reasons(const struct evd_methods *methods, struct evd_builder *b
 static void add_element(const char *name, struct evd_text text, struct evd_builder *builder) {
     if (evd_prose_is_blank(text)) return;
     evd_builder_list_item(builder);
-    evd_builder_strong(builder, "%s: ", name);
+    evd_builder_strong(builder, "%s: ", evd_review_capitalised(name, evd_builder_arena(builder)));
     evd_builder_text(builder, evd_text_trim(text));
+}
+
+static void ask_for_question(const struct evd_protocol_statements *statements, const struct evd_review_words *words,
+                             struct evd_builder *builder) {
+    if (statements->kind.value == 0)
+        evd_builder_gap(builder, EVD_PLACE_PROTOCOL, "State the question of the review.");
+    else
+        evd_builder_gap(builder, EVD_PLACE_PROTOCOL,
+                        "State the question of the review, with its population, %s and %s.", words->elements[0],
+                        words->elements[1]);
+}
+
+static void ask_for_scope(const struct evd_protocol_statements *statements, struct evd_builder *builder) {
+    const bool lacks_kind = statements->kind.value == 0, lacks_subjects = statements->subjects.value == 0;
+    if (!lacks_kind && !lacks_subjects) return;
+    evd_builder_paragraph(builder);
+    evd_builder_gap(builder, EVD_PLACE_PROTOCOL, "State %s%s%s, so that the wording can follow.",
+                    lacks_kind ? "the kind of question" : "", lacks_kind && lacks_subjects ? " and " : "",
+                    lacks_subjects ? "who was studied" : "");
 }
 
 void evd_methods_write_question(const struct evd_methods *methods, struct evd_builder *builder) {
     const struct evd_protocol_statements *statements = methods->protocol->statements;
+    const struct evd_review_words words = evd_review_words_of(*evd_builder_scope(builder));
     evd_prose_section(builder, 2, "question", "Review question");
-    if (evd_prose_is_blank(statements->question))
-        evd_builder_gap(builder, EVD_PLACE_PROTOCOL, "State the question of the review.");
+    if (evd_prose_is_blank(statements->question)) ask_for_question(statements, &words, builder);
     evd_prose_lines(builder, statements->question);
-    add_element("Population", statements->population, builder);
-    add_element("Intervention", statements->intervention, builder);
-    add_element("Comparator", statements->comparator, builder);
+    add_element("population", statements->population, builder);
+    add_element(words.elements[0], statements->intervention, builder);
+    add_element(words.elements[1], statements->comparator, builder);
+    ask_for_scope(statements, builder);
     evd_prose_section(builder, 2, "criteria", "Eligibility criteria");
     if (!evd_methods_have_criteria(methods))
         evd_builder_gap(builder, EVD_PLACE_PROTOCOL, "Add the eligibility criteria.");

@@ -7,13 +7,14 @@
 static void write_question(const struct evd_meta_report *report, struct evd_buffer *out) {
     enum evd_meta_measure measure = report->result->settings.measure;
     const struct evd_meta_measure_info *info = evd_meta_measure_info(measure);
+    const struct evd_review_words words = evd_review_words_of(report->scope);
     const char *times = evd_meta_pooled_times(report, out->arena);
     evd_buffer_print(out, "For %s%s%s", evd_meta_name(report->outcome, "this outcome", out->arena),
                      times[0] != '\0' ? " at " : "", times);
     if (info->has_comparator)
-        evd_buffer_print(out, " (%s versus %s)", evd_meta_name(report->intervention, "intervention", out->arena),
-                         evd_meta_name(report->comparator, "comparator", out->arena));
-    evd_buffer_print(out, ", the effect measure was the %s", info->name);
+        evd_buffer_print(out, " (%s versus %s)", evd_meta_name(report->intervention, words.treated, out->arena),
+                         evd_meta_name(report->comparator, words.untreated, out->arena));
+    evd_buffer_print(out, ", the %s was the %s", words.measure, info->name);
     if (info->estimator != NULL) evd_buffer_print(out, " (%s)", info->estimator);
     evd_buffer_print(out, ".");
     evd_meta_add_if(evd_meta_times_differ(report, true), "The forest plot gives the time of each result.", out);
@@ -31,7 +32,8 @@ static void write_model(const struct evd_meta_result *result, bool is_shared, st
     const struct evd_meta_fit *fit = &result->overall;
     const struct evd_meta_survey survey = evd_meta_survey_of(result);
     const char *model = evd_meta_model_name(settings->model, settings->measure),
-               *count = is_shared ? "the results" : evd_meta_count(fit->row_count, fit->study_count, out->arena),
+               *count =
+                   is_shared ? "the results" : evd_meta_count(result, fit->row_count, fit->study_count, out->arena),
                *interval = survey.has_hartung_knapp ? "Hartung-Knapp" : "Wald",
                *used_scale = settings->model == EVD_META_MANTEL_HAENSZEL
                                  ? ""
@@ -79,7 +81,8 @@ static const char *experiments_sentence(enum evd_meta_measure measure) {
                                 : "Counts from independent experiments or subgroups of one study were added.";
 }
 
-static void write_conversions(const struct evd_meta_result *result, struct evd_buffer *out) {
+static void write_conversions(const struct evd_meta_report *report, struct evd_buffer *out) {
+    const struct evd_meta_result *result = report->result;
     static const struct {
         unsigned conversion;
         const char *sentence;
@@ -90,14 +93,14 @@ static void write_conversions(const struct evd_meta_result *result, struct evd_b
         {EVD_META_SE_FROM_INTERVAL,
          "Some standard errors were calculated from confidence intervals, using the normal distribution."},
         {EVD_META_FROM_PERCENT, "Risk differences in percent were converted to proportions."},
-        {EVD_META_INVERTED, "Estimates that compared the arms the other way round were inverted."},
+        {EVD_META_INVERTED, "Estimates that compared the {arms} the other way round were inverted."},
         {EVD_META_FROM_OTHER_UNIT, "Results in other units were converted by the factors given under the forest plot."},
     };
     unsigned used = 0;
     for (size_t i = 0; i < result->row_count; i++)
         used |= result->rows[i].conversions;
     for (size_t i = 0; i < sizeof sentences / sizeof *sentences; i++)
-        evd_meta_add_if((used & sentences[i].conversion) != 0, sentences[i].sentence, out);
+        evd_meta_say_if(report, (used & sentences[i].conversion) != 0, sentences[i].sentence, out);
 }
 
 static void write_preparation(const struct evd_meta_report *report, struct evd_buffer *out) {
@@ -105,11 +108,11 @@ static void write_preparation(const struct evd_meta_report *report, struct evd_b
         enum evd_meta_mark mark;
         const char *sentence;
     } sentences[] = {
-        {EVD_META_MARK_ARMS, "Arms of the same intervention were combined."},
-        {EVD_META_MARK_DIVIDED, "A control group that several comparisons shared was divided equally between them."},
-        {EVD_META_MARK_REVERSED, "Effects on scales that run the other way were reversed."},
-        {EVD_META_MARK_NEGATED, "Effects of changes that were given in the opposite direction were reversed."},
-        {EVD_META_MARK_CLUSTER, "Cluster trials were adjusted by their design effects."},
+        {EVD_META_MARK_ARMS, "{Arms} of the same {treated} were combined."},
+        {EVD_META_MARK_DIVIDED, "A {control} group that several comparisons shared was divided equally between them."},
+        {EVD_META_MARK_REVERSED, "{Effects} on scales that run the other way were reversed."},
+        {EVD_META_MARK_NEGATED, "{Effects} of changes that were given in the opposite direction were reversed."},
+        {EVD_META_MARK_CLUSTER, "Cluster {trials} were adjusted by their design effects."},
         {EVD_META_MARK_REPORTED, "Reported estimates were included by the generic inverse-variance method."},
     };
     const struct evd_meta_result *result = report->result;
@@ -118,7 +121,7 @@ static void write_preparation(const struct evd_meta_report *report, struct evd_b
         changes += evd_meta_row_has_mark(report, i, EVD_META_MARK_CHANGE);
     evd_meta_add_if(evd_meta_has_mark(report, EVD_META_MARK_FIGURE),
                     "Some numbers were read from figures, after calibrating the axis at two ticks.", out);
-    write_conversions(result, out);
+    write_conversions(report, out);
     evd_meta_add_if(changes > 0,
                     changes == result->row_count ? "We used changes from baseline."
                                                  : "We used both final scores and changes from baseline.",
@@ -126,7 +129,7 @@ static void write_preparation(const struct evd_meta_report *report, struct evd_b
     evd_meta_add_if(evd_meta_has_mark(report, EVD_META_MARK_EXPERIMENTS),
                     experiments_sentence(result->settings.measure), out);
     for (size_t i = 0; i < sizeof sentences / sizeof *sentences; i++)
-        evd_meta_add_if(evd_meta_has_mark(report, sentences[i].mark), sentences[i].sentence, out);
+        evd_meta_say_if(report, evd_meta_has_mark(report, sentences[i].mark), sentences[i].sentence, out);
 }
 
 static const char *correction_sentence(enum evd_meta_measure measure) {
@@ -134,20 +137,22 @@ static const char *correction_sentence(enum evd_meta_measure measure) {
     if (correction == EVD_CORRECTS_VARIANCE)
         return "Where a study had a zero cell, 0.5 was added to each of its cells for its variance.";
     if (correction == EVD_CORRECTS_BOTH_COUNTS)
-        return "Where nobody or everybody had the event, 0.5 was added to both counts for pooling.";
+        return "Where {nobody} or {everybody} had the event, 0.5 was added to both counts for pooling.";
     if (correction == EVD_CORRECTS_EVENTS)
         return "Where a study had no events, 0.5 was added to their count for pooling.";
     return "Where a study had a zero cell, 0.5 was added to each of its cells.";
 }
 
-static void write_not_estimable(const struct evd_meta_result *result, enum evd_meta_estimability reason, bool is_shared,
+static void write_not_estimable(const struct evd_meta_report *report, enum evd_meta_estimability reason, bool is_shared,
                                 struct evd_buffer *out) {
     static const char *const clauses[] = {
-        [EVD_META_NO_EVENTS] = "with no events in either arm",
-        [EVD_META_ALL_EVENTS] = "in which everybody had the event",
+        [EVD_META_NO_EVENTS] = "with no events in either {arm}",
+        [EVD_META_ALL_EVENTS] = "in which {everybody} had the event",
         [EVD_META_MEAN_NOT_POSITIVE] = "with a mean of zero or less",
-        [EVD_META_UNUSABLE] = "whose numbers gave no effect or no variance",
+        [EVD_META_UNUSABLE] = "whose numbers gave no {effect} or no variance",
     };
+    const struct evd_meta_result *result = report->result;
+    const char *clause = evd_review_sentence(report->scope, clauses[reason], out->arena);
     size_t count = 0;
     bool has_one_row_each = true;
     for (size_t i = 0; i < result->row_count; i++) {
@@ -156,11 +161,11 @@ static void write_not_estimable(const struct evd_meta_result *result, enum evd_m
         for (size_t other = 0; has_one_row_each && other < result->row_count; other++)
             has_one_row_each = other == i || !evd_uuid_equal(result->rows[other].study_id, result->rows[i].study_id);
     }
-    if (count > 0 && is_shared) evd_buffer_print(out, " We did not pool results %s.", clauses[reason]);
+    if (count > 0 && is_shared) evd_buffer_print(out, " We did not pool results %s.", clause);
     if (count == 0 || is_shared) return;
-    const char *noun = count == 1 ? "comparison" : "comparisons";
+    const char *noun = evd_meta_row_noun(result, count);
     if (has_one_row_each) noun = count == 1 ? "study" : "studies";
-    evd_buffer_print(out, " We did not pool %zu %s %s.", count, noun, clauses[reason]);
+    evd_buffer_print(out, " We did not pool %zu %s %s.", count, noun, clause);
 }
 
 static void write_zero_cells(const struct evd_meta_report *report, const struct evd_meta_survey *survey, bool is_shared,
@@ -168,8 +173,8 @@ static void write_zero_cells(const struct evd_meta_report *report, const struct 
     const struct evd_meta_result *result = report->result;
     bool is_corrected = evd_meta_has_mark(report, EVD_META_MARK_CORRECTED);
     for (enum evd_meta_estimability reason = EVD_META_NO_EVENTS; reason <= EVD_META_UNUSABLE; reason++)
-        write_not_estimable(result, reason, is_shared, out);
-    evd_meta_add_if(is_corrected, correction_sentence(result->settings.measure), out);
+        write_not_estimable(report, reason, is_shared, out);
+    evd_meta_say_if(report, is_corrected, correction_sentence(result->settings.measure), out);
     evd_meta_add_if(is_corrected && result->settings.model == EVD_META_MANTEL_HAENSZEL &&
                         (survey->has_total || survey->has_subtotal) && !survey->has_corrected_sums,
                     "The pooled estimate used the uncorrected counts.", out);
@@ -177,10 +182,14 @@ static void write_zero_cells(const struct evd_meta_report *report, const struct 
 
 static void write_heterogeneity(const struct evd_meta_result *result, const struct evd_meta_survey *survey,
                                 struct evd_buffer *out) {
+    const char *rows = evd_meta_measure_info(result->settings.measure)->has_comparator ? "Comparisons" : "Results";
     evd_meta_add_if(survey->has_levels,
-                    "Comparisons were nested within their studies, and we estimated the variance at both levels.", out);
+                    EVD_META_PRINT(out->arena,
+                                   "%s were nested within their studies, and we estimated the variance at both levels.",
+                                   rows),
+                    out);
     evd_meta_add_if(survey->has_unnested_rows && !survey->has_levels,
-                    "Comparisons from one study were treated as independent.", out);
+                    EVD_META_PRINT(out->arena, "%s from one study were treated as independent.", rows), out);
     evd_meta_add_if(survey->has_heterogeneity,
                     survey->has_tau2_interval && !survey->has_levels
                         ? "We assessed heterogeneity with Cochran's Q, I², and τ² with its Q-profile interval."
@@ -219,7 +228,7 @@ static void write_sensitivity(const struct evd_meta_result *result, const struct
     if (result->is_within_subgroups ? survey->has_subtotal : survey->has_total)
         evd_buffer_print(out, " We repeated %s without each %s in turn.",
                          result->is_within_subgroups ? "each subtotal" : "the analysis",
-                         survey->has_levels || survey->has_unnested_rows ? "comparison" : "study");
+                         survey->has_levels || survey->has_unnested_rows ? evd_meta_row_noun(result, 1) : "study");
 }
 
 static void write_restriction(const struct evd_meta_report *report, struct evd_buffer *out) {
@@ -243,9 +252,10 @@ void evd_meta_write_topic(const struct evd_meta_report *report, enum evd_meta_to
     case EVD_META_RESTRICTION: write_restriction(report, out); break;
     case EVD_META_PREPARATION:
         write_preparation(report, out);
-        evd_meta_add_if(
-            has_crossover(report),
-            "For a crossover trial, we used the effect that it reported, because its arms are not independent.", out);
+        evd_meta_say_if(
+            report, has_crossover(report),
+            "For a crossover {trial}, we used the {effect} that it reported, because its {arms} are not independent.",
+            out);
         break;
     case EVD_META_MODEL:
         write_model(result, true, out);
@@ -255,12 +265,12 @@ void evd_meta_write_topic(const struct evd_meta_report *report, enum evd_meta_to
     case EVD_META_HETEROGENEITY: write_heterogeneity(result, &survey, out); break;
     case EVD_META_SENSITIVITY: write_sensitivity(result, &survey, out); break;
     case EVD_META_SMALL_STUDIES:
-        evd_meta_add_if(result->egger.df > 0 && result->egger.is_corrected,
-                        "We examined small-study effects with a funnel plot and the Pustejovsky–Rodgers test, which "
+        evd_meta_say_if(report, result->egger.df > 0 && result->egger.is_corrected,
+                        "We examined {asymmetry} with a funnel plot and the Pustejovsky–Rodgers test, which "
                         "regresses the SMD on the square root of 1/n₁ + 1/n₂ instead of its standard error.",
                         out);
-        evd_meta_add_if(result->egger.df > 0 && !result->egger.is_corrected,
-                        "We examined small-study effects with a funnel plot and Egger's regression test.", out);
+        evd_meta_say_if(report, result->egger.df > 0 && !result->egger.is_corrected,
+                        "We examined {asymmetry} with a funnel plot and Egger's regression test.", out);
         evd_meta_add_if(result->has_funnel && result->egger.df == 0,
                         "We drew a funnel plot, whose points left the test for asymmetry undefined.", out);
         break;

@@ -37,8 +37,8 @@ static const char *with_participants(const struct writing *writing, double peopl
     if (people <= 0 || people > 1e15 || fabs(people - round(people)) > 1e-6 || may_count_twice ||
         evd_meta_has_mark(report, EVD_META_MARK_CLUSTER))
         return "";
-    return EVD_META_PRINT(writing->out->arena, " with %s participants",
-                          evd_count_digits((size_t)llround(people), writing->out->arena));
+    return evd_review_size_text(report->scope, evd_count_digits((size_t)llround(people), writing->out->arena),
+                                writing->out->arena);
 }
 
 /* "13 studies with 357,347 participants", of the rows that have an estimate. */
@@ -51,10 +51,11 @@ static const char *evidence_of(const struct writing *writing, const struct evd_m
         is_known &= fit->left_out.participants > 0;
         people -= fit->left_out.participants;
     }
-    return EVD_META_PRINT(writing->out->arena, "%s%s",
-                          evd_meta_count(fit->row_count, fit->study_count, writing->out->arena),
-                          with_participants(writing, is_known ? people : evd_meta_stated_size(writing->report, fit),
-                                            fit->row_count > fit->study_count));
+    return EVD_META_PRINT(
+        writing->out->arena, "%s%s",
+        evd_meta_count(writing->report->result, fit->row_count, fit->study_count, writing->out->arena),
+        with_participants(writing, is_known ? people : evd_meta_stated_size(writing->report, fit),
+                          fit->row_count > fit->study_count));
 }
 
 /* The rows of a total or a subtotal that give no estimate. */
@@ -87,9 +88,10 @@ static void add_no_estimate(const struct writing *writing, size_t index, const c
     if (rows->row_count == 0 || !unestimated_of(result, index).are_eventless)
         evd_buffer_print(writing->out, "No study gave an estimate%s.", subject);
     else
-        evd_buffer_print(writing->out, "There is no estimate%s, because no events occurred in %s%s.", subject,
-                         evd_meta_count(rows->row_count, rows->study_count, writing->out->arena),
-                         with_participants(writing, rows->participants, rows->row_count > rows->study_count));
+        evd_buffer_print(
+            writing->out, "There is no estimate%s, because no events occurred in %s%s.", subject,
+            evd_meta_count(writing->report->result, rows->row_count, rows->study_count, writing->out->arena),
+            with_participants(writing, rows->participants, rows->row_count > rows->study_count));
 }
 
 /* A study that also has a row with an estimate is no further study. */
@@ -98,10 +100,11 @@ static void add_left_out(const struct writing *writing) {
     const struct evd_meta_left_out *rows = &result->overall.left_out;
     const struct unestimated found = unestimated_of(result, result->subgroup_count);
     if (rows->row_count == 1)
-        evd_buffer_print(writing->out, " One other %s", found.are_whole_studies ? "study" : "comparison");
+        evd_buffer_print(writing->out, " One other %s",
+                         found.are_whole_studies ? "study" : evd_meta_row_noun(result, 1));
     else
         evd_buffer_print(writing->out, " Another %zu %s", rows->row_count,
-                         found.are_whole_studies ? "studies" : "comparisons");
+                         found.are_whole_studies ? "studies" : evd_meta_row_noun(result, 2));
     evd_buffer_print(writing->out, "%s %s.", with_participants(writing, rows->participants, !found.are_whole_studies),
                      found.are_eventless ? "had no events, and gave no estimate" : "gave no estimate");
 }
@@ -115,13 +118,30 @@ static bool includes_no_difference(const struct writing *writing, const struct e
     return fit->shown.lower <= none && none <= fit->shown.upper;
 }
 
+static void add_association(const struct writing *writing, bool is_lower) {
+    const struct evd_meta_report *report = writing->report;
+    struct evd_arena *arena = writing->out->arena;
+    evd_buffer_print(writing->out, " The exposure was associated with %s %s", is_lower ? "lower" : "higher",
+                     evd_meta_quantity(report, arena));
+    if (report->intervention.size_bytes > 0 && report->comparator.size_bytes > 0)
+        evd_buffer_print(writing->out, " (“%s” versus “%s”)", evd_meta_name(report->intervention, "", arena),
+                         evd_meta_name(report->comparator, "", arena));
+    evd_buffer_print(writing->out, ".");
+}
+
 static void add_direction(const struct writing *writing, const struct evd_meta_fit *fit) {
     const struct evd_meta_report *report = writing->report;
     const struct evd_meta_measure_info *info = evd_meta_measure_info(writing->format.measure);
     double none = evd_meta_to_natural(writing->format.measure, 0);
+    const struct evd_review_words words = evd_review_words_of(report->scope);
     if (!info->has_comparator) return;
     if (includes_no_difference(writing, fit)) {
-        evd_buffer_print(writing->out, " The interval includes %s, the value of no effect.", no_effect_of(writing));
+        evd_buffer_print(writing->out, " The interval includes %s, the value of no %s.", no_effect_of(writing),
+                         words.relation);
+        return;
+    }
+    if (!words.may_favour) {
+        add_association(writing, fit->shown.upper < none);
         return;
     }
     if (report->direction == EVD_META_DIRECTION_UNKNOWN) return;
@@ -150,11 +170,20 @@ static void add_heterogeneity(const struct writing *writing, const struct evd_me
                          value_of(writing, evd_meta_to_natural(measure, fit->prediction.upper)));
 }
 
+/* "hazard ratio for death", or "incidence rate of falls". */
+static const char *measure_of(const struct writing *writing) {
+    const struct evd_meta_measure_info *info = evd_meta_measure_info(writing->format.measure);
+    const char *event = evd_meta_event(writing->report, writing->out->arena);
+    if (event[0] == '\0') return info->name;
+    const char *link = info->kind == EVD_META_PERSON_TIME ? "of" : "with";
+    return EVD_META_PRINT(writing->out->arena, "%s %s %s", info->name, info->has_comparator ? "for" : link, event);
+}
+
 static void add_total(const struct writing *writing) {
     const struct evd_meta_result *result = writing->report->result;
     const struct evd_meta_fit *fit = &result->overall;
-    const char *name = evd_meta_measure_info(writing->format.measure)->name,
-               *count = evd_meta_count(fit->row_count, fit->study_count, writing->out->arena);
+    const char *name = measure_of(writing),
+               *count = evd_meta_count(writing->report->result, fit->row_count, fit->study_count, writing->out->arena);
     if (fit->status == EVD_META_FITTED) {
         evd_buffer_print(writing->out, "In %s, the %s%s was %s.", evidence_of(writing, fit),
                          fit->row_count > 1 ? "pooled " : "", name, effect_of(writing, fit));
@@ -212,9 +241,7 @@ static void add_subgroups(const struct writing *writing) {
     for (size_t i = 0; i < result->subgroup_count; i++) {
         const struct evd_meta_subgroup *subgroup = &result->subgroups[order[i]];
         if (subgroup->fit.status != EVD_META_FITTED) continue;
-        if (shown++ == 0)
-            evd_buffer_print(writing->out, "\nBy subgroup, the %s was ",
-                             evd_meta_measure_info(writing->format.measure)->name);
+        if (shown++ == 0) evd_buffer_print(writing->out, "\nBy subgroup, the %s was ", measure_of(writing));
         evd_buffer_print(writing->out, "%s%s for “%s”, in %s", shown > 1 ? "; " : "",
                          effect_of(writing, &subgroup->fit), evd_meta_name(subgroup->name, "Not stated", arena),
                          evidence_of(writing, &subgroup->fit));
@@ -266,7 +293,7 @@ static void add_range(const struct writing *writing, size_t index, const char *u
 static void add_leave_one_out(const struct writing *writing) {
     const struct evd_meta_result *result = writing->report->result;
     const struct evd_meta_survey survey = evd_meta_survey_of(result);
-    const char *unit = survey.has_levels || survey.has_unnested_rows ? "comparison" : "study";
+    const char *unit = survey.has_levels || survey.has_unnested_rows ? evd_meta_row_noun(result, 1) : "study";
     const size_t *order = evd_meta_subgroup_order(writing->report, writing->out->arena);
     if (!result->is_within_subgroups) add_range(writing, result->subgroup_count, unit);
     for (size_t i = 0; result->is_within_subgroups && i < result->subgroup_count; i++)
@@ -324,8 +351,9 @@ static struct evd_uuids studies_of(const struct evd_meta_row *rows, size_t count
 
 /* "Control (Placebo; Warfarin)", or only the name if every study calls its arm that. */
 static const char *side_of(const struct evd_meta_report *report, bool is_control, struct evd_arena *arena) {
-    const char *name = is_control ? evd_meta_name(report->comparator, "comparator", arena)
-                                  : evd_meta_name(report->intervention, "Intervention", arena);
+    const char *name =
+        evd_meta_name(is_control ? report->comparator : report->intervention,
+                      evd_review_sentence(report->scope, is_control ? "{untreated}" : "{Treated}", arena), arena);
     struct evd_name_list arms = {0};
     for (size_t i = 0; report->details != NULL && i < report->result->row_count; i++) {
         const struct evd_meta_arm_names own = is_control ? report->details[i].controls : report->details[i].treated;

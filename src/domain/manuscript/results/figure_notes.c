@@ -2,10 +2,11 @@
 
 #include "evidenced/domain/manuscript/meta_text.h"
 
-const char *evd_bubble_key(size_t moderator_count, struct evd_arena *arena) {
+const char *evd_bubble_key(struct evd_review_scope scope, size_t moderator_count, struct evd_arena *arena) {
     return EVD_META_PRINT(arena,
-                          "Larger circles have more weight. The solid line is the fitted effect%s, and the band is its "
+                          "Larger circles have more weight. The solid line is the fitted %s%s, and the band is its "
                           "95%% confidence interval.",
+                          evd_review_words_of(scope).effect,
                           moderator_count > 1 ? " with the other moderators at their means" : "");
 }
 

@@ -249,7 +249,8 @@ static void add_table(const struct evd_cited_studies *included, const struct evd
     }
     if (has_blank || described->has_arm_sizes) evd_builder_table_note(builder);
     if (described->has_arm_sizes)
-        evd_builder_print(builder, "An arm's n is the number analysed, as a range if that differs between results. ");
+        evd_builder_print(builder, "%s n is the number analysed, as a range if that differs between results. ",
+                          evd_review_words_of(*evd_builder_scope(builder)).may_favour ? "An arm's" : "A group's");
     if (has_blank) evd_builder_print(builder, "A dash means that nothing was recorded.");
 }
 

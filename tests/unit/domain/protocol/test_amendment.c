@@ -32,6 +32,49 @@ START_TEST(stating_the_question_is_no_change_but_clearing_and_restating_it_is) {
 }
 END_TEST
 
+static struct evd_amendment kind_change(int was, int is) {
+    struct evd_protocol_statements before = {.kind.value = was}, after = {.kind.value = is};
+    unsigned stated = 0;
+    return evd_question_change(&(struct evd_protocol_entry){.statements = &before},
+                               &(struct evd_protocol_entry){.statements = &after}, &stated, arena())
+        .amendment;
+}
+
+START_TEST(the_kind_of_question_changes_only_if_it_was_stated) {
+    ck_assert_str_eq(string(kind_change(0, EVD_REVIEW_OF_ASSOCIATION).summary), "");
+    const struct evd_amendment change = kind_change(EVD_REVIEW_OF_INTERVENTION, EVD_REVIEW_OF_ASSOCIATION);
+    ck_assert_str_eq(string(change.summary), "The review's kind of question was changed.");
+    ck_assert_str_eq(string(change.after), "Kind of question: an association");
+}
+END_TEST
+
+static struct evd_amendment meaning_change(struct evd_listed_outcome was, struct evd_listed_outcome is) {
+    struct evd_question_option options[] = {{.id = EVD_TEXT("os"), .label = EVD_TEXT("Survival"), .outcome = &was},
+                                            {.id = EVD_TEXT("os"), .label = EVD_TEXT("Survival"), .outcome = &is}};
+    struct evd_question before = {.measures = evd_name_of(EVD_MEASURE_LISTED_OUTCOME), .options = {&options[0], 1}};
+    struct evd_question after = {.measures = before.measures, .options = {&options[1], 1}};
+    return evd_outcomes_change(&(struct evd_form_version){.questions = {&before, 1}},
+                               &(struct evd_form_version){.questions = {&after, 1}}, EVD_TEXT("Data"), arena())
+        .amendment;
+}
+
+START_TEST(an_event_or_a_rank_changes_only_if_it_was_stated) {
+    struct evd_outcome_event death = {.name = EVD_TEXT("death"), .is.value = EVD_EVENT_UNWANTED},
+                             nameless = {.is.value = EVD_EVENT_UNWANTED}, wanted = {.is.value = EVD_EVENT_WANTED};
+    const struct evd_listed_outcome released = {.direction.value = EVD_BENEFIT_HIGHER},
+                                    primary = {.event = &death, .rank.value = EVD_RANK_PRIMARY},
+                                    secondary = {.event = &death, .rank.value = EVD_RANK_SECONDARY};
+    ck_assert_str_eq(string(meaning_change(released, primary).summary), "");
+    ck_assert_str_eq(string(meaning_change((struct evd_listed_outcome){.event = &nameless}, primary).summary), "");
+    ck_assert_str_eq(string(meaning_change(primary, secondary).before),
+                     "Survival; primary outcome; unwanted event: death");
+    ck_assert_str_eq(string(meaning_change(primary, secondary).after),
+                     "Survival; secondary outcome; unwanted event: death");
+    ck_assert_str_eq(string(meaning_change((struct evd_listed_outcome){.event = &wanted}, primary).before),
+                     "Survival; wanted event");
+}
+END_TEST
+
 static struct evd_amendment criteria_change(const char *was, const char *is, size_t added_reasons) {
     struct evd_exclusion_reason reason = {.label = EVD_TEXT("Animals")};
     struct evd_profile_definition before = {.criteria = evd_text_from(was)};
@@ -120,6 +163,7 @@ START_TEST(a_change_amends_once_work_has_begun_and_an_addition_only_a_plan) {
 END_TEST
 
 EVD_TEST_MAIN("domain: amendments", stating_the_question_is_no_change_but_clearing_and_restating_it_is,
+              the_kind_of_question_changes_only_if_it_was_stated, an_event_or_a_rank_changes_only_if_it_was_stated,
               criteria_are_compared_by_line, a_long_change_is_cut_between_characters,
               only_the_listed_outcomes_of_a_form_count,
               an_analysis_changes_with_its_method_and_not_with_its_name_or_layout,

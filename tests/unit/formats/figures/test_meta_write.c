@@ -19,8 +19,10 @@
 
 static struct evd_arena arena = {.cap_bytes = 16 << 20};
 static struct evd_meta_result result;
-static struct evd_meta_report report = {
-    .result = &result, .intervention = EVD_TEXT_INIT("drug"), .comparator = EVD_TEXT_INIT("placebo")};
+static struct evd_meta_report report = {.result = &result,
+                                        .scope.subjects = EVD_SUBJECTS_PEOPLE,
+                                        .intervention = EVD_TEXT_INIT("drug"),
+                                        .comparator = EVD_TEXT_INIT("placebo")};
 static struct evd_meta_row rows[14];
 static struct evd_meta_row_detail details[14];
 
@@ -528,14 +530,47 @@ START_TEST(rounding_leaves_no_false_sign_digits_or_zero) {
 }
 END_TEST
 
+START_TEST(the_words_follow_the_kind_of_review_and_its_subjects) {
+    const struct evd_meta_report usual = report;
+    analyse_trials(4);
+    set_counts(2, 0, 30, 0, 40);
+    set_counts(3, 5, 5, 6, 6);
+    rows[0].data.design_effect = 2;
+    result.settings.measure = EVD_META_OR;
+    analyse_again();
+    report.direction = EVD_META_LOWER_IS_BETTER;
+    report.scope = (struct evd_review_scope){0};
+    HAS(FOREST, "The total leaves out 2 studies (n = 81).");
+    HAS(FOREST, "Favours drug");
+    HAS(FOREST, "Cluster trial");
+    report.scope = (struct evd_review_scope){.kind = EVD_REVIEW_OF_INTERVENTION, .subjects = EVD_SUBJECTS_ANIMALS};
+    HAS(FOREST, "The total leaves out 2 studies with 81 animals.");
+    HAS(METHODS, "in which every animal had the event");
+    HAS(METHODS, "Cluster studies were adjusted");
+    report.scope.kind = EVD_REVIEW_OF_ASSOCIATION;
+    HAS(FOREST, "Lower odds with drug");
+    result.settings.measure = EVD_META_RR;
+    analyse_again();
+    HAS(FOREST, "Lower risk with drug Higher risk with drug");
+    HAS(FOREST, "no events in either group");
+    HAS(FOREST, "Test for association");
+    report.event = EVD_TEXT("Recovery");
+    report.direction = EVD_META_HIGHER_IS_BETTER;
+    HAS(FOREST, "Higher probability of recovery with drug");
+    LACKS(FOREST, "Favours");
+    report = usual;
+}
+END_TEST
+
 EVD_TEST_MAIN("formats: meta-analysis", rounding_leaves_no_false_sign_digits_or_zero,
               only_a_pooled_estimate_has_a_diamond, the_label_left_of_no_effect_follows_the_direction,
               a_diamond_lies_on_the_tick_of_its_value, every_study_is_pooled_or_listed_with_its_reason,
               names_stay_text_in_every_file, a_title_names_the_times_that_were_pooled,
               rows_show_their_times_only_when_these_differ, a_change_and_a_reversed_scale_have_their_own_marks,
               the_words_follow_the_totals_that_are_drawn, a_total_says_what_it_leaves_out,
-              the_methods_name_the_model_that_was_fitted, three_levels_show_both_variances,
-              a_proportion_is_shown_as_observed_and_has_no_p, a_fragile_result_gives_the_other_numbers,
-              too_many_rows_name_the_limit, the_axis_suits_the_rows_with_weight_unless_its_ends_are_set,
-              rows_are_ordered_within_their_subgroups, a_regression_is_reported_with_a_bubble_for_each_row,
-              any_numbers_give_a_finite_result_and_valid_files, an_axis_has_ascending_ticks_for_any_range)
+              the_words_follow_the_kind_of_review_and_its_subjects, the_methods_name_the_model_that_was_fitted,
+              three_levels_show_both_variances, a_proportion_is_shown_as_observed_and_has_no_p,
+              a_fragile_result_gives_the_other_numbers, too_many_rows_name_the_limit,
+              the_axis_suits_the_rows_with_weight_unless_its_ends_are_set, rows_are_ordered_within_their_subgroups,
+              a_regression_is_reported_with_a_bubble_for_each_row, any_numbers_give_a_finite_result_and_valid_files,
+              an_axis_has_ascending_ticks_for_any_range)

@@ -8,11 +8,11 @@ export function TextList({ fields, values }: { fields: TextField[]; values: Valu
     <>
       {texts.length > 0 && (
         <dl class="protocol-texts">
-          {texts.map(({ name, label, kind }) => (
+          {texts.map(({ name, label, kind, options }) => (
             <div key={name}>
               <dt>{label}</dt>
               <dd class={kind === 'strategy' ? 'lines strategy' : 'lines'}>
-                {kind === 'date' ? dayText(String(values[name])) : values[name]}
+                {kind === 'date' ? dayText(String(values[name])) : (options?.[String(values[name])] ?? values[name])}
               </dd>
             </div>
           ))}

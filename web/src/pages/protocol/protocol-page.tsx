@@ -1,12 +1,13 @@
 // What the review set out to do. The criteria, outcomes and analyses are read from where they are stored.
 import { useProject } from '../../api/context';
 import { useRead } from '../../api/query';
-import { DECLARATION_FIELDS, QUESTION_FIELDS, REGISTRATION_FIELDS } from '../../rules/protocol';
+import { DECLARATION_FIELDS, REGISTRATION_FIELDS } from '../../rules/protocol';
 import { Loaded, Page } from '../../ui/layout';
 import { AmendmentsSection } from './amendments-section';
 import { AnalysesSection } from './analyses-section';
 import { CriteriaSection } from './criteria-section';
 import { OutcomesSection } from './outcomes-section';
+import { QuestionSection } from './question-section';
 import { SearchesSection } from './searches-section';
 import { StatementsSection } from './statements-section';
 import { useDefinitions } from './use-definitions';
@@ -28,7 +29,7 @@ export function ProtocolPage() {
           <Loaded from={definitions}>
             {({ criteria, outcomes }) => (
               <>
-                <StatementsSection id="question" title="Question" fields={QUESTION_FIELDS} protocol={protocol} />
+                <QuestionSection protocol={protocol} />
                 <StatementsSection
                   id="registration"
                   title="Registration"

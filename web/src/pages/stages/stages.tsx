@@ -15,7 +15,7 @@ import { ChainRepair } from '../../components/stages/chain-repair';
 import { OperationProgress } from '../../ui/operation';
 import { useTemplates } from '../../api/templates';
 import { ReviewForm } from '../../components/stages/review-form';
-import { reviewSetup } from '../../rules/templates';
+import { reviewSetup, scopeOf, type Plan } from '../../rules/templates';
 
 type Props = { stage: Schemas['StageView']; members: Schemas['MemberView'][] };
 
@@ -158,6 +158,11 @@ export function StagesPage() {
   const { api, link, stages } = useProject();
   const templates = useTemplates(api.client);
   const members = useAll('/members', {});
+  async function setUp(plan: Plan) {
+    const { version, statements } = await api.get('/protocol', {});
+    await api.post('/protocol', {}, { baseVersion: version, statements: { ...statements, ...scopeOf(plan) } });
+    await api.post('/setup', {}, reviewSetup(plan));
+  }
   return (
     <Page
       title="Stages"
@@ -173,13 +178,7 @@ export function StagesPage() {
         <Card>
           <Empty>This project has no stages yet.</Empty>
           <Loaded from={templates}>
-            {(loaded) => (
-              <ReviewForm
-                templates={loaded}
-                submit="Add screening and extraction"
-                onSubmit={(plan) => api.post('/setup', {}, reviewSetup(plan))}
-              />
-            )}
+            {(loaded) => <ReviewForm templates={loaded} submit="Add screening and extraction" onSubmit={setUp} />}
           </Loaded>
         </Card>
       )}

@@ -4,6 +4,7 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/base/text.h"
+#include "evidenced/domain/wording/review_words.h"
 
 #define EVD_NOTE_NO_NUMBERS    "No study has numbers for this analysis."
 #define EVD_NOTE_NO_JUDGEMENTS "No study has final judgements yet."
@@ -13,7 +14,7 @@
 #define EVD_NOTE_FLOW_IN_PROGRESS "Review in progress: the numbers are not final."
 #define EVD_NOTE_ORDER_OF_STEPS   "Each step includes the steps above it, so its size depends on their order."
 
-const char *evd_bubble_key(size_t moderator_count, struct evd_arena *arena);
+const char *evd_bubble_key(struct evd_review_scope scope, size_t moderator_count, struct evd_arena *arena);
 
 /* For `count` judged studies, or results. The first starts the description of the traffic lights. */
 struct evd_text evd_bias_lights_note(size_t count, bool is_by_result, struct evd_arena *arena);

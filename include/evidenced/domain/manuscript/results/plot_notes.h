@@ -6,7 +6,7 @@
 
 /** The symbol beside a marked row, and its footnote. */
 const char *evd_meta_mark_symbol(enum evd_meta_mark mark);
-const char *evd_meta_mark_note(enum evd_meta_mark mark, enum evd_meta_measure measure);
+const char *evd_meta_mark_note(const struct evd_meta_report *report, enum evd_meta_mark mark, struct evd_arena *arena);
 
 /** The time that all rows share, unless the plot shows a title that names it. */
 const char *evd_meta_time_note(const struct evd_meta_report *report, bool shows_title, struct evd_arena *arena);
@@ -18,10 +18,14 @@ const char *evd_meta_direction_note(const struct evd_meta_report *report);
 const char *evd_meta_model_note(const struct evd_meta_result *result, struct evd_arena *arena);
 
 /** What Q and I² count, if it is not the rows. */
-const char *evd_meta_heterogeneity_note(const struct evd_meta_result *result);
+const char *evd_meta_heterogeneity_note(const struct evd_meta_report *report, struct evd_arena *arena);
 
 /** How many studies and participants the total leaves out for lack of an estimate. */
-const char *evd_meta_left_out_note(const struct evd_meta_result *result, struct evd_arena *arena);
+const char *evd_meta_left_out_note(const struct evd_meta_report *report, struct evd_arena *arena);
+
+/** Why a row has no estimate. */
+const char *evd_meta_not_estimable_note(const struct evd_meta_report *report, enum evd_meta_estimability reason,
+                                        struct evd_arena *arena);
 
 /** For a reader who cannot see the forest plot. `total` is the pooled effect as the plot prints it. */
 struct evd_text evd_meta_forest_description(const struct evd_meta_report *report, const char *total,
