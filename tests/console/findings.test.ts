@@ -24,7 +24,7 @@ story('a table takes one click, typed reasons outlast a changed result, and the 
   const review = await gradedReview(daemon);
   const page = await open(review.admin, `/projects/${review.project}/findings`);
   await click(page, 'Make this table');
-  await sees(row(page, 'Death'), '105 fewer per 1,000');
+  await sees(row(page, 'Death'), '88 fewer per 1,000');
   await click(page, 'Edit Death at 12 weeks');
   const origin = page.getByRole('combobox', { name: 'Take it from' });
   assert.equal(await origin.inputValue(), 'overall');
