@@ -45649,7 +45649,8 @@ components:
           maxItems: 27
           items:
             $ref: "#/components/schemas/ChecklistItem"
-          description: The 27 items of PRISMA 2020. The section `checklist` has them as a table.
+          description: The 27 items of PRISMA 2020, or for a scoping review the 22 of PRISMA-ScR. The section `checklist` has them
+            as a table.
     ManuscriptBlock:
       type: object
       description: A paragraph, a list item, verbatim text, a table, a figure or the place of the references.

@@ -32,7 +32,7 @@ static const struct nouns {
     [EVD_SUBJECTS_PEOPLE] = {"participant", "participants", "nobody", "everybody", .is_counted = true,
                              .is_in_trials = true},
     [EVD_SUBJECTS_ANIMALS] = {"animal", "animals", "no animal", "every animal", .is_counted = true},
-    [EVD_SUBJECTS_OTHER] = {"sample", "samples", "no sample", "every sample"}};
+    [EVD_SUBJECTS_OTHER] = {"sample", "samples", "no sample", "every sample", .is_counted = false}};
 
 struct evd_review_words evd_review_words_of(struct evd_review_scope scope) {
     assert(scope.kind >= 0 && scope.kind < EVD_END_OF_question_type);

@@ -15,7 +15,7 @@ story('an association in animals gets its form, and the protocol names its expos
     await audit(page, 'scope-new-project');
   });
   assert.deepEqual(await statementsOf(review), { kind: 'association', subjects: 'animals' });
-  const { questions } = await body(review.admin.get(`${review.path}/forms/${review.form}/versions/1`));
+  const { draft: questions } = await body(review.admin.get(`${review.path}/forms/${review.form}`));
   const labelOf = (wanted: string) => questions.find(({ id }: { id: string }) => id === wanted)?.label;
   assert.equal(labelOf('control'), 'Is this the reference group?');
   assert.equal(labelOf('syrcle.housing'), 'Random housing');
