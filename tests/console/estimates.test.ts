@@ -14,18 +14,17 @@ story('a reviewer enters two estimates, which are paired with the other’s what
   await complete(review, ben, review.studies[0]!, study('cohort', [{ ...outcome, listed: 'o0' }, ...rows])());
 
   const page = await show(ada, 'extract');
-  page.setDefaultTimeout(15000);
   await question(page, 'Study design').getByText('Cohort').click();
   await nameArms(page, 'Drug', 'Placebo');
   await page.getByRole('checkbox', { name: 'Stroke' }).check();
   await page.getByRole('combobox', { name: 'Type of estimate' }).selectOption({ label: 'Odds ratio' });
+  for (const [column, arm] of Object.entries({ Treatment: 'Drug', 'Compared with': 'Placebo' })) {
+    const arms = question(page, `Stroke, 1 year: ${column}`);
+    await arms.locator('summary').click();
+    await arms.getByRole('checkbox', { name: arm }).check();
+    await arms.locator('summary').click();
+  }
   async function enter(row: string, values: Record<string, string>) {
-    for (const [column, arm] of Object.entries({ Treatment: 'Drug', 'Compared with': 'Placebo' })) {
-      const arms = question(page, `${row}: ${column}`);
-      await arms.locator('summary').click();
-      await arms.getByRole('checkbox', { name: arm }).check();
-      await arms.locator('summary').click();
-    }
     for (const [column, value] of Object.entries(values)) await cell(page, `${row}: ${column}`).fill(value);
   }
   await enter('Stroke, 1 year', { Estimate: '1.80', 'CI lower': '1.40', 'CI upper': '2.31', n: '1200' });

@@ -129,6 +129,17 @@ function rowsOf(tree: FormTree, list: Node, label: string, subgroups: string[]):
   ];
 }
 
+/** With two arms, a further estimate, such as an adjusted one, compares the same arms as the last. */
+function rowAfter(tree: FormTree, list: Node, last: ResultRow): Edit[] {
+  const instance = newInstance(list.question, list.path, ROW_NAME);
+  const arms = [measuring(last.nodes, 'treatment'), measuring(last.nodes, 'comparator')].flatMap((node) =>
+    node?.answer && tree.options(node.question).length === 2
+      ? [{ question: node.question.id, path: instance.path, value: node.answer.value }]
+      : [],
+  );
+  return [instance, ...arms];
+}
+
 function timeOf(tree: FormTree, outcome: string, { answer, children }: Instance, subgroups: string[]): TimePoint {
   const list = children[0]!;
   const name = answer.value === NO_TIME ? '' : String(answer.value);
@@ -140,7 +151,7 @@ function timeOf(tree: FormTree, outcome: string, { answer, children }: Instance,
     rows,
     instances: [answer],
     rename: (next) => [{ ...answer, value: next || NO_TIME }],
-    addRow: canGrow ? () => [newInstance(list.question, list.path, ROW_NAME)] : undefined,
+    addRow: canGrow ? () => rowAfter(tree, list, rows.at(-1)!) : undefined,
   };
 }
 
