@@ -63,7 +63,10 @@ test('a hazard ratio favours nobody until its event is stated, and then longer s
   assert.equal((await row()).state, 'outdated', 'it was rated beside the opposite direction');
   await rate();
   assert.match((await row()).cells[5]!.lines[0]!, /^99 more per 1,000/);
-  assert.match((await row()).statement!, /^Drug probably (improves|reduces|has a beneficial)/);
+  assert.match(
+    (await row()).statement!,
+    /^The use of drug probably improves overall survival, with a lower hazard of death\.$/,
+  );
 });
 
 test('the analysis holds the event of an outcome that is not listed, and a client that omits it keeps it', async () => {

@@ -152,8 +152,6 @@ export class Meanings {
   }
 }
 
-/** The labels under a forest plot's axis, left and right. */
+/** Whom the left and the right of a forest plot favour. */
 export const sidesOf = ({ forestSvg }: Schemas['AnalysisResult']): string[] =>
-  [...forestSvg.matchAll(/>([^<]*(?:Favours|Lower|Higher)[^<]*)</g)].map(([, text]) =>
-    text!.replace(/[\u200e←→]/g, '').trim(),
-  );
+  [...forestSvg.matchAll(/>([^<]*Favours [^<]*)</g)].map(([, text]) => text!.replace(/[\u200e←→]/g, '').trim());
