@@ -222,3 +222,12 @@ test('only a study of the comparison, whose reviewers were asked for the outcome
   assert.match(paper, /Cure at 1 year *\| *1 *\| *1 *\| *1 *\|/);
   assert.match(paper, /Nor are those in which the outcome was not sought/);
 });
+
+test('the subgroups of an animal review are of animals', async () => {
+  const made = await Meanings.of(daemon, [death], [trial(counts({ listed: 'a' }, 20, 30))]);
+  await made.post('protocol', { baseVersion: 1, statements: { subjects: 'animals' } });
+  await made.sortArms(['Drug'], ['Placebo']);
+  const result = await pooled(made.review, await made.analyse('Death', 'RR', { subgroupsWithin: 'participants' }));
+  assert.equal(result.rows[0]!.subgroup, 'All animals');
+  assert.doesNotMatch(result.forestSvg + result.methods, /participant/i);
+});

@@ -235,7 +235,9 @@ double evd_candidate_size(const struct evd_candidate *candidate) {
 
 /* Unless they are men and women, a person has said that they share nobody. Their names or sizes may say otherwise. */
 static void note_subgroups(const struct evd_candidate *candidate, struct evd_candidates all,
-                           struct evd_analysis_study *study, struct evd_arena *arena) {
+                           struct evd_analysis_study *study, const struct evd_analysis_rules *rules) {
+    struct evd_arena *arena = rules->arena;
+    const bool are_animals = rules->scope.subjects == EVD_SUBJECTS_ANIMALS;
     double others = 0;
     size_t count = 0;
     bool is_declared = false;
@@ -246,12 +248,10 @@ static void note_subgroups(const struct evd_candidate *candidate, struct evd_can
         is_declared |= !evd_candidates_differ_in_sex(all.items[i], candidate);
         count++;
     }
-    if (count > 0)
-        evd_analysis_study_note(study,
-                                is_declared
-                                    ? EVD_TEXT("Its subgroups were declared to share no participant.")
-                                    : EVD_TEXT("Its results for men and for women are taken as separate samples."),
-                                arena);
+    const char *note = are_animals ? "Its results for males and for females are taken as separate samples."
+                                   : "Its results for men and for women are taken as separate samples.";
+    if (is_declared) note = "Its subgroups were declared to share no {subject}.";
+    if (count > 0) evd_analysis_study_note(study, evd_analysis_words(rules, note), arena);
     if (count > 1 && evd_candidate_is_among_sexes(candidate, (const struct evd_candidate *const *)all.items, all.count))
         evd_analysis_study_warn(study, "Its men and women include this subgroup, which counts twice:", candidate->name,
                                 arena);
@@ -289,7 +289,7 @@ static void note_selected(const struct evd_candidate *candidate, struct evd_cand
     note_covariates(candidate, study, arena);
     note_controls(candidate, study, arena);
     evd_candidate_note_renamed_arms(candidate, rules, study);
-    note_subgroups(candidate, all, study, arena);
+    note_subgroups(candidate, all, study, rules);
     if (candidate->missing_arms.size_bytes > 0)
         evd_analysis_study_warn(study,
                                 "Pooled without these arms, which have no usable result or no link to its control:",

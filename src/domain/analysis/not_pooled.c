@@ -144,7 +144,7 @@ void evd_final_results_account(struct evd_final_results *finals, size_t at, cons
     struct accounting accounting = {
         .finals = finals,
         .at = at,
-        .rules = evd_analysis_rules_of(analysis->definition, plan, form, &data->history, scratch),
+        .rules = evd_analysis_rules_of(analysis->definition, plan, form, data, scratch),
         .analysis = analysis->id};
     evd_uuid_map_init(&accounting.studies, scratch, form->study_count);
     evd_uuid_map_init(&accounting.verdicts, finals->arena, 4);

@@ -298,7 +298,7 @@ static struct evd_text warning_of(const struct run *run) {
     if (definition->totals.value == EVD_TOTALS_ALL && pooling->overlap == EVD_OVERLAP_CONTROL)
         return EVD_TEXT("There is no total, because subgroups share a control. Choose to divide or to combine it.");
     if (definition->totals.value == EVD_TOTALS_ALL && pooling->overlap != EVD_OVERLAP_NONE)
-        return EVD_TEXT("There is no total, because some participants are in several subgroups.");
+        return evd_analysis_words(&run->rules, "There is no total, because some {subjects} are in several subgroups.");
     if (definition->totals.value == EVD_TOTALS_ALL && mixes_directions(run))
         return EVD_TEXT("There is no total, because lower is better for some outcomes and higher for others.");
     if (definition->moderators.count > run->rows.question_count)
@@ -310,15 +310,15 @@ static struct evd_text warning_of(const struct run *run) {
 
 static struct evd_text subgroup_heading(const struct run *run) {
     static const char *const within[EVD_END_OF_subgroup_kind] = {
-        [EVD_NONE_OF_subgroup_kind] = "",           [EVD_WITHIN_TIME] = "Time",
-        [EVD_WITHIN_ARM] = "Dose or arm",           [EVD_WITHIN_SCALE] = "Scale",
-        [EVD_WITHIN_PARTICIPANTS] = "Participants", [EVD_WITHIN_OUTCOME] = "Outcome"};
+        [EVD_NONE_OF_subgroup_kind] = "",         [EVD_WITHIN_TIME] = "Time",
+        [EVD_WITHIN_ARM] = "Dose or arm",         [EVD_WITHIN_SCALE] = "Scale",
+        [EVD_WITHIN_PARTICIPANTS] = "{Subjects}", [EVD_WITHIN_OUTCOME] = "Outcome"};
     if (run->rules.definition->subgroups_by_bias) return EVD_TEXT("Overall risk of bias");
     if (run->rules.question != EVD_NO_QUESTION) return run->form->moderators[run->rules.question].label;
     if (run->rules.definition->subgroups_within.value == EVD_WITHIN_PARTICIPANTS &&
         run->rules.definition->subgroup_heading.size_bytes > 0)
         return run->rules.definition->subgroup_heading;
-    return evd_text_from(within[run->rules.definition->subgroups_within.value]);
+    return evd_analysis_words(&run->rules, within[run->rules.definition->subgroups_within.value]);
 }
 
 static struct evd_text name_of(const struct evd_arm_sorting *sorting, struct evd_text id) {
@@ -334,7 +334,7 @@ static struct evd_pooling *pool(const struct evd_analysis *analysis, const struc
     struct evd_pooling *pooling = EVD_NEW(arena, struct evd_pooling);
     assert(data->item_count <= EVD_MOST_ANALYSED_ITEMS);
     if (form == NULL) form = &no_studies;
-    struct run run = {.rules = evd_analysis_rules_of(definition, plan, form, &data->history, arena),
+    struct run run = {.rules = evd_analysis_rules_of(definition, plan, form, data, arena),
                       .form = form,
                       .bias_form = evd_review_data_form(data, definition->bias_form),
                       .pooling = pooling};

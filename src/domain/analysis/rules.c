@@ -10,6 +10,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+struct evd_text evd_analysis_words(const struct evd_analysis_rules *rules, const char *sentence) {
+    struct evd_review_scope scope = rules->scope;
+    if (scope.subjects == 0) scope.subjects = EVD_SUBJECTS_PEOPLE;
+    return evd_text_from(evd_review_sentence(scope, sentence, rules->arena));
+}
+
 /* Outcomes and scales. */
 
 bool evd_analysis_has_outcome(const struct evd_analysis_rules *rules, evd_uuid study, struct evd_term outcome) {
@@ -126,7 +132,7 @@ struct evd_analysed_time evd_analysis_time(const struct evd_analysis_rules *rule
 /* Subgroups. */
 
 static bool is_unstated(struct evd_term name) {
-    return evd_word_is_among(name.name, "Not stated|Not reported|All participants|");
+    return evd_word_is_among(name.name, "Not stated|Not reported|All participants|All animals|All samples|");
 }
 
 enum evd_sex evd_sex_of(struct evd_text participants) {
@@ -159,12 +165,14 @@ static struct evd_subgroup listed_subgroup(const struct evd_analysis_rules *rule
 
 struct evd_subgroup evd_subgroup_named(const struct evd_analysis_rules *rules, struct evd_term name) {
     bool is_of_participants = rules->definition->subgroups_within.value == EVD_WITHIN_PARTICIPANTS;
+    const bool is_everybody = is_of_participants && evd_term_is_empty(name);
     if (evd_term_is_empty(name))
         name = evd_term_of(is_of_participants ? EVD_TEXT("All participants") : EVD_TEXT("Not stated"), rules->arena);
     const struct evd_listed_subgroup *listed = evd_uuid_map_get(&rules->subgroups, name.key);
     name.key = key_of_any_spelling(rules, name);
     if (listed == NULL) listed = evd_uuid_map_get(&rules->subgroups, name.key);
     if (listed != NULL) return listed_subgroup(rules, (size_t)(listed - rules->definition->subgroups.items));
+    if (is_everybody) name.name = evd_analysis_words(rules, "All {subjects}");
     return (struct evd_subgroup){.term = name, .listed = EVD_NOT_LISTED, .is_unstated = is_unstated(name)};
 }
 
@@ -290,11 +298,12 @@ static void find_subgroup_question(struct evd_analysis_rules *rules, const struc
 
 struct evd_analysis_rules evd_analysis_rules_of(const struct evd_analysis_definition *definition,
                                                 const struct evd_analysis_plan *plan, const struct evd_form_data *form,
-                                                const struct evd_outcome_history *history, struct evd_arena *arena) {
+                                                const struct evd_review_data *data, struct evd_arena *arena) {
     int within = definition->subgroups_within.value;
     struct evd_analysis_rules rules = {.definition = definition,
                                        .form = form,
-                                       .history = history,
+                                       .history = &data->history,
+                                       .scope = data->scope,
                                        .names = evd_sorted_names_of(plan, arena),
                                        .arms = evd_arm_sorting_index(plan->sorting, arena),
                                        .unit = evd_term_of(definition->unit, arena),

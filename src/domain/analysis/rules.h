@@ -20,6 +20,7 @@ struct evd_analysis_rules {
     const struct evd_analysis_definition *definition;
     const struct evd_form_data *form;
     const struct evd_outcome_history *history;
+    struct evd_review_scope scope;
     struct evd_sorted_names names;
     /* To the items of the sorting and the definition. Outcomes and times have the keys of the review's own names. */
     struct evd_uuid_map arms, outcomes, times, scales, changes, subgroups, bias_results;
@@ -40,7 +41,10 @@ struct evd_analysis_rules {
 /** Borrows its arguments. */
 struct evd_analysis_rules evd_analysis_rules_of(const struct evd_analysis_definition *definition,
                                                 const struct evd_analysis_plan *plan, const struct evd_form_data *form,
-                                                const struct evd_outcome_history *history, struct evd_arena *arena);
+                                                const struct evd_review_data *data, struct evd_arena *arena);
+
+/** As evd_review_sentence. Unstated subjects are participants, because an accepted finding is tied to its words. */
+struct evd_text evd_analysis_words(const struct evd_analysis_rules *rules, const char *sentence);
 
 bool evd_analysis_has_outcome(const struct evd_analysis_rules *rules, evd_uuid study, struct evd_term outcome);
 

@@ -74,7 +74,7 @@ static bool divide_sample_twice(const struct evd_candidate *const *members, size
 /* Do the numbers or the names show that the subgroups of this one's experiment share participants? */
 static bool evidently_overlap(const struct evd_candidate *candidate, const struct evd_study_parts *parts,
                               struct evd_candidates everybody, struct evd_analysis_study *view,
-                              struct evd_arena *arena) {
+                              const struct evd_analysis_rules *rules) {
     const struct evd_candidate *members[MOST_COMPARED_SUBGROUPS] = {candidate};
     double size = evd_candidate_size(candidate);
     size_t count = 1;
@@ -91,7 +91,8 @@ static bool evidently_overlap(const struct evd_candidate *candidate, const struc
         if (!evd_candidates_overlap(whole, candidate) || whole->rank != candidate->rank) continue;
         if (size > evd_candidate_size(whole) + 0.5) return true;
         if (size < evd_candidate_size(whole) - 0.5)
-            evd_analysis_study_note(view, EVD_TEXT("These subgroups hold only some of its participants."), arena);
+            evd_analysis_study_note(
+                view, evd_analysis_words(rules, "These subgroups hold only some of its {subjects}."), rules->arena);
     }
     if (evd_candidate_is_among_sexes(candidate, members,
                                      count < MOST_COMPARED_SUBGROUPS ? count : MOST_COMPARED_SUBGROUPS))
@@ -103,14 +104,16 @@ static void check_participants(struct evd_study_parts *parts, struct evd_candida
                                const struct evd_analysis_rules *rules, struct evd_analysis_study *view) {
     for (size_t i = 0; i < parts->count; i++)
         for (size_t at = 0; at < parts->items[i].selected.count; at++)
-            if (evidently_overlap(parts->items[i].selected.items[at], parts, everybody, view, rules->arena)) {
-                evd_analysis_study_note(view, EVD_TEXT("By their names or sizes, its subgroups share participants."),
-                                        rules->arena);
+            if (evidently_overlap(parts->items[i].selected.items[at], parts, everybody, view, rules)) {
+                evd_analysis_study_note(
+                    view, evd_analysis_words(rules, "By their names or sizes, its subgroups share {subjects}."),
+                    rules->arena);
                 parts->overlap = EVD_OVERLAP_PARTICIPANTS;
                 return;
             }
     if (parts->overlap != EVD_OVERLAP_UNDECLARED || rules->definition->totals.value != EVD_TOTALS_ALL) return;
-    evd_analysis_study_note(view, EVD_TEXT("Its subgroups were declared to share no participant."), rules->arena);
+    evd_analysis_study_note(view, evd_analysis_words(rules, "Its subgroups were declared to share no {subject}."),
+                            rules->arena);
     parts->overlap = EVD_OVERLAP_NONE;
 }
 
