@@ -6,7 +6,7 @@ import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { approve } from './support/gold.js';
 import { judgement, seen, summaryOf } from './support/grade.js';
-import { counts, hazardRatio, Meanings, sidesOf, type Listed, type Study } from './support/meaning.js';
+import { counts, hazardRatio, Meanings, questionsOf, sidesOf, type Listed, type Study } from './support/meaning.js';
 import { verified } from './support/upgrade.js';
 
 let daemon: Daemon;
@@ -98,6 +98,77 @@ test('two outcomes with one kind of event are pooled, and wanted events never jo
   const id = await made.analyse('Survival', 'HR', { outcomes: outcomes.map(({ label }) => label) });
   const result = await pooled(made.review, id);
   assert.deepEqual([reasonsOf(result), result.better], [['pooled', 'pooled', 'otherDirection'], 'lower']);
+});
+
+for (const source of ['list', 'reviewers'])
+  test(`a first study that runs against the event and the direction of the ${source} is left out`, async () => {
+    const lower = { direction: 'lower' } as const;
+    const listed = source === 'list' ? { ...death, outcome: { ...death.outcome, ...lower } } : death;
+    const died = trial(counts({ listed: 'a', ...(source === 'reviewers' && lower) }, 20, 30));
+    const survived = trial(counts({ listed: 'a', direction: 'higher' }, 80, 70));
+    const made = await Meanings.of(daemon, [listed], [survived, died, died]);
+    await made.sortArms(['Drug'], ['Placebo']);
+    const result = await pooled(made.review, await made.analyse('Death', 'RR'));
+    assert.deepEqual([reasonsOf(result), result.better], [['otherDirection', 'pooled', 'pooled'], 'lower']);
+  });
+
+test('a rating of a subgroup by outcome survives the renaming of that outcome', async () => {
+  const stroke = { ...death, id: 's', label: 'Stroke' };
+  const both = trial(counts({ listed: 'a' }, 20, 30), counts({ listed: 's' }, 5, 20));
+  const made = await Meanings.of(daemon, [death, stroke], [both]);
+  await made.sortArms(['Drug'], ['Placebo']);
+  const analysisId = await made.analyse('Death', 'RR', { outcomes: ['Death', 'Stroke'], subgroupsWithin: 'outcome' });
+  const rows = [{ id: 'r', outcome: 'Deaths', analysisId, subgroup: 'Death' }];
+  const { id } = await made.post('grade-tables', { definition: { interventionId: 'i0', comparatorId: 'i1', rows } });
+  const table = async () => (await summaryOf(made.review)).tables[0]!;
+  const rate = async () =>
+    made.post(`grade-tables/${id}/rate`, { ...seen((await table()).rows[0]!), judgement: judgement({}) });
+  await rate();
+  const { result } = (await table()).rows[0]!;
+
+  await made.list([named(death, 'Stroke'), named(stroke, 'Death')]);
+  const swapped = await table();
+  assert.deepEqual([swapped.rows[0]!.state, swapped.rows[0]!.result], ['current', result]);
+  assert.equal(swapped.definition.rows[0]!.subgroup, 'Stroke');
+  await rate();
+  await made.post(`grade-tables/${id}`, { baseVersion: swapped.version, definition: swapped.definition });
+  await made.list([named(death, 'Mortality'), stroke]);
+  assert.deepEqual((await table()).rows[0]!.result, result);
+});
+
+test('a result in a form that the analysis does not read is a finding, until its own form is analysed', async () => {
+  const died = counts({ listed: 'a' }, 20, 30);
+  const others = [{ arms: ['Other', 'Placebo'], tables: [died] }, trial(counts({ listed: 'b' }, 60, 40))];
+  const made = await Meanings.of(daemon, [death, cure], [trial(died), trial(died), ...others]);
+  const { review } = made;
+  await made.sortArms(['Drug'], ['Placebo'], ['Other']);
+  const { form } = await review.addForm({ target: 1 }, questionsOf([death]));
+  const exclusions = [{ studyId: review.studies[1], reason: 'Fabricated' }];
+  await made.analyse('Death', 'RR', { formId: form, exclusions });
+  const unread = async () =>
+    ((await made.get('checks')) as Schemas['ReviewChecks']).findings
+      .filter(({ kind, detail }) => kind === 'analysis' && /which the analysis does not read/.test(detail ?? ''))
+      .flatMap(({ studies }) => studies.map(({ id }) => id));
+  assert.deepEqual(await unread(), [review.studies[0]]);
+  await made.analyse('Death', 'RR');
+  assert.deepEqual(await unread(), []);
+});
+
+test('a likely slip is still found after the name of its arm is corrected', async () => {
+  const means = (drug: number, at: number): Study => {
+    const rows = [drug, 2, 40 + at].map((mean) => ({ mean: `${mean}`, sd: '8', participants: 10 }));
+    return { arms: ['Drug', 'Sham', 'Placebo'], tables: [{ outcome: { outcome: 'Pain' }, rows }] };
+  };
+  const made = await Meanings.of(daemon, [death], [3, 30, 29, 32, 33, 31].map(means));
+  await made.sortArms(['Drug'], ['Placebo'], ['Sham']);
+  await made.analyse('Pain', 'MD');
+  const before = await made.findings('likelySlip');
+  assert.match(before.join(), /Drug 3,.*decimal/);
+  await made.renameArms(0, { Drug: 'Zeta' });
+  assert.deepEqual(
+    await made.findings('likelySlip'),
+    before.map((each) => each.replace('Drug', 'Zeta')),
+  );
 });
 
 test('nothing moves when outcomes are renamed, even if they swap their names', async () => {
@@ -194,6 +265,21 @@ test('an arm keeps its intervention when a reviewer or the lead corrects its nam
   );
   await made.post('interventions', { sorting });
   assert.deepEqual(numbersOf(await pooled(review, id)), before);
+});
+
+test('a corrected name does not sort the arm of another study', async () => {
+  const died = counts({ listed: 'a' }, 20, 30);
+  const made = await Meanings.of(daemon, [death], [trial(died), { arms: ['Drug', 'Surgery'], tables: [died] }]);
+  await made.sortArms(['Drug'], ['Placebo']);
+  const id = await made.analyse('Death', 'RR');
+  await made.renameArms(0, { Placebo: 'Surgery' });
+  const { sorting, arms } = await proposed(made.review);
+  assert.deepEqual(
+    arms.filter((arm) => arm.new).map(({ name }) => name),
+    ['Surgery'],
+  );
+  await made.post('interventions', { sorting });
+  assert.deepEqual(reasonsOf(await pooled(made.review, id)), ['pooled', 'otherComparison']);
 });
 
 test('only a study of the comparison, whose reviewers were asked for the outcome, lacks it', async () => {

@@ -152,6 +152,16 @@ test('each result that an analysis lacks has its own reason, and one that fits i
   ]);
 });
 
+test('the counts of case-control studies are proposed as an odds ratio', async () => {
+  const usual = counts([10, 100], [20, 100]);
+  const measures = async (...designs: string[]) =>
+    (await proposed(await extracted(...designs.map((design) => study(design, usual))))).proposals.map(
+      ({ definition }) => definition.measure,
+    );
+  assert.deepEqual(await measures('cohort'), ['RR']);
+  assert.deepEqual(await measures('cohort', 'caseControl'), ['OR']);
+});
+
 test('a crude and an adjusted estimate are a choice, and the covariates are printed', async () => {
   const review = await extracted(study('cohort', estimates('OR', CRUDE, ADJUSTED)), COHORTS[1]!);
   const waiting = await analysed(review);

@@ -146,6 +146,9 @@ bool evd_study_result_is_of_outcome(const struct evd_analysis_rules *rules, evd_
 /** Can it be pooled as this effect_measure? */
 bool evd_study_result_gives(const struct evd_study_result *result, int measure);
 
+/** Does its study's design allow this effect_measure? */
+bool evd_study_result_design_allows(const struct evd_study_result *result, int measure);
+
 /** Is it of a kind that the analysis pools? A ratio of means, for example, takes no reported difference. */
 bool evd_study_result_suits(const struct evd_study_result *result, const struct evd_analysis_rules *rules);
 

@@ -46,16 +46,19 @@ bool evd_study_result_suits(const struct evd_study_result *result, const struct 
            (rules->measure->is_estimate_type || result->type != EVD_RESULT_ESTIMATE);
 }
 
+/* The authors of a case-control study chose the share of cases, and only an odds ratio does not depend on that. */
+bool evd_study_result_design_allows(const struct evd_study_result *result, int measure) {
+    return result->design != EVD_DESIGN_CASE_CONTROL || result->type != EVD_RESULT_DICHOTOMOUS ||
+           measure == EVD_EFFECT_OR;
+}
+
 static struct evd_obstacle check_kind(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
     const struct evd_study_result *result = candidate->first;
     const struct evd_analysis_definition *definition = rules->definition;
     if (result->reason == EVD_OMITTED_NO_ESTIMATE_TYPE) return unusable(result->reason);
     if (!evd_study_result_suits(result, rules))
         return obstacle(EVD_UNPOOLED_OTHER_MEASURE, evd_study_result_kind(result, rules->arena));
-    /* Its authors chose the share of cases, and only an odds ratio does not depend on that. */
-    if (result->design == EVD_DESIGN_CASE_CONTROL && result->type == EVD_RESULT_DICHOTOMOUS &&
-        definition->measure.value != EVD_EFFECT_OR)
-        return plain(EVD_UNPOOLED_CASE_CONTROL);
+    if (!evd_study_result_design_allows(result, definition->measure.value)) return plain(EVD_UNPOOLED_CASE_CONTROL);
     if (rules->measure->change_scores == EVD_CHANGES_APART &&
         (result->score == EVD_SCORE_CHANGE) != (definition->score.value == EVD_SCORE_CHANGE))
         return obstacle(EVD_UNPOOLED_OTHER_SCORE,

@@ -91,10 +91,13 @@ bool evd_subgroup_is_opposed(const struct evd_analysis_rules *rules, evd_uuid st
 /*
  * The first direction that a result states. Results on the analysis's own scale are pooled as they are, so another
  * scale gives it only if there are none. A change gives it last, because it may be printed as an improvement.
+ *
+ * An event describes the results that follow the list, so a reviewer's own direction comes after theirs. Where
+ * reviewers differ, the direction that agrees with the event wins.
  */
 static int first_direction(const struct evd_analysis_rules *rules, const struct evd_form_data *form) {
     bool has_scales = rules->measure->kind == EVD_META_MEANS, has_own_scale = false;
-    int of_change = 0, of_other_scale = 0;
+    int of_change = 0, of_other_scale = 0, of_reviewer = 0;
     for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next)
         for (size_t i = 0; i < study->result_count; i++) {
             const struct evd_study_result *result = &study->results[i];
@@ -103,13 +106,18 @@ static int first_direction(const struct evd_analysis_rules *rules, const struct 
             if (!evd_study_result_gives(result, rules->definition->measure.value) ||
                 !evd_analysis_has_outcome(rules, study->id, result->outcome))
                 continue;
+            if (rules->event.value != 0 && result->states_better) {
+                if (of_reviewer != direction_of_event(rules->event.value)) of_reviewer = result->better;
+                continue;
+            }
             bool is_own = !has_scales || evd_analysis_has_same_scale(rules, result->unit);
             if (is_own && result->better != 0 && result->score != EVD_SCORE_CHANGE) return result->better;
             has_own_scale |= is_own;
             if (is_own && of_change == 0) of_change = result->better;
             if (of_other_scale == 0) of_other_scale = result->better;
         }
-    return has_own_scale ? of_change : of_other_scale;
+    const int found = has_own_scale ? of_change : of_other_scale;
+    return found != 0 ? found : of_reviewer;
 }
 
 static void index_directions(struct evd_analysis_rules *rules, const struct evd_form_data *form) {

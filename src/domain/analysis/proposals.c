@@ -39,7 +39,8 @@ static struct group *add_to_group(struct evd_name_tally *tally, struct evd_term 
     evd_name_tally_add(&group->units_by_direction[result->better], result->unit, study, arena);
     group->scores[result->score]++;
     for (int measure = FIRST_MEASURE; measure < EVD_END_OF_effect_measure; measure++)
-        group->giving[measure] += evd_study_result_gives(result, measure);
+        group->giving[measure] +=
+            evd_study_result_gives(result, measure) && evd_study_result_design_allows(result, measure);
     return group;
 }
 

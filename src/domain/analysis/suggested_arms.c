@@ -41,10 +41,26 @@ static size_t count_renamed(const struct evd_review_data *data) {
     return count;
 }
 
-/* A corrected name takes over the intervention of the former one: as a rule, or as an exception to another study's. */
+static struct evd_uuid_map unsorted_names(const struct evd_uuid_map *stored, const struct evd_review_data *data,
+                                          struct evd_arena *arena) {
+    struct evd_uuid_map names;
+    evd_uuid_map_init(&names, arena, 1);
+    for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next)
+        for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next)
+            for (struct evd_study_arm *arm = study->arms; arm < study->arms + study->arm_count; arm++)
+                if (evd_study_arm_assignment(stored, study->id, arm) == NULL)
+                    evd_uuid_map_put(&names, arm->name.key, arm);
+    return names;
+}
+
+/*
+ * A corrected name takes over the intervention of the former one, as a rule. It is an exception for its study if
+ * another study has that name in another intervention, or in none yet.
+ */
 static void carry_renamed(struct evd_arm_sorting *sorting, const struct evd_review_data *data,
                           struct evd_arena *arena) {
-    const struct evd_uuid_map stored = evd_arm_sorting_index(sorting, arena);
+    const struct evd_uuid_map stored = evd_arm_sorting_index(sorting, arena),
+                              unsorted = unsorted_names(&stored, data, arena);
     struct evd_uuid_map added;
     evd_uuid_map_init(&added, arena, count_renamed(data) + 1);
     for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next)
@@ -55,7 +71,8 @@ static void carry_renamed(struct evd_arm_sorting *sorting, const struct evd_revi
                                                 *rule = evd_uuid_map_get(&added, arm->name.key);
                 if (former == NULL || (rule != NULL && evd_text_equal(rule->intervention, former->intervention)))
                     continue;
-                const evd_uuid owner = rule == NULL ? evd_uuid_nil() : study->id;
+                const bool is_rule = rule == NULL && evd_uuid_map_get(&unsorted, arm->name.key) == NULL;
+                const evd_uuid owner = is_rule ? evd_uuid_nil() : study->id;
                 if (evd_uuid_map_get(&added, evd_assignment_key(owner, arm->name)) != NULL) continue;
                 struct evd_arm_assignment *next = &sorting->arms.items[sorting->arms.count++];
                 *next = (struct evd_arm_assignment){

@@ -2,6 +2,7 @@
 
 #include "evidenced/domain/analysis/method.h"
 #include "evidenced/domain/analysis/pooling.h"
+#include "evidenced/domain/checks/other_forms.h"
 
 static void note(struct evd_checks *checks, const struct evd_analysis *analysis, evd_uuid study,
                  struct evd_text sentence) {
@@ -26,7 +27,7 @@ static void ask_direction(struct evd_checks *checks, const struct evd_analysis *
                           .detail = evd_names_join(analysis->definition->name, ": ", question, checks->scratch)});
 }
 
-static void check_result(struct evd_checks *checks, const struct evd_analysis_result *result) {
+static void check_result(struct evd_checks *checks, size_t at, const struct evd_analysis_result *result) {
     if (result->is_unconfirmed) ask_direction(checks, result->analysis);
     if (result->warning.size_bytes > 0) note(checks, result->analysis, evd_uuid_nil(), result->warning);
     for (size_t i = 0; i < result->studies.count; i++) {
@@ -35,6 +36,7 @@ static void check_result(struct evd_checks *checks, const struct evd_analysis_re
         if (study->is_finding && !evd_text_equal(study->reason, EVD_TEXT("noGold")))
             note(checks, result->analysis, study->id, study->explanation);
     }
+    evd_other_forms_check(checks, at, result);
 }
 
 void evd_check_analyses(struct evd_checks *checks, const struct evd_analysis_plan *plan,
@@ -44,7 +46,7 @@ void evd_check_analyses(struct evd_checks *checks, const struct evd_analysis_pla
         const struct evd_analysis *analysis = &plan->analyses.items[i];
         struct evd_arena_mark mark = evd_arena_mark(checks->scratch);
         if (refusal.code == EVD_OK)
-            check_result(checks, &evd_analysis_pool_totals(analysis, plan, data, checks->scratch)->view);
+            check_result(checks, i, &evd_analysis_pool_totals(analysis, plan, data, checks->scratch)->view);
         else
             note(checks, analysis, evd_uuid_nil(), refusal.detail);
         evd_arena_rewind(checks->scratch, mark);

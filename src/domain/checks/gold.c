@@ -3,6 +3,7 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/analysis/follow_up.h"
 #include "evidenced/domain/analysis/sorted_names.h"
+#include "evidenced/domain/checks/other_forms.h"
 #include "evidenced/domain/checks/registrations.h"
 #include "evidenced/domain/reconciliation/correction.h"
 #include "evidenced/domain/reconciliation/task.h"
@@ -276,6 +277,7 @@ void evd_form_checks_add(struct evd_form_checks *results, const struct evd_resul
         check_overlap(results, study, &study->effects.effects[i]);
     }
     evd_slip_checks_add(&results->slips, results->checks, &results->analysed, study);
+    evd_other_forms_add(results->checks, &results->analysed, results->form, study);
     evd_check_answered_registrations(results->checks, study->labelled->id, &study->elements);
     if (is_doubt(study->reason)) note_doubt(results, study);
     size_t count = evd_result_study_omissions(study, results->form, results->checks->scratch, &omissions);

@@ -117,14 +117,14 @@ struct addition {
     struct evd_slip_checks *slips;
     struct evd_checks *checks;
     const struct evd_analysed *analysed;
-    const struct evd_labelled_study *study;
+    const struct evd_result_study *study;
     const struct evd_study_origin *origin; /* NULL unless the study was imported */
 };
 
 static evd_uuid kind_of(const struct addition *to, struct evd_text arm) {
     struct evd_arena *scratch = to->checks->scratch;
     if (arm.size_bytes == 0) return evd_uuid_nil();
-    const struct evd_text sorted = evd_analysed_intervention(to->analysed, to->study->id, arm, scratch);
+    const struct evd_text sorted = evd_analysed_intervention(to->analysed, to->study, arm, scratch);
     return sorted.size_bytes > 0 ? evd_uuid_derive("intervention", &sorted, 1)
                                  : evd_result_name_id(EVD_MEASURE_ARM, evd_arm_without_dose(arm, scratch), scratch);
 }
@@ -133,7 +133,7 @@ static evd_uuid kind_of(const struct addition *to, struct evd_text arm) {
 static void add_row(const struct addition *to, const struct evd_effect *effect, bool is_reversed) {
     struct evd_slip_checks *slips = to->slips;
     struct evd_checks *checks = to->checks;
-    const struct evd_labelled_study *study = to->study;
+    const struct evd_labelled_study *study = to->study->labelled;
     const struct evd_meta_measure_info *scale = scale_of(effect->treatment);
     if (scale == NULL) return;
     if (slips->count == MOST_ROWS) {
@@ -176,7 +176,7 @@ static void add_unpaired(const struct addition *to, struct evd_usable_result *gr
     }
     struct evd_text *sorted = EVD_NEW_ARRAY(scratch, struct evd_text, count);
     for (size_t i = 0; i < count; i++)
-        sorted[i] = evd_analysed_intervention(to->analysed, to->study->id, group[i].result->subject.arm, scratch);
+        sorted[i] = evd_analysed_intervention(to->analysed, to->study, group[i].result->subject.arm, scratch);
     for (; analysis != NULL; analysis = analysis->next)
         for (size_t i = 0; i < count; i++) {
             if (sorted[i].size_bytes == 0 || !evd_text_equal(sorted[i], analysis->definition->intervention)) continue;
@@ -195,7 +195,7 @@ void evd_slip_checks_add(struct evd_slip_checks *slips, struct evd_checks *check
     const struct addition to = {.slips = slips,
                                 .checks = checks,
                                 .analysed = analysed,
-                                .study = study->labelled,
+                                .study = study,
                                 .origin = study->study == NULL ? NULL : study->study->origin};
     const struct evd_effect_table *table = &study->effects;
     for (size_t i = 0; i < table->effect_count; i++)

@@ -31,9 +31,9 @@ static bool is_group_of(const struct evd_analysis_group *group, enum evd_result_
 void evd_analysis_groups_add(struct evd_analysis_groups *groups, evd_uuid study, enum evd_result_type type,
                              struct evd_result_subject subject, struct evd_text unit, struct evd_arena *arena) {
     size_t at = 0;
-    subject.outcome = evd_text_cut(subject.outcome, EVD_LIMIT_NAME_BYTES);
-    subject.time = evd_text_cut(subject.time, EVD_LIMIT_NAME_BYTES);
-    unit = evd_text_cut(unit, EVD_LIMIT_NAME_BYTES);
+    subject.outcome = evd_text_cut(subject.outcome, EVD_LIMIT_RESULT_NAME_BYTES);
+    subject.time = evd_text_cut(subject.time, EVD_LIMIT_RESULT_NAME_BYTES);
+    unit = evd_text_cut(unit, EVD_LIMIT_RESULT_NAME_BYTES);
     while (at < groups->count && !is_group_of(groups->items[at], type, subject, unit))
         at++;
     if (at == EVD_MOST_ANALYSIS_GROUPS) {

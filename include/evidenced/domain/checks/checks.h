@@ -15,11 +15,12 @@ struct evd_person_name {
 
 struct evd_checks {
     struct evd_checklist *checklist;
-    struct evd_arena *arena;             /* outlasts all checks */
-    struct evd_arena *scratch;           /* may be freed after each check */
-    const struct evd_membership *viewer; /* findings show nothing that blinding hides from them */
-    struct evd_uuid_map names;           /* struct evd_person_name by person */
-    struct evd_uuid_map registrations;   /* those seen so far; starts zeroed */
+    struct evd_arena *arena;                     /* outlasts all checks */
+    struct evd_arena *scratch;                   /* may be freed after each check */
+    const struct evd_membership *viewer;         /* findings show nothing that blinding hides from them */
+    struct evd_uuid_map names;                   /* struct evd_person_name by person */
+    struct evd_uuid_map registrations;           /* those seen so far; starts zeroed */
+    struct evd_other_form_study *in_other_forms; /* see other_forms.h */
 };
 
 /** Borrows all three. */

@@ -146,6 +146,19 @@ START_TEST(two_outcomes_that_the_review_lists_are_not_one) {
 }
 END_TEST
 
+START_TEST(outcomes_that_differ_only_at_the_end_of_a_long_name_are_two) {
+    struct evd_arena memory = {.cap_bytes = SIZE_MAX};
+    struct evd_analysis_groups groups = {0};
+    for (uint8_t study = 1; study <= 2; study++) {
+        const struct evd_result_subject subject = {
+            .outcome = evd_text_print(&memory, "%0*d", EVD_LIMIT_RESULT_NAME_BYTES, study), .time = EVD_TEXT("")};
+        evd_analysis_groups_add(&groups, (evd_uuid){{study}}, EVD_RESULT_RATE, subject, EVD_TEXT(""), &memory);
+    }
+    ck_assert_uint_eq(groups.count, 2);
+    evd_arena_done(&memory);
+}
+END_TEST
+
 START_TEST(units_are_compared_in_lower_case_as_in_the_analysis_script) {
     static const struct {
         const char *units[2];
@@ -166,6 +179,7 @@ START_TEST(units_are_compared_in_lower_case_as_in_the_analysis_script) {
 END_TEST
 
 EVD_TEST_MAIN("domain: checks before publishing", two_outcomes_that_the_review_lists_are_not_one,
+              outcomes_that_differ_only_at_the_end_of_a_long_name_are_two,
               units_are_compared_in_lower_case_as_in_the_analysis_script,
               groups_of_one_type_without_a_common_study_may_be_one,
               a_number_is_found_in_any_spelling_but_not_inside_another,
