@@ -87,7 +87,7 @@ test('an analysis of estimates has the sum of their n, unless one lacks it', asy
   const review = await extracted(COHORTS[0]!, COHORTS[1]!, study('caseControl', counts([30, 100], [20, 100])));
   const result = await analysed(review);
   assert.match(result.forestSvg, /The total has 3,700 /);
-  assert.match(textOf(await manuscriptOf(review), 'analysis-'), /In 3 studies with 3,700 /);
+  assert.match(textOf(await manuscriptOf(review), 'analysis-'), /In 3 studies \(n = 3,700\), /);
   assert.equal(textOf(await manuscriptOf(review), 'not-pooled'), '');
 
   const { participants: _, ...unsized } = CRUDE;
