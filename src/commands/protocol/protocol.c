@@ -3,6 +3,7 @@
 
 #include "commands/support.h"
 #include "evidenced/domain/protocol/protocol.h"
+#include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/protocol_write.h"
 
@@ -78,17 +79,33 @@ static void *trimmed_copy(struct evd_call *call, const struct evd_type *type, co
 
 /* The statements. */
 
+static bool states_scope(const struct evd_protocol_statements *statements) {
+    return statements->kind.value != 0 || statements->subjects.value != 0;
+}
+
+/* An import can store a scope as version 1, where a program for release 0.6.0 expects version 0. Nothing is lost. */
+static bool adds_to_scope(struct evd_call *call, const struct edit *edit, const struct evd_protocol_statements *first) {
+    const struct evd_protocol_subject *stored = evd_protocol_subject_find(edit->head, call->ids.project);
+    const struct evd_protocol_statements scope = {.kind = first->kind, .subjects = first->subjects};
+    return stored != NULL && stored->seq == 1 && states_scope(first) && !states_scope(edit->entry.statements) &&
+           evd_bson_equal(&evd_type_protocol_statements, first, &scope, evd_call_arena(call));
+}
+
 static void set_protocol_read(struct evd_call *call) {
     const struct evd_set_protocol_request *request = call->request;
     struct edit *edit = edit_begin(call, "protocol", request->base_version);
     struct evd_protocol_statements *statements = trimmed_copy(call, &evd_type_protocol_statements, request->statements);
     const struct evd_protocol_entry *base;
-    EVD_WANT(call, PROTOCOL_ENTRY, evd_protocol_entry_id(call->ids.project, call->ids.project, request->base_version),
-             &base);
+    const int64_t base_seq = request->base_version > 0 ? request->base_version : 1;
+    EVD_WANT(call, PROTOCOL_ENTRY, evd_protocol_entry_id(call->ids.project, call->ids.project, base_seq), &base);
     evd_reader_fetch(call);
     edit->entry.subject = call->ids.project;
     edit->entry.statements = statements;
     if (base == NULL || base->statements == NULL) return;
+    if (request->base_version == 0 && adds_to_scope(call, edit, base->statements)) {
+        edit->base_version = 1;
+        edit->entry.seq = 2;
+    }
     /* Clients of release 0.6.0 do not know these two. */
     if (statements->kind.value == 0) statements->kind = base->statements->kind;
     if (statements->subjects.value == 0) statements->subjects = base->statements->subjects;
