@@ -170,13 +170,23 @@ struct evd_protocol_change evd_criteria_change(const struct evd_profile_version 
 
 /* The outcomes. */
 
+static int direction_of(const struct evd_outcome_event *event) {
+    return event->is.value == EVD_EVENT_WANTED ? EVD_BENEFIT_HIGHER : EVD_BENEFIT_LOWER;
+}
+
+/* Counts and rates follow their direction until they have an event, so the first event can change their sides. */
+static bool reverses(const struct evd_outcome_event *event, const struct evd_listed_outcome *was) {
+    const bool is_counted = was->type.value == EVD_REPORTED_AS_EVENTS || was->type.value == EVD_REPORTED_AS_RATE;
+    return is_counted && was->direction.value != 0 && was->direction.value != direction_of(event);
+}
+
 static void add_outcome(struct evd_buffer *out, struct evd_text label, const struct evd_listed_outcome *outcome) {
     add_line(out, "", evd_text_trim(label));
     if (outcome == NULL) return;
     if (outcome->unit.size_bytes > 0) evd_buffer_print(out, " (" EVD_TEXT_FMT ")", EVD_TEXT_ARG(outcome->unit));
     for (size_t i = 0; i < outcome->times.count; i++)
         evd_buffer_print(out, "%s" EVD_TEXT_FMT, i == 0 ? " at " : ", ", EVD_TEXT_ARG(outcome->times.items[i]));
-    if (outcome->direction.value != 0)
+    if (outcome->direction.value != 0 && (outcome->event == NULL || !reverses(outcome->event, outcome)))
         evd_buffer_print(out, "; %s is better", outcome->direction.value == EVD_BENEFIT_LOWER ? "lower" : "higher");
     for (size_t i = 0; i < outcome->subgroups.count; i++)
         evd_buffer_print(out, "%s“" EVD_TEXT_FMT "”", i == 0 ? "; by the subgroups " : ", ",
@@ -193,8 +203,11 @@ static const struct evd_listed_outcome *without_first_statements(const struct ev
     if (was->rank.value == 0) rest->rank = was->rank;
     if (is->event == NULL) return rest;
     if (was->event == NULL) {
+        if (reverses(is->event, was)) return rest;
         rest->event = NULL;
-        if (is->direction.value == 0) rest->direction = was->direction; /* the event took its place */
+        /* The event took the direction's place, or the direction is its copy for release 0.6.0. */
+        if (is->direction.value == 0 || is->direction.value == direction_of(is->event))
+            rest->direction = was->direction;
     } else if (was->event->name.size_bytes == 0 && was->event->is.value == is->event->is.value)
         rest->event = was->event;
     return rest;

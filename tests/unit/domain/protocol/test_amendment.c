@@ -75,6 +75,21 @@ START_TEST(an_event_or_a_rank_changes_only_if_it_was_stated) {
 }
 END_TEST
 
+START_TEST(a_first_event_is_a_change_only_if_it_reverses_the_sides_of_counts) {
+    struct evd_outcome_event unwanted = {.is.value = EVD_EVENT_UNWANTED};
+    const struct evd_listed_outcome plain = {.type.value = EVD_REPORTED_AS_EVENTS};
+    struct evd_listed_outcome lower = plain, higher = plain;
+    lower.direction.value = EVD_BENEFIT_LOWER;
+    higher.direction.value = EVD_BENEFIT_HIGHER;
+    struct evd_listed_outcome copied = lower, reversed = higher;
+    copied.event = reversed.event = &unwanted;
+    ck_assert_str_eq(string(meaning_change(plain, copied).summary), "");
+    ck_assert_str_eq(string(meaning_change(lower, copied).summary), "");
+    ck_assert_str_eq(string(meaning_change(higher, copied).after), "Survival; lower is better; unwanted event");
+    ck_assert_str_eq(string(meaning_change(higher, reversed).after), "Survival; unwanted event");
+}
+END_TEST
+
 static struct evd_amendment criteria_change(const char *was, const char *is, size_t added_reasons) {
     struct evd_exclusion_reason reason = {.label = EVD_TEXT("Animals")};
     struct evd_profile_definition before = {.criteria = evd_text_from(was)};
@@ -164,7 +179,7 @@ END_TEST
 
 EVD_TEST_MAIN("domain: amendments", stating_the_question_is_no_change_but_clearing_and_restating_it_is,
               the_kind_of_question_changes_only_if_it_was_stated, an_event_or_a_rank_changes_only_if_it_was_stated,
-              criteria_are_compared_by_line, a_long_change_is_cut_between_characters,
-              only_the_listed_outcomes_of_a_form_count,
+              a_first_event_is_a_change_only_if_it_reverses_the_sides_of_counts, criteria_are_compared_by_line,
+              a_long_change_is_cut_between_characters, only_the_listed_outcomes_of_a_form_count,
               an_analysis_changes_with_its_method_and_not_with_its_name_or_layout,
               a_change_amends_once_work_has_begun_and_an_addition_only_a_plan)
