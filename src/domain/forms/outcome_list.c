@@ -12,16 +12,47 @@ static bool is_in(struct evd_outcome_list_change change, struct evd_text id) {
     return false;
 }
 
+static bool are_same_texts(struct evd_texts a, struct evd_texts b) {
+    for (size_t i = 0; a.count == b.count && i < a.count; i++)
+        if (!evd_text_equal(a.items[i], b.items[i])) return false;
+    return a.count == b.count;
+}
+
+static bool are_same_events(const struct evd_outcome_event *a, const struct evd_outcome_event *b) {
+    return a == NULL || b == NULL ? a == b : a->is.value == b->is.value && evd_text_equal(a->name, b->name);
+}
+
+/* `own`, with the members in which `wanted` differs from `before`. */
+static struct evd_question_option combined(const struct evd_question_option *before,
+                                           const struct evd_question_option *wanted,
+                                           const struct evd_question_option *own, struct evd_arena *arena) {
+    if (before == NULL || before->outcome == NULL || own == NULL || own->outcome == NULL) return *wanted;
+    const struct evd_listed_outcome *was = before->outcome, *kept = own->outcome;
+    struct evd_question_option option = *wanted;
+    struct evd_listed_outcome *is = option.outcome = evd_arena_copy(arena, wanted->outcome, sizeof *is);
+    if (evd_text_equal(wanted->label, before->label)) option.label = own->label;
+    if (is->type.value == was->type.value) is->type = kept->type;
+    if (evd_text_equal(is->unit, was->unit)) is->unit = kept->unit;
+    if (is->direction.value == was->direction.value) is->direction = kept->direction;
+    if (are_same_texts(is->times, was->times)) is->times = kept->times;
+    if (are_same_texts(is->subgroups, was->subgroups)) is->subgroups = kept->subgroups;
+    if (are_same_events(is->event, was->event)) is->event = kept->event;
+    if (is->rank.value == was->rank.value) is->rank = kept->rank;
+    return option;
+}
+
 static void change_list(struct evd_outcome_list_change change, struct evd_question *list, struct evd_arena *arena) {
     struct evd_question_option *options =
         EVD_NEW_ARRAY(arena, struct evd_question_option, change.count + list->options.count);
     size_t count = 0;
     for (size_t i = 0; i < change.count; i++) {
-        const struct evd_question_option *option = &change.outcomes[i],
-                                         *before = evd_question_find_option(change.published, option->id);
-        if (before != NULL && evd_bson_equal(&evd_type_question_option, before, option, arena))
-            option = evd_question_find_option(list, option->id);
-        if (option != NULL) options[count++] = *option;
+        const struct evd_question_option *wanted = &change.outcomes[i],
+                                         *before = evd_question_find_option(change.published, wanted->id),
+                                         *own = evd_question_find_option(list, wanted->id);
+        if (before == NULL || !evd_bson_equal(&evd_type_question_option, before, wanted, arena))
+            options[count++] = combined(before, wanted, own, arena);
+        else if (own != NULL)
+            options[count++] = *own;
     }
     for (size_t i = 0; i < list->options.count; i++) {
         const struct evd_question_option *own = &list->options.items[i];

@@ -15,7 +15,8 @@ struct evd_outcome_list_change {
 /**
  * A copy of `questions`, in the arena, with the change applied. They are the published questions, or a draft.
  *
- * A draft keeps what it added to the list, and what it edited or removed unless the change edits that outcome too.
+ * A draft keeps the outcomes that it added, and each member that it edited unless the change edits that member too.
+ * An outcome that it removed comes back only if the change edits it.
  * Options that are no outcomes come last. If no question is that list any more, the copy is unchanged.
  * The list can have more than EVD_LIMIT_OPTIONS options afterwards.
  */
