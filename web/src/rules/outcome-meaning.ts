@@ -1,6 +1,6 @@
 // What the team has said about an outcome: its event, or which way is better. Pure. No name is read.
 import type { Schemas } from '@evidenced/client';
-import { measureOf } from './analysis';
+import { measureOf, sameName } from './analysis';
 import { DIRECTIONS, type Format } from './outcome-table';
 
 export type OutcomeEvent = Schemas['OutcomeEvent'];
@@ -65,8 +65,24 @@ export const eventText = ({ name, is }: OutcomeEvent): string =>
 
 export type Meaning = { text: string; isConfirmed: boolean };
 
-/** “Higher is better” does not say what a ratio counts: longer survival has a lower hazard. */
-export function meaningOf({ type, event, direction, unit }: Details, scope?: Scope): Meaning {
+export type Analysed = Pick<Schemas['AnalysisDefinition'], 'outcomes' | 'measure' | 'event'>;
+
+export const analysesOf = (label: string, analyses: Analysed[] = []): Analysed[] =>
+  analyses.filter(({ outcomes }) => outcomes.some((name) => sameName(name, label)));
+
+/** Its analyses show whether an estimate is a hazard ratio. Without any, a unit suggests a difference. */
+const mayBeHazard = (unit: string | undefined, analyses: Analysed[]): boolean =>
+  analyses.length > 0 ? analyses.some(({ measure, event }) => measure === 'HR' && !event) : !unit;
+
+/**
+ * “Higher is better” does not say what a ratio counts: longer survival has a lower hazard. `analyses` are those of this
+ * outcome.
+ */
+export function meaningOf(
+  { type, event, direction, unit }: Details,
+  scope?: Scope,
+  analyses: Analysed[] = [],
+): Meaning {
   const basis = basisOf(type, scope);
   if (basis === 'none') return { text: '', isConfirmed: true };
   if (event && basis !== 'score') return { text: eventText(event), isConfirmed: true };
@@ -76,7 +92,7 @@ export function meaningOf({ type, event, direction, unit }: Details, scope?: Sco
   if (basis === 'event')
     return { text: `${direction === 'lower' ? 'Fewer' : 'More'} events are better`, isConfirmed: true };
   if (basis === 'score') return { text: DIRECTIONS[direction], isConfirmed: true };
-  return unit
-    ? { text: `${DIRECTIONS[direction]}, for a difference. A ratio needs its event`, isConfirmed: true }
-    : { text: `“${DIRECTIONS[direction]}” does not say which event a ratio counts`, isConfirmed: isOptional };
+  return mayBeHazard(unit, analyses)
+    ? { text: `“${DIRECTIONS[direction]}” does not say which event a ratio counts`, isConfirmed: isOptional }
+    : { text: `${DIRECTIONS[direction]}. A hazard ratio needs its event`, isConfirmed: true };
 }

@@ -1,12 +1,14 @@
 // The review's outcomes, to read.
-import { meaningOf, type Scope } from '../../rules/outcome-meaning';
+import { analysesOf, meaningOf, type Analysed, type Scope } from '../../rules/outcome-meaning';
 import { FORMATS } from '../../rules/outcome-table';
 import { Badge, Table } from '../../ui/layout';
 import { RANKS, type ListedOutcome } from './listed-outcome';
 
-export function OutcomeTable({ outcomes, scope }: { outcomes: ListedOutcome[]; scope?: Scope }) {
+type Props = { outcomes: ListedOutcome[]; scope?: Scope; analyses?: Analysed[] };
+
+export function OutcomeTable({ outcomes, scope, analyses }: Props) {
   const rows = outcomes.map(({ label, outcome }) => {
-    const { text, isConfirmed } = meaningOf(outcome, scope);
+    const { text, isConfirmed } = meaningOf(outcome, scope, analysesOf(label, analyses));
     return [
       <>
         {label}

@@ -141,7 +141,6 @@ export function RatingDialog({ table, row: latest, subgroup, onClose }: Props) {
             />
           )}
           <Note>
-            {' '}
             {certainty ? (
               <span>
                 <strong>{certainty[1]} certainty.</strong> {suggestion}

@@ -3,12 +3,14 @@ import { useProject } from '../../api/context';
 import { useCompletedStage, type FormOutcomes } from '../../components/outcome-list/form-outcomes';
 import { isSameList } from '../../components/outcome-list/listed-outcome';
 import { OutcomeTable } from '../../components/outcome-list/outcome-table';
-import { meaningOf, type Scope } from '../../rules/outcome-meaning';
+import { analysesOf, meaningOf, type Analysed, type Scope } from '../../rules/outcome-meaning';
 import { Button } from '../../ui/controls';
 import { useUnsent } from '../../ui/unsent';
 import { OutcomesEditor, type OutcomesDraft } from './outcomes-editor';
 
-export function OutcomesOfForm({ list, scope }: { list: FormOutcomes; scope: Scope }) {
+type Props = { list: FormOutcomes; scope: Scope; analyses: Analysed[] };
+
+export function OutcomesOfForm({ list, scope, analyses }: Props) {
   const { archived, link, hasRole } = useProject();
   const [draft, setDraft] = useUnsent<OutcomesDraft>(`outcomes ${list.form}`);
   const completed = useCompletedStage(list.form);
@@ -24,11 +26,11 @@ export function OutcomesOfForm({ list, scope }: { list: FormOutcomes; scope: Sco
   return (
     <>
       {outcomes.length > 0 ? (
-        <OutcomeTable outcomes={outcomes} scope={scope} />
+        <OutcomeTable outcomes={outcomes} scope={scope} analyses={analyses} />
       ) : (
         <p class="muted">No outcomes are listed.</p>
       )}
-      {outcomes.some(({ outcome }) => !meaningOf(outcome, scope).isConfirmed) && (
+      {outcomes.some(({ label, outcome }) => !meaningOf(outcome, scope, analysesOf(label, analyses)).isConfirmed) && (
         <p class="muted">Nobody has said yet which way an unconfirmed outcome is better. Its analyses ask for that.</p>
       )}
       {mayEdit && completed && (

@@ -37,7 +37,7 @@ export function ProtocolPage() {
                   protocol={protocol}
                 />
                 <CriteriaSection criteria={criteria} />
-                <OutcomesSection forms={outcomes} scope={protocol.statements} />
+                <OutcomesSection forms={outcomes} scope={protocol.statements} plan={plan} />
                 {plan && <AnalysesSection plan={plan} forms={outcomes} scope={protocol.statements} />}
                 {mayExport && <SearchesSection protocol={protocol} />}
                 {mayExport && <AmendmentsSection protocol={protocol} />}
