@@ -136,6 +136,25 @@ test('a rating of a subgroup by outcome survives the renaming of that outcome', 
   assert.deepEqual((await table()).rows[0]!.result, result);
 });
 
+test('renaming is no change since the last version, also in subgroups by outcome', async () => {
+  const stroke = { ...death, id: 's', label: 'Stroke' };
+  const both = trial(counts({ listed: 'a' }, 20, 30), counts({ listed: 's' }, 5, 20));
+  const made = await Meanings.of(daemon, [death, stroke], [both]);
+  await made.sortArms(['Drug'], ['Placebo']);
+  await made.analyse('Death', 'RR', { outcomes: ['Death', 'Stroke'], subgroupsWithin: 'outcome' });
+  const version = await made.post('versions', { name: 'First' });
+  const changes = async () => {
+    const { corrections, analyses }: Schemas['ReviewChanges'] = await made.get(`versions/${version.id}/changes`);
+    return [corrections, analyses[0]!.status];
+  };
+  await made.list([named(death, 'Mortality'), stroke]);
+  assert.deepEqual(await changes(), [[], 'unchanged']);
+  await made.list([named(death, 'Stroke'), named(stroke, 'Death')]);
+  assert.deepEqual(await changes(), [[], 'unchanged']);
+  await made.renameArms(0, { Placebo: 'Dummy' });
+  assert.deepEqual(await changes(), [[], 'unchanged']);
+});
+
 test('a result in a form that the analysis does not read is a finding, until its own form is analysed', async () => {
   const died = counts({ listed: 'a' }, 20, 30);
   const others = [{ arms: ['Other', 'Placebo'], tables: [died] }, trial(counts({ listed: 'b' }, 60, 40))];

@@ -211,6 +211,19 @@ static void compare_study(const struct evd_study_data *earlier, const struct evd
     }
 }
 
+static struct evd_study_data with_later_outcomes(const struct evd_review_pair *pair, evd_uuid form,
+                                                 const struct evd_study_data *earlier, struct evd_arena *scratch) {
+    struct evd_study_data study = *earlier;
+    study.results = EVD_NEW_ARRAY(scratch, struct evd_study_result, study.result_count);
+    for (size_t i = 0; i < study.result_count; i++) {
+        const struct evd_text name = earlier->results[i].outcome.name,
+                              later = evd_review_pair_outcome(pair, form, name, scratch);
+        study.results[i] = earlier->results[i];
+        if (!evd_text_equal(name, later)) study.results[i].outcome = evd_term_of(later, scratch);
+    }
+    return study;
+}
+
 void evd_corrections_find(const struct evd_review_pair *pair, struct evd_review_changes *changes,
                           struct evd_arena *arena, struct evd_arena *scratch) {
     struct evd_buffer out;
@@ -223,7 +236,8 @@ void evd_corrections_find(const struct evd_review_pair *pair, struct evd_review_
             if (later == NULL || study->reason != EVD_NOT_OMITTED || later->reason != EVD_NOT_OMITTED) continue;
             struct evd_arena_mark mark = evd_arena_mark(scratch);
             const size_t first_byte = out.size_bytes;
-            compare_study(study, later, form->id, &out, scratch);
+            const struct evd_study_data earlier = with_later_outcomes(pair, form->id, study, scratch);
+            compare_study(&earlier, later, form->id, &out, scratch);
             sort_corrections(&out, first_byte, scratch);
             evd_arena_rewind(scratch, mark);
         }

@@ -161,6 +161,13 @@ struct evd_analysis_plan *evd_form_pairing_carry(const struct evd_form_pairing *
     return plan;
 }
 
+struct evd_text evd_review_pair_outcome(const struct evd_review_pair *pair, evd_uuid form, struct evd_text name,
+                                        struct evd_arena *scratch) {
+    const struct evd_naming naming = {
+        .history = &pair->after.data->history, .form = form, .written_ms = pair->before_ms + 1, .read_ms = EVD_TODAY};
+    return name.size_bytes == 0 ? name : evd_outcome_name(naming, name, scratch);
+}
+
 void evd_review_data_widen(struct evd_review_data *data, const struct evd_analysis_plan *plan) {
     struct evd_arena *arena = data->outcomes.arena;
     assert(data->forms == NULL && arena != NULL);

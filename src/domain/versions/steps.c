@@ -39,6 +39,29 @@ static struct stop stop_of(const struct evd_analysis *analysis, struct evd_revie
     return stop;
 }
 
+/* A stop of the earlier time, whose subgroups by outcome take their later names so that they are found again. */
+static struct stop renamed(const struct run *run, const struct evd_analysis *earlier, struct stop stop) {
+    const struct evd_analysis_definition *definition = earlier->definition;
+    const struct evd_analysis_result *from = stop.result;
+    if (definition->subgroups_within.value != EVD_WITHIN_OUTCOME) return stop;
+    struct evd_analysis_result *to = evd_arena_copy(run->scratch, from, sizeof *from);
+    to->rows.items = EVD_NEW_ARRAY(run->scratch, struct evd_analysis_row, from->rows.count);
+    to->subgroups.items = EVD_NEW_ARRAY(run->scratch, struct evd_analysis_subgroup, from->subgroups.count);
+    for (size_t i = 0; i < from->rows.count; i++) {
+        struct evd_analysis_row *row = &to->rows.items[i];
+        *row = from->rows.items[i];
+        row->subgroup = evd_review_pair_outcome(run->pair, definition->form, row->subgroup, run->scratch);
+    }
+    for (size_t i = 0; i < from->subgroups.count; i++) {
+        struct evd_analysis_subgroup *subgroup = &to->subgroups.items[i];
+        *subgroup = from->subgroups.items[i];
+        subgroup->name = evd_review_pair_outcome(run->pair, definition->form, subgroup->name, run->scratch);
+    }
+    stop.result = to;
+    stop.totals = evd_pooled_totals_of(to, &stop.format, run->arena);
+    return stop;
+}
+
 typedef bool study_filter(const void *context, evd_uuid study);
 
 /* The data with only some of the form's studies. Their judgements of bias stay. */
@@ -174,8 +197,10 @@ static void add_data_steps(struct run *run, const struct evd_analysis *earlier) 
     const struct evd_analysis_plan *plan = evd_form_pairing_carry(pairing, pair, &carried, run->scratch);
     const struct evd_review_data *staying = filtered(pair->before.data, pairing->before, stays, pairing, run->scratch),
                                  *old = filtered(pair->after.data, pairing->after, is_old, pairing, run->scratch);
-    if (staying->forms->study_count < pairing->before->study_count)
-        pool_step(run, EVD_CHANGE_DROPPED, earlier, (struct evd_review_state){pair->before.plan, staying});
+    if (staying->forms->study_count < pairing->before->study_count) {
+        const struct evd_review_state rest = {pair->before.plan, staying};
+        add_step(run, EVD_CHANGE_DROPPED, renamed(run, earlier, stop_of(earlier, rest, run->arena, run->scratch)));
+    }
     pool_step(run, EVD_CHANGE_CORRECTED, &carried, (struct evd_review_state){plan, old});
     if (old->forms->study_count < pairing->after->study_count)
         pool_step(run, EVD_CHANGE_ADDED, &carried, (struct evd_review_state){plan, pair->after.data});
@@ -214,9 +239,11 @@ struct evd_analysis_change evd_analysis_change_of(const struct evd_review_pair *
         ret_formats->after = added.format;
         return run.change;
     }
-    const struct stop recomputed = run.last = stop_of(earlier, pair->before, arena, scratch);
+    const struct stop recomputed = run.last = renamed(&run, earlier, stop_of(earlier, pair->before, arena, scratch));
     if (published != NULL)
-        run.last = stop_at(published, evd_meta_format_of_view(published, recomputed.format.measure, scratch), arena);
+        run.last =
+            renamed(&run, earlier,
+                    stop_at(published, evd_meta_format_of_view(published, recomputed.format.measure, scratch), arena));
     run.change.before = run.last.totals;
     ret_formats->before = run.last.format;
     run.change.name = recomputed.name;

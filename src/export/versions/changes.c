@@ -186,12 +186,14 @@ static struct evd_outcome compare(struct comparison *comparison, struct evd_revi
     struct evd_outcome outcome = read_sides(comparison);
     if (outcome.code != EVD_OK) return outcome;
     read_fates(comparison);
-    const struct evd_change_inputs inputs = {
-        .pair = {.before = comparison->before.state, .after = comparison->after.state, .fates = comparison->fates},
-        .from = evd_version_view_read(call, comparison->before.version),
-        .to = evd_version_view_read(call, comparison->after.version),
-        .before = &comparison->before.summary,
-        .after = &comparison->after.summary};
+    const struct evd_change_inputs inputs = {.pair = {.before = comparison->before.state,
+                                                      .after = comparison->after.state,
+                                                      .fates = comparison->fates,
+                                                      .before_ms = evd_stamp_ms(comparison->before.stamp)},
+                                             .from = evd_version_view_read(call, comparison->before.version),
+                                             .to = evd_version_view_read(call, comparison->after.version),
+                                             .before = &comparison->before.summary,
+                                             .after = &comparison->after.summary};
     struct evd_review_changes *changes = EVD_NEW(arena, struct evd_review_changes);
     *changes = evd_review_changes_of(&inputs, arena, &call->parts.arenas[EVD_ARENA_OF_SCRATCH], &comparison->formats);
     if (comparison->has_reasons)

@@ -20,7 +20,12 @@ struct evd_record_fate {
 struct evd_review_pair {
     struct evd_review_state before, after;
     struct evd_uuid_map fates; /* of the earlier records; one that it lacks is neither merged nor linked */
+    int64_t before_ms;
 };
+
+/** The later name of the form's outcome that had this one at the earlier time. */
+struct evd_text evd_review_pair_outcome(const struct evd_review_pair *pair, evd_uuid form, struct evd_text name,
+                                        struct evd_arena *scratch);
 
 /* One form's studies. No two earlier ones have the same successor. */
 struct evd_form_pairing {
