@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { measureChange } from '../../web/src/pages/analyses/definition.js';
-import { MEASURES_OF } from '../../web/src/pages/protocol/planned-analysis.js';
+import { measuresOf } from '../../web/src/pages/protocol/planned-analysis.js';
 import { hasUnit, measureOf, modelOf } from '../../web/src/rules/analysis.js';
 import { EFFECT_MEASURES } from '../../web/src/rules/effect-measures.js';
 
@@ -26,8 +26,16 @@ test('flags select the model and its default', () => {
 });
 
 test('a planned outcome offers its usual measure first, and no variants', () => {
-  assert.deepEqual(MEASURES_OF.events, ['RR', 'OR', 'RD']);
-  assert.deepEqual(MEASURES_OF.estimate, ['HR', 'RR', 'OR', 'RD', 'IRR', 'MD', 'SMD']);
-  assert.deepEqual(MEASURES_OF.rate, ['IRR']);
-  assert.deepEqual(MEASURES_OF.incidence, ['rate']);
+  assert.deepEqual(measuresOf({ form: 'f', label: 'Pain', type: 'events' }), ['RR', 'OR', 'RD']);
+  assert.deepEqual(measuresOf({ form: 'f', label: 'Pain', type: 'estimate' }), [
+    'HR',
+    'RR',
+    'OR',
+    'RD',
+    'IRR',
+    'MD',
+    'SMD',
+  ]);
+  assert.deepEqual(measuresOf({ form: 'f', label: 'Pain', type: 'rate' }), ['IRR']);
+  assert.deepEqual(measuresOf({ form: 'f', label: 'Pain', type: 'incidence' }), ['rate']);
 });

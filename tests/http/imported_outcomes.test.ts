@@ -4,6 +4,7 @@ import { after, before, test } from 'node:test';
 import { strToU8, zipSync } from 'fflate';
 import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
+import { republish } from './support/publishing.js';
 import { estimatesOf, importFile, revManFile, type Plot } from './support/revman.js';
 import { verified } from './support/upgrade.js';
 
@@ -60,6 +61,16 @@ test('a new trial is a finding in an analysis whose outcome stayed apart, until 
   assert.deepEqual(estimatesOf(await results()), [0.4, 0.5, 0.8]);
   assert.deepEqual(findingsOf(await results()), ['otherOutcome']);
   assert.match(JSON.stringify(await get('/checks')), /Enter the result under “Mortality \(Analysis 2\.1\)” too/);
+
+  const { publishedVersionId } = await get(`/forms/${review.form}`);
+  const { questions }: Schemas['FormVersionView'] = await get(`/forms/${review.form}/versions/${publishedVersionId}`);
+  questions.find(({ measures }) => measures === 'listedOutcome')!.options![0]!.label = 'Death';
+  await republish(review, questions, { policy: { completed: 'keepCounted' } });
+  assert.deepEqual(findingsOf(await results()), ['otherOutcome'], 'a new name does not settle it');
+  assert.deepEqual(
+    (await results()).map(({ title }) => title.replace(/^[\d.]+ /, '')),
+    ['Death', 'Mortality', 'Death'],
+  );
 
   const { id, version, definition } = (await get('/analyses')).items[1];
   const exclusions = [{ studyId, reason: 'Not blinded' }];

@@ -53,6 +53,8 @@ test('a hazard ratio favours nobody until its event is stated, and then longer s
     });
   await rate();
   assert.doesNotMatch((await row()).statement!, /harm|benefi|improve|worse/);
+  assert.equal((await row()).request, 'State in the analysis which side is better.');
+  assert.match(JSON.stringify((await summaryOf(review)).tables[0]!.footnotes), /is for the event\. The absolute/);
 
   await made.list([{ ...survival, outcome: { ...survival.outcome, event: DEATH } }]);
   const answered = await pooled(review, id);
@@ -330,9 +332,13 @@ test('only a study of the comparison, whose reviewers were asked for the outcome
 
 test('the subgroups of an animal review are of animals', async () => {
   const made = await Meanings.of(daemon, [death], [trial(counts({ listed: 'a' }, 20, 30))]);
-  await made.post('protocol', { baseVersion: 1, statements: { subjects: 'animals' } });
   await made.sortArms(['Drug'], ['Placebo']);
-  const result = await pooled(made.review, await made.analyse('Death', 'RR', { subgroupsWithin: 'participants' }));
+  const analysisId = await made.analyse('Death', 'RR', { subgroupsWithin: 'participants' });
+  const rows = [{ id: 'r', outcome: 'Death', analysisId, subgroup: 'All participants' }];
+  await made.post('grade-tables', { definition: { interventionId: 'i0', comparatorId: 'i1', rows } });
+  await made.post('protocol', { baseVersion: 1, statements: { subjects: 'animals' } });
+  assert.equal((await summaryOf(made.review)).tables[0]!.rows[0]!.studyCount, 1);
+  const result = await pooled(made.review, analysisId);
   assert.equal(result.rows[0]!.subgroup, 'All animals');
   assert.doesNotMatch(result.forestSvg + result.methods, /participant/i);
 });

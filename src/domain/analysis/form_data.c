@@ -295,7 +295,8 @@ static void copy_results(const struct copying *copying, const struct evd_effect_
             typed[study->typed_outcome_count++] = copy_term(copying, outcome);
         }
         if (outcomes->arena == NULL || evd_uuid_map_get(outcomes, outcome.key) != NULL ||
-            (!study->is_imported && evd_uuid_map_get(outcomes, evd_namesake_key(outcome, copying->scratch)) != NULL))
+            (!study->is_imported &&
+             evd_uuid_map_get(outcomes, evd_namesake_key(naming.history, outcome, copying->scratch)) != NULL))
             found[study->result_count++] = found[i];
     }
     if (study->typed_outcome_count > 0)
@@ -364,7 +365,7 @@ void evd_review_data_restrict(struct evd_review_data *data, const struct evd_ana
         for (size_t at = 0; at < names.count; at++) {
             const struct evd_term name = evd_term_of(names.items[at], data->arena);
             evd_uuid_map_put(&data->outcomes, name.key, data);
-            evd_uuid_map_put(&data->outcomes, evd_namesake_key(name, data->arena), data);
+            evd_uuid_map_put(&data->outcomes, evd_namesake_key(&data->history, name, data->arena), data);
         }
     }
 }

@@ -26,15 +26,20 @@ static bool has_imported_study(const struct evd_form_data *form) {
     return study != NULL;
 }
 
-evd_uuid evd_namesake_key(struct evd_term name, struct evd_arena *scratch) {
+evd_uuid evd_namesake_key(const struct evd_outcome_history *history, struct evd_term name, struct evd_arena *scratch) {
+    name = evd_outcome_first_name(history, name);
     const struct evd_text stem = stem_of(name.name);
     const evd_uuid key = stem.size_bytes == name.name.size_bytes ? name.key : evd_term_of(stem, scratch).key;
     const struct evd_text part = evd_uuid_part(&key);
     return evd_uuid_derive("namesakes", &part, 1);
 }
 
-static bool are_namesakes(struct evd_text a, struct evd_text b) {
-    return evd_text_equal_ignoring_case(stem_of(a), stem_of(b));
+static bool are_namesakes(const struct evd_analysis_rules *rules, struct evd_term a, struct evd_text b) {
+    struct evd_arena_mark mark = evd_arena_mark(rules->arena);
+    const bool are_alike = evd_uuid_equal(evd_namesake_key(rules->history, a, rules->arena),
+                                          evd_namesake_key(rules->history, evd_term_of(b, rules->arena), rules->arena));
+    evd_arena_rewind(rules->arena, mark);
+    return are_alike;
 }
 
 struct evd_obstacle evd_namesake_obstacle(const struct evd_analysis_rules *rules, const struct evd_study_data *study) {
@@ -44,7 +49,7 @@ struct evd_obstacle evd_namesake_obstacle(const struct evd_analysis_rules *rules
         for (size_t i = 0; !each->is_blank && i < wanted.count; i++) {
             const struct evd_sorted_name sorted =
                 evd_sorted_name_find(&rules->names.outcomes, study->id, each->outcome);
-            if (sorted.is_ignored || !are_namesakes(sorted.term.name, wanted.items[i])) continue;
+            if (sorted.is_ignored || !are_namesakes(rules, sorted.term, wanted.items[i])) continue;
             if (!has_imported_study(rules->form)) return (struct evd_obstacle){0};
             return (struct evd_obstacle){
                 .reason = EVD_UNPOOLED_OTHER_OUTCOME,

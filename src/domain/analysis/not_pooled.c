@@ -65,7 +65,7 @@ static struct evd_result_verdict verdict_of(const struct evd_analysis_rules *rul
                                             const struct evd_study_result *result,
                                             const struct evd_candidate *candidate) {
     const struct evd_result_verdict other_arms =
-        verdict(EVD_FIT_OTHER_ARMS, "otherComparison", "No analysis has this comparison.");
+        verdict(EVD_FIT_OTHER_ARMS, "otherComparison", "No analysis of this outcome has this comparison.");
     if (!is_compared(rules, view->id, result)) return other_arms;
     const enum evd_time_status time = evd_analysis_time(rules, view->id, result->time).status;
     if (time == EVD_TIME_UNSORTED)
@@ -141,11 +141,10 @@ void evd_final_results_account(struct evd_final_results *finals, size_t at, cons
     const struct evd_analysis *analysis = pooling->view.analysis;
     const struct evd_form_data *form = evd_review_data_form(data, analysis->definition->form);
     if (form == NULL) return;
-    struct accounting accounting = {
-        .finals = finals,
-        .at = at,
-        .rules = evd_analysis_rules_of(analysis->definition, plan, form, data, scratch),
-        .analysis = analysis->id};
+    struct accounting accounting = {.finals = finals,
+                                    .at = at,
+                                    .rules = evd_analysis_rules_of(analysis->definition, plan, form, data, scratch),
+                                    .analysis = analysis->id};
     evd_uuid_map_init(&accounting.studies, scratch, form->study_count);
     evd_uuid_map_init(&accounting.verdicts, finals->arena, 4);
     for (struct evd_final_study *study = finals->studies; study != NULL; study = study->next)

@@ -12,7 +12,7 @@ struct evd_outcome_span {
     struct evd_outcome_span *namesake; /* the one before with this name */
     struct evd_outcome_span *next;     /* of this outcome */
     evd_uuid form;
-    struct evd_term name;
+    struct evd_term name, first_name;
     int64_t from_ms, until_ms;
     int64_t first_seq, last_seq; /* the versions that first had the outcome, and last had this name for it */
     bool is_released;
@@ -46,6 +46,7 @@ static void add_outcome(struct evd_outcome_history *history, const struct evd_fo
                                       .until_ms = EVD_TODAY,
                                       .first_seq = last == NULL ? version->seq : last->first_seq,
                                       .last_seq = version->seq};
+    span->first_name = last == NULL ? span->name : last->first_name;
     if (last != NULL) last->next = span;
     history->has_renames |= last != NULL;
     history->newest = span;
@@ -130,13 +131,32 @@ static bool ends_name(struct evd_text rest) {
            evd_text_starts_with(rest, EVD_TEXT(" at "));
 }
 
+/* Of the "1.2 " with which RevMan's titles begin, or 0. */
+static size_t number_size(struct evd_text title) {
+    size_t size = 0;
+    while (size < title.size_bytes &&
+           ((title.bytes[size] >= '0' && title.bytes[size] <= '9') || title.bytes[size] == '.'))
+        size++;
+    return size > 0 && size < title.size_bytes && title.bytes[size] == ' ' ? size + 1 : 0;
+}
+
 struct evd_text evd_outcome_title(struct evd_naming naming, struct evd_text title, struct evd_arena *arena) {
-    for (size_t size = title.size_bytes; naming.history->has_renames && size > 0; size--) {
-        const struct evd_text start = {title.bytes, size}, rest = {title.bytes + size, title.size_bytes - size};
-        if (!ends_name(rest) || holder_of(naming, evd_term_of(start, arena).key) == NULL) continue;
-        return evd_names_join(evd_outcome_name(naming, start, arena), "", rest, arena);
-    }
+    const size_t starts[] = {0, number_size(title)};
+    for (size_t i = 0; naming.history->has_renames && i < sizeof starts / sizeof *starts; i++)
+        for (size_t end = title.size_bytes; end > starts[i]; end--) {
+            const struct evd_text number = {title.bytes, starts[i]}, name = {title.bytes + starts[i], end - starts[i]},
+                                  rest = {title.bytes + end, title.size_bytes - end};
+            if (!ends_name(rest) || holder_of(naming, evd_term_of(name, arena).key) == NULL) continue;
+            return evd_names_join(evd_names_join(number, "", evd_outcome_name(naming, name, arena), arena), "", rest,
+                                  arena);
+        }
     return title;
+}
+
+struct evd_term evd_outcome_first_name(const struct evd_outcome_history *history, struct evd_term name) {
+    const struct evd_naming today = {.history = history, .written_ms = EVD_TODAY, .read_ms = EVD_TODAY};
+    const struct evd_outcome_span *span = history->has_renames ? holder_of(today, name.key) : NULL;
+    return span == NULL ? name : span->first_name;
 }
 
 int64_t evd_outcome_asked_since(const struct evd_outcome_history *history, evd_uuid form, struct evd_term name) {
@@ -171,8 +191,10 @@ static struct evd_texts all_renamed(renamer *rename_one, struct evd_naming namin
 static struct evd_analysis_definition *definition_renamed(const struct evd_analysis_definition *stored,
                                                           struct evd_naming naming, struct evd_arena *arena) {
     struct evd_analysis_definition *to = evd_arena_copy(arena, stored, sizeof *stored);
-    to->name = evd_text_cut(evd_outcome_title(naming, to->name, arena), EVD_LIMIT_NAME_BYTES);
     to->outcomes = all_renamed(evd_outcome_name, naming, to->outcomes, arena);
+    for (size_t i = 0; i < to->outcomes.count; i++)
+        if (!evd_text_equal(to->outcomes.items[i], stored->outcomes.items[i]))
+            to->name = evd_text_cut(evd_outcome_title(naming, stored->name, arena), EVD_LIMIT_NAME_BYTES);
     to->bias_results = all_renamed(evd_outcome_title, naming, to->bias_results, arena);
     COPY_LIST(arena, to->choices);
     for (size_t i = 0; i < to->choices.count; i++)

@@ -186,14 +186,13 @@ static int shown_direction(const struct run *run, int of_aligned) {
 static void take_direction(const struct run *run) {
     const struct evd_analysis_rules *rules = &run->rules;
     struct evd_pooling *pooling = run->pooling;
-    const int favoured = evd_analysis_favoured_side(rules), kind = pooling->scope.kind;
+    const int favoured = evd_analysis_favoured_side(rules);
     pooling->better = shown_direction(run, favoured);
     pooling->rated_better = shown_direction(run, favoured != 0 ? favoured : rules->better);
     pooling->view.better = evd_name_of(pooling->better);
     if (rules->event.name.size_bytes > 0) pooling->view.event = pooling->event = rules->event.name;
-    /* An exposure is not for or against anybody. */
-    pooling->view.is_unconfirmed =
-        favoured == 0 && run->rows.count > 0 && rules->measure->has_comparator && kind != EVD_REVIEW_OF_ASSOCIATION;
+    pooling->view.is_unconfirmed = favoured == 0 && run->rows.count > 0 && rules->measure->has_comparator &&
+                                   evd_review_words_of(pooling->scope).may_favour;
 }
 
 static void take_rows(const struct run *run) {

@@ -36,12 +36,21 @@ static struct evd_evidence_row row_at(const struct evd_pooling *pooling, const s
     return row;
 }
 
+/* The row may be from before the review said who was studied. */
+static bool is_subgroup_of(const struct evd_evidence *evidence, struct evd_text name, struct evd_arena *arena) {
+    const struct evd_text stored = evidence->row->subgroup;
+    return evd_text_equal(name, stored) ||
+           (evd_text_equal(stored, EVD_TEXT("All participants")) &&
+            evd_text_equal(name,
+                           evd_text_from(evd_review_sentence(evidence->pooling->scope, "All {subjects}", arena))));
+}
+
 /* Returns the problem, or NULL. */
 static const char *select_rows(struct evd_evidence *evidence, struct evd_arena *arena) {
     const struct evd_meta_result *meta = &evidence->pooling->meta;
     bool is_total = evidence->row->subgroup.size_bytes == 0;
     size_t subgroup = 0;
-    while (subgroup < meta->subgroup_count && !evd_text_equal(meta->subgroups[subgroup].name, evidence->row->subgroup))
+    while (subgroup < meta->subgroup_count && !is_subgroup_of(evidence, meta->subgroups[subgroup].name, arena))
         subgroup++;
     if (meta->row_count == 0) return "No study has a result in this analysis.";
     if (!is_total && subgroup == meta->subgroup_count) return "The analysis has no such subgroup.";

@@ -42,6 +42,9 @@ struct evd_text evd_outcome_name(struct evd_naming naming, struct evd_text name,
 /** The same for a text that may begin with an outcome, such as "Pain at 6 weeks". In the arena. */
 struct evd_text evd_outcome_title(struct evd_naming naming, struct evd_text title, struct evd_arena *arena);
 
+/** The name under which the outcome was first listed, or `name` if it is not listed. */
+struct evd_term evd_outcome_first_name(const struct evd_outcome_history *history, struct evd_term name);
+
 /** The first version of the form that asked for the outcome of this name. 0 if that is not known. */
 int64_t evd_outcome_asked_since(const struct evd_outcome_history *history, evd_uuid form, struct evd_term name);
 

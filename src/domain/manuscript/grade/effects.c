@@ -37,18 +37,16 @@ static void add_pooled(struct evd_grade_cells *cells, const struct evd_grade_for
     add_phrase(cells, EVD_GRADE_COLUMN_RELATIVE, "", pooled);
     if (measure->has_unit && !measure->has_comparator && evidence->pooling->unit.size_bytes > 0)
         evd_grade_line(cells, EVD_GRADE_COLUMN_RELATIVE, evd_meta_name(evidence->pooling->unit, "", arena));
-    const struct evd_text event =
-        evidence->pooling->event.size_bytes > 0 ? evidence->pooling->event : evidence->pooling->outcome;
+    const struct evd_text event = evidence->pooling->event;
+    const char *named = event.size_bytes == 0 ? "" : EVD_META_PRINT(arena, " (%s)", evd_meta_name(event, "", arena));
     if (evidence->is_event_free)
         evd_grade_footnote(
             cells, EVD_GRADE_COLUMN_RELATIVE,
-            EVD_META_PRINT(arena, "The pooled %s is for the event (%s). The absolute numbers count the %s without it.",
-                           measure->has_comparator ? "effect" : "estimate",
-                           evd_meta_name(event, "the analysed outcome", arena), format->words.review.subjects));
-    else if (evidence->pooling->event.size_bytes > 0 && measure->has_comparator && measure->kind != EVD_META_MEANS)
-        evd_grade_footnote(
-            cells, EVD_GRADE_COLUMN_RELATIVE,
-            EVD_META_PRINT(arena, "The numbers are for the event (%s).", evd_meta_name(event, "", arena)));
+            EVD_META_PRINT(arena, "The pooled %s is for the event%s. The absolute numbers count the %s without it.",
+                           measure->has_comparator ? "effect" : "estimate", named, format->words.review.subjects));
+    else if (event.size_bytes > 0 && measure->has_comparator && measure->kind != EVD_META_MEANS)
+        evd_grade_footnote(cells, EVD_GRADE_COLUMN_RELATIVE,
+                           EVD_META_PRINT(arena, "The numbers are for the event%s.", named));
     if (measure->kind == EVD_META_MEANS && better != 0)
         evd_grade_footnote(cells, EVD_GRADE_COLUMN_RELATIVE,
                            better == EVD_BENEFIT_LOWER ? "Lower is better." : "Higher is better.");

@@ -9,6 +9,7 @@ enum { MOST_THRESHOLD_BYTES = 600 };
 struct survey {
     size_t row_count, rated_count, confirmed_count;
     bool has_design[EVD_END_OF_grade_design];
+    bool has_high_single_group, has_low_single_group; /* to which randomisation does not apply */
     bool has_median_risk, has_stated_risk, has_overall_risk, has_replaced_median, has_converted_smd, has_size;
     const char *thresholds; /* "; 5 mm for pain; 30 per 1,000 for death" */
 };
@@ -50,7 +51,12 @@ static void add_row(struct survey *survey, const struct evd_grade_row *stored, c
     if (row->rating == NULL) return; /* an outdated one was made in the same way */
     survey->rated_count++;
     survey->has_size |= row->rating->judgement->size.value != 0;
-    survey->has_design[row->rating->judgement->design.value] = true;
+    const int design = row->rating->judgement->design.value;
+    if (measure == NULL || measure->has_comparator)
+        survey->has_design[design] = true;
+    else
+        *(design == EVD_GRADE_DESIGN_NON_RANDOMISED ? &survey->has_low_single_group : &survey->has_high_single_group) =
+            true;
     survey->confirmed_count += !evd_uuid_is_nil(row->rating->confirmer);
 }
 
@@ -107,6 +113,11 @@ void evd_grade_show_methods(struct evd_grade_summary *summary, const struct evd_
          survey.has_design[EVD_GRADE_DESIGN_ROBINS_I]
              ? "Evidence from other non-randomised studies started at low certainty."
              : "Evidence from non-randomised studies started at low certainty."},
+        {survey.has_high_single_group != survey.has_low_single_group,
+         survey.has_low_single_group ? "Evidence from single groups started at low certainty."
+                                     : "Evidence from single groups started at high certainty."},
+        {survey.has_high_single_group && survey.has_low_single_group,
+         "Evidence from single groups started at high certainty, or at low certainty where a footnote says so."},
         {may_raise,
          "Non-randomised evidence could be rated up for a large effect, a dose response or opposing confounding."},
         {rated_count > 0, confirmation(survey.confirmed_count, rated_count, arena)},

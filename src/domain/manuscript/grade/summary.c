@@ -117,10 +117,16 @@ struct evd_grade_result *evd_grade_result_of(struct evd_grade_sources sources, c
 
 /* Cells. */
 
+static bool is_of_one_group(const struct evd_grade_row_view *row) {
+    const struct evd_meta_measure_info *measure = evd_meta_measure_named(row->measure);
+    return measure != NULL && !measure->has_comparator;
+}
+
 static void show_size(const struct run *run, struct evd_grade_cells *cells, bool is_partial) {
     const struct evd_grade_row_view *row = cells->row;
     const char *studies = evd_count_studies((size_t)row->study_count, cells->arena);
-    if (row->state.value == EVD_GRADE_STATE_CURRENT) {
+    /* Randomisation says nothing about a study of one group. */
+    if (row->state.value == EVD_GRADE_STATE_CURRENT && !is_of_one_group(row)) {
         bool is_randomised = row->rating->judgement->design.value == EVD_GRADE_DESIGN_RANDOMISED;
         const char *one = is_randomised ? run->words.trial : "non-randomised study";
         const char *many = is_randomised ? EVD_META_PRINT(cells->arena, "%ss", one) : "non-randomised studies";
@@ -243,6 +249,9 @@ static struct evd_text conclude(struct evd_grade_cells *cells, const struct evd_
     struct evd_grade_row_view *row = cells->row;
     const int certainty = row->certainty.value, size = row->rating->judgement->size.value;
     if (evidence == NULL) return certainty == EVD_CERTAINTY_VERY_LOW ? uncertain_narrative : EVD_TEXT("");
+    if (certainty != EVD_CERTAINTY_VERY_LOW && evidence->pooling->view.is_unconfirmed)
+        row->request =
+            evd_names_join(row->request, " ", EVD_TEXT("State in the analysis which side is better."), cells->arena);
     if (certainty != EVD_CERTAINTY_VERY_LOW && evd_conclusion_of(evidence, size).kind == EVD_CONCLUSION_UNSIZED)
         row->request = evd_names_join(
             row->request, " ",
@@ -256,7 +265,9 @@ static void show_current_rating(struct evd_grade_cells *cells, const struct evd_
     struct evd_grade_row_view *row = cells->row;
     const struct evd_grade_judgement *judgement = row->rating->judgement;
     if (judgement->design.value == EVD_GRADE_DESIGN_NON_RANDOMISED)
-        evd_grade_footnote(cells, EVD_GRADE_COLUMN_CERTAINTY, "Non-randomised studies start at low certainty.");
+        evd_grade_footnote(cells, EVD_GRADE_COLUMN_CERTAINTY,
+                           is_of_one_group(row) ? "The evidence started at low certainty."
+                                                : "Non-randomised studies start at low certainty.");
     for (int domain = EVD_GRADE_RISK_OF_BIAS; domain < EVD_END_OF_grade_domain; domain++)
         for (size_t i = 0; i < judgement->steps.count; i++) {
             const struct evd_grade_step *step = &judgement->steps.items[i];
