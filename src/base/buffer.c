@@ -15,7 +15,7 @@ void evd_buffer_grow(struct evd_buffer *buffer, size_t size_bytes) {
     if (capacity_bytes < needed_bytes) capacity_bytes = needed_bytes;
     if (!evd_arena_extend(buffer->arena, buffer->bytes, buffer->capacity_bytes, capacity_bytes)) {
         uint8_t *bytes = evd_arena_alloc(buffer->arena, capacity_bytes);
-        memcpy(bytes, buffer->bytes, buffer->size_bytes);
+        if (buffer->size_bytes > 0) memcpy(bytes, buffer->bytes, buffer->size_bytes); /* it may have no storage yet */
         buffer->bytes = bytes;
     }
     buffer->capacity_bytes = capacity_bytes;

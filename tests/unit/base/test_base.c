@@ -186,6 +186,16 @@ END_TEST
 
 /* ---- buffer ---- */
 
+START_TEST(a_buffer_without_storage_gets_it_on_first_use) {
+    struct evd_arena arena;
+    evd_arena_init(&arena, EVD_MIB);
+    struct evd_buffer buffer = {.arena = &arena};
+    evd_buffer_add_text(&buffer, EVD_TEXT("first"));
+    ck_assert(evd_text_equal(evd_buffer_text(&buffer), EVD_TEXT("first")));
+    evd_arena_done(&arena);
+}
+END_TEST
+
 START_TEST(a_buffer_grows_and_keeps_what_was_added) {
     struct evd_arena arena;
     struct evd_buffer buffer;
@@ -331,7 +341,7 @@ EVD_TEST_MAIN("base: memory, randomness, crash points", memory_from_an_arena_is_
               an_arena_never_holds_more_than_its_cap,
               a_request_too_large_for_any_arena_escapes_and_the_arena_stays_usable,
               the_allocation_that_is_to_fail_fails_once, without_an_escape_exhaustion_aborts, a_copy_is_a_copy,
-              a_buffer_grows_and_keeps_what_was_added, a_print_longer_than_the_room_left_is_whole,
-              an_extension_no_memory_could_hold_escapes, a_random_number_is_below_its_bound,
-              crash_points_have_names_of_their_own,
+              a_buffer_without_storage_gets_it_on_first_use, a_buffer_grows_and_keeps_what_was_added,
+              a_print_longer_than_the_room_left_is_whole, an_extension_no_memory_could_hold_escapes,
+              a_random_number_is_below_its_bound, crash_points_have_names_of_their_own,
               a_process_crashes_at_the_wished_pass_of_the_wished_point_in_a_test_build_only)
