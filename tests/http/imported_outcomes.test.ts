@@ -2,10 +2,11 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { strToU8, zipSync } from 'fflate';
-import type { Schemas } from './support/caller.js';
+import { Caller, type Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { republish } from './support/publishing.js';
 import { estimatesOf, importFile, revManFile, type Plot } from './support/revman.js';
+import { body } from './support/screening.js';
 import { verified } from './support/upgrade.js';
 
 let daemon: Daemon;
@@ -208,3 +209,49 @@ for (const size of [355, 3000]) {
       await verified(review);
     });
 }
+
+test('an analysis that takes its direction from a shared outcome is not said to lack one', async () => {
+  const admin = new Caller(daemon, 'evidenced:create-project');
+  async function notes(second: Plot): Promise<string[]> {
+    const text = revManFile([ASPIRIN, second]).replace(/Favours Heparin(.*)Favours Placebo/, 'Fewer$1More');
+    const file = { text, headers: { 'Content-Type': 'application/octet-stream' } };
+    const { notTaken } = await body(admin.ask('POST', '/v1/project-imports/preview', file));
+    return notTaken.filter(({ reason }: { reason: string }) => reason.includes('Set the direction'));
+  }
+  assert.equal((await notes(HEPARIN)).length, 0);
+  assert.equal((await notes({ ...HEPARIN, name: 'Stroke' })).length, 1);
+});
+
+test('a case-control study in a sheet gives an odds ratio', async () => {
+  const sheet = `Study,Design,Outcome,Arm,Events,n
+Chan 1982,case-control,Lung cancer,Exposed,34,100
+Chan 1982,case-control,Lung cancer,Unexposed,50,123`;
+  const answers = { kind: 'association', control: 'Unexposed', direction: 'lower' };
+  const results = await (await importFile(daemon, sheet, answers)).results();
+  assert.equal(results[0]!.analysis.definition.measure, 'OR');
+  assert.deepEqual(
+    estimatesOf(results).map((estimate) => estimate!.toFixed(2)),
+    ['0.75'],
+  );
+});
+
+const COHORTS = `Study,Design,Outcome,OR,Lower,Upper,Adjusted for,Exposed events,Exposed total,Unexposed events,Unexposed total
+Aas 1981,cohort,Lung cancer,1.18,0.90,1.54,age,,,,
+Berg 1994,case-control,Lung cancer,1.26,1.04,1.54,,,,,
+Berg 1994,case-control,Lung cancer,1.29,1.04,1.60,"age, area",,,,
+Cole 1982,case-control,Lung cancer,,,,,34,100,50,123`;
+
+for (const [what, names] of [
+  ['named', { intervention: 'Exposed', comparator: 'Unexposed', 'column:2': 'design' }],
+  ['unnamed', {}],
+] as const)
+  test(`counts and ${what} estimates make one analysis, in which crude and adjusted rows are a choice`, async () => {
+    const { review, results } = await importFile(daemon, COHORTS, { direction: 'lower', ...names });
+    const all = await results();
+    assert.deepEqual(
+      all.map(({ intervention, comparator }) => [intervention, comparator]),
+      [['Exposed', 'Unexposed']],
+    );
+    assert.deepEqual(findingsOf(all), ['needsChoice']);
+    await verified(review);
+  });

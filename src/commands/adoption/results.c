@@ -139,11 +139,14 @@ static struct evd_review_file file_of(const struct evd_load *load) {
     }
 #undef ADD_CHOICE
     const struct evd_question *design = load->form == NULL ? NULL : question_measuring(load->form, EVD_MEASURE_DESIGN);
-    return (struct evd_review_file){.content = call->body,
-                                    .choices = (void *)choices.bytes,
-                                    .choice_count = choices.size_bytes / sizeof(struct evd_imported_choice),
-                                    .needs_design = design != NULL && design->required,
-                                    .needs_outcome_names = true};
+    return (struct evd_review_file){
+        .content = call->body,
+        .choices = (void *)choices.bytes,
+        .choice_count = choices.size_bytes / sizeof(struct evd_imported_choice),
+        .takes_observational_designs = design != NULL && evd_question_find_option(design, EVD_TEXT("cohort")) != NULL,
+        .takes_covariates = load->form != NULL && question_measuring(load->form, EVD_MEASURE_ADJUSTED_FOR) != NULL,
+        .needs_design = design != NULL && design->required,
+        .needs_outcome_names = true};
 }
 
 /* The distinct names in the column of reviewers. One empty name without such a column. */

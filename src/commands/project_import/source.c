@@ -47,11 +47,14 @@ static struct evd_outcome read_review(const struct evd_call *call, const struct 
                                       struct evd_arena *arena, struct evd_arena *scratch,
                                       struct evd_imported_review *ret_review) {
     struct evd_imported_choice *choices = EVD_NEW_ARRAY(arena, struct evd_imported_choice, source->answers.items.count);
+    const bool has_meanings = evd_call_level(call) >= EVD_LEVEL_MEANINGS;
     const struct evd_review_file file = {.content = call->body,
                                          .name = source->file_name,
                                          .choices = choices,
                                          .choice_count = source->answers.items.count,
-                                         .states_events = evd_call_level(call) >= EVD_LEVEL_MEANINGS};
+                                         .states_events = has_meanings,
+                                         .takes_observational_designs = has_meanings,
+                                         .takes_covariates = has_meanings};
     struct evd_table_refusal refusal;
     for (size_t i = 0; i < file.choice_count; i++)
         choices[i] = (struct evd_imported_choice){.id = source->answers.items.items[i].id,

@@ -216,6 +216,7 @@ static struct evd_text text_of(const struct entry *entry, const struct subject *
     if (result == NULL) return EVD_TEXT("");
     if (measure == EVD_MEASURE_TIME) return result->time;
     if (measure == EVD_MEASURE_SUBGROUP) return result->subgroup;
+    if (measure == EVD_MEASURE_ADJUSTED_FOR) return result->adjusted_for;
     return evd_measure_is_in(measure, NUMBERS) ? result->numbers[measure] : EVD_TEXT("");
 }
 
@@ -332,7 +333,7 @@ static void add_result(struct entry *entry, const struct evd_imported_result *re
         return;
     }
     const uint64_t wanted = NUMBERS | EVD_MEASURES(TIME) | EVD_MEASURES(SUBGROUP) | EVD_MEASURES(SCALE) |
-                            EVD_MEASURES(ESTIMATE_TYPE) | EVD_MEASURES(CI_LEVEL);
+                            EVD_MEASURES(ESTIMATE_TYPE) | EVD_MEASURES(CI_LEVEL) | EVD_MEASURES(ADJUSTED_FOR);
     for (enum evd_measure measure = EVD_MEASURE_ARM; measure < EVD_END_OF_measure; measure++) {
         const struct evd_text text = text_of(entry, &subject, measure);
         if (evd_measure_is_in(measure, wanted & ~subject.taken) && has_text(text))

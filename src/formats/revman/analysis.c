@@ -422,13 +422,24 @@ static struct evd_imported_outcome outcome_of(const struct conversion *conversio
         .estimate_type = format == EVD_REPORTED_AS_ESTIMATE ? conversion->measure : 0};
 }
 
+static void note_unclear_labels(const struct conversion *conversion) {
+    struct evd_revman_builder *builder = conversion->builder;
+    const struct evd_text *labels = conversion->given->graph_labels;
+    const struct evd_revman_direction_note note = {
+        .outcome = conversion->analysis.outcome,
+        .omission = EVD_REVMAN_COUNT(builder->omissions, struct evd_imported_omission)};
+    evd_revman_omit(builder, conversion->where,
+                    "The labels “" EVD_TEXT_FMT "” and “" EVD_TEXT_FMT
+                    "” do not say which arm is favoured. Set the direction in the analysis.",
+                    EVD_TEXT_ARG(labels[0]), EVD_TEXT_ARG(labels[1]));
+    if (EVD_REVMAN_COUNT(builder->omissions, struct evd_imported_omission) > note.omission)
+        evd_buffer_add(&builder->direction_notes, &note, sizeof note);
+}
+
 static void note_differences(const struct conversion *conversion, const struct evd_imported_outcome *outcome) {
     const struct evd_revman_analysis *given = conversion->given;
     if (outcome->better == 0 && given->graph_labels[0].size_bytes + given->graph_labels[1].size_bytes > 0)
-        evd_revman_omit(conversion->builder, conversion->where,
-                        "The labels “" EVD_TEXT_FMT "” and “" EVD_TEXT_FMT
-                        "” do not say which arm is favoured. Set the direction in the analysis.",
-                        EVD_TEXT_ARG(given->graph_labels[0]), EVD_TEXT_ARG(given->graph_labels[1]));
+        note_unclear_labels(conversion);
     if (given->has_plot_settings || begins(given->order, "USER") || contains(given->order, "bias"))
         evd_revman_omit(
             conversion->builder, EVD_TEXT("Settings of plots"),

@@ -19,7 +19,8 @@ void evd_revman_builder_init(struct evd_revman_builder *builder, struct evd_sour
                                            .outcomes = evd_revman_list(source->arena),
                                            .bias_domains = evd_revman_list(source->arena),
                                            .analyses = evd_revman_list(source->arena),
-                                           .omissions = evd_revman_list(source->arena)};
+                                           .omissions = evd_revman_list(source->arena),
+                                           .direction_notes = evd_revman_list(source->arena)};
     evd_uuid_map_init(&builder->named, source->arena, EXPECTED_NAMES);
 }
 

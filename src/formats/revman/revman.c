@@ -31,6 +31,18 @@ static struct evd_text declared_encoding(struct evd_text content) {
     return begins(name, "UTF") || (equals(name, "ISO-8859-1") && has_windows_marks) ? EVD_TEXT("") : name;
 }
 
+/* An analysis may have taken its direction from another one of its outcome. */
+static void remove_settled_notes(const struct evd_revman_builder *builder, struct evd_imported_review *review) {
+    const struct evd_revman_direction_note *notes =
+        EVD_REVMAN_ITEMS(builder->direction_notes, struct evd_revman_direction_note);
+    for (size_t i = EVD_REVMAN_COUNT(builder->direction_notes, struct evd_revman_direction_note); i-- > 0;) {
+        if (review->outcomes[notes[i].outcome].better == 0) continue;
+        struct evd_imported_omission *settled = &review->omissions[notes[i].omission];
+        review->omission_count--;
+        memmove(settled, settled + 1, (review->omission_count - notes[i].omission) * sizeof *settled);
+    }
+}
+
 bool evd_revman_read(const struct evd_review_file *file, struct evd_arena *arena,
                      struct evd_imported_review *ret_review, struct evd_table_refusal *ret_refusal) {
     if (file->content.size_bytes > EVD_IMPORTED_FILE_BYTES) {
@@ -54,6 +66,7 @@ bool evd_revman_read(const struct evd_review_file *file, struct evd_arena *arena
     }
     *ret_review = evd_revman_builder_finish(&builder);
     evd_imported_outcomes_share(ret_review, arena);
+    remove_settled_notes(&builder, ret_review);
     for (size_t i = 0; file->states_events && i < ret_review->outcome_count; i++)
         ret_review->outcomes[i].event = evd_revman_event(&ret_review->outcomes[i]);
     return true;

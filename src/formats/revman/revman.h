@@ -30,12 +30,17 @@ struct evd_revman_study {
     size_t index, pair_count;
 };
 
+/* An omission that asks for an outcome's direction. */
+struct evd_revman_direction_note {
+    size_t outcome, omission;
+};
+
 struct evd_revman_builder {
     struct evd_source *source;
     struct evd_arena *arena;
     struct evd_imported_review review; /* without its lists, which grow here */
     struct evd_buffer studies;         /* of pointers */
-    struct evd_buffer characteristics, outcomes, bias_domains, analyses, omissions;
+    struct evd_buffer characteristics, outcomes, bias_domains, analyses, omissions, direction_notes;
     struct evd_uuid_map named; /* see evd_revman_key */
     size_t reference_count, row_count, answer_count, analysis_count;
 };

@@ -51,13 +51,23 @@ static size_t arm_of(struct evd_sheet_reader *reader, size_t study_at, struct ev
     return *at;
 }
 
-/* Where the study's result of this outcome, time, subgroup and arm is. */
+/* Where the study's result of this outcome, time, subgroup, arm and covariates is. */
 static size_t *position_of(struct evd_sheet_reader *reader, size_t study, const struct evd_sheet_result *result,
                            size_t repeat) {
     char kind[sizeof "result 18446744073709551615 18446744073709551615"];
     (void)snprintf(kind, sizeof kind, "result %zu %zu", result->result.outcome, repeat);
-    const struct evd_text names[] = {reader->review.studies[study].label, result->result.time, result->result.subgroup,
-                                     result->arm, result->comparator};
+    struct evd_text covariates = result->result.adjusted_for;
+    /* A person's answer about repeated rows holds for those that differ in their covariates too. */
+    if (covariates.size_bytes > 0 &&
+        (!reader->file->takes_covariates ||
+         evd_sheet_choice(reader, evd_sheet_question_id(reader, "repeats", result->result.sheet)).size_bytes > 0))
+        covariates = EVD_TEXT("");
+    const struct evd_text names[] = {reader->review.studies[study].label,
+                                     result->result.time,
+                                     result->result.subgroup,
+                                     result->arm,
+                                     result->comparator,
+                                     covariates};
     return evd_sheet_position(reader, kind, names, sizeof names / sizeof *names);
 }
 

@@ -419,10 +419,42 @@ static void list_unused_value(struct evd_sheet_reader *reader, const struct evd_
     evd_sheet_omit(reader, sheet, NULL, reason.bytes);
 }
 
+static bool has_estimates(const struct evd_result_sheet *sheet) {
+    for (size_t at = 0; at < sheet->block_count; at++)
+        if (sheet->blocks[at].columns[0][EVD_HOLDS_ESTIMATE] != NULL) return true;
+    return false;
+}
+
+/* Empty unless all of the group's values have the same one. */
+static struct evd_text name_in_headings(const struct evd_result_sheet *sheet, size_t group) {
+    struct evd_text name = EVD_TEXT("");
+    EACH_COLUMN(column, sheet) {
+        if (column->group != group || !is_arm_value(column->role)) continue;
+        const struct evd_text own = column->heading.side_names[sheet->groups[group].side];
+        if (own.size_bytes == 0 || (name.size_bytes > 0 && !evd_text_equal(own, name))) return EVD_TEXT("");
+        name = own;
+    }
+    return name;
+}
+
+/* Arms known only by their side take a word such as Placebo, or the names that a person gave the estimates' arms. */
+static void name_sides(const struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
+    for (size_t at = 1; at <= sheet->group_count; at++) {
+        struct evd_sheet_group *group = &sheet->groups[at];
+        if (group->side == EVD_SIDE_NONE || !is_listed(group->name, "Intervention|Control")) continue;
+        const struct evd_text id = evd_text_from(group->side == EVD_SIDE_CONTROL ? "comparator" : "intervention");
+        struct evd_text name = evd_sheet_name(reader, evd_sheet_choice(reader, id));
+        if (name.size_bytes == 0 || begins(name, "Unnamed ") || !has_estimates(sheet))
+            name = name_in_headings(sheet, at);
+        if (name.size_bytes > 0) group->name = name;
+    }
+}
+
 void evd_sheet_group_columns(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
     find_groups(reader, sheet);
     evd_sheet_apply_choices(reader, sheet);
     find_blocks(reader, sheet);
+    name_sides(reader, sheet);
     EACH_COLUMN(column, sheet)
     if (column->is_chosen && column->group == 0 && sheet->by_role[column->role] == NULL)
         sheet->by_role[column->role] = column;
@@ -430,6 +462,7 @@ void evd_sheet_group_columns(struct evd_sheet_reader *reader, struct evd_result_
         bool is_single = column->role > EVD_HOLDS_IGNORE && column->role < EVD_HOLDS_BIAS_DOMAIN;
         bool is_spare = is_single ? sheet->by_role[column->role] != NULL && sheet->by_role[column->role] != column
                                   : column->role >= EVD_HOLDS_ARM && !is_in_block(sheet, column);
+        is_spare |= column->role == EVD_HOLDS_ADJUSTED_FOR && !has_estimates(sheet);
         if (is_spare && !column->is_chosen) {
             list_unused_value(reader, sheet, column);
             bool is_copy = equals(column->name, "resultArm");

@@ -23,7 +23,7 @@ static size_t count_cells(const struct evd_sheet_reader *reader, const struct ev
     }
 
 CELL_TEST(is_judgement, evd_sheet_judgement(text).size_bytes > 0)
-CELL_TEST(is_design, evd_sheet_design(text).size_bytes > 0)
+CELL_TEST(is_design, evd_sheet_is_trial_design(text))
 CELL_TEST(is_boolean, is_listed(text, "yes|no|y|n|true|false|1|0"))
 CELL_TEST(is_direction, is_listed(text, "lower|higher|lower is better|higher is better"))
 CELL_TEST(is_score, is_listed(text, "final|change|final score|change from baseline"))
@@ -102,6 +102,11 @@ static enum evd_column_role named_role(const struct evd_sheet_reader *reader, co
     if (role == EVD_HOLDS_MEASURE)
         return 2 * count_cells(reader, sheet, column, is_measure) > column->filled ? role : 0;
     if (role == EVD_HOLDS_YEAR) return 2 * count_cells(reader, sheet, column, has_year) > column->filled ? role : 0;
+    if (role == EVD_HOLDS_ADJUSTED_FOR)
+        return reader->file->takes_covariates && column->shape == EVD_SHAPE_TEXT &&
+                       count_cells(reader, sheet, column, is_boolean) < column->filled
+                   ? role
+                   : 0;
     if (role == EVD_HOLDS_IGNORE && equals(column->name, "resultArm")) return EVD_HOLDS_ARM;
     cell_test *test = role == EVD_HOLDS_IGNORE ? is_format : tests[role];
     return test == NULL || count_cells(reader, sheet, column, test) >= column->filled ? role : 0;

@@ -57,6 +57,9 @@ static const struct term terms[] = {
     {"measure|effectmeasure|estimatetype|typeofestimate|effecttype|estype|sm|metric", .role = EVD_HOLDS_MEASURE,
      .flags = ALONE},
     {"cilevel|confidencelevel", .role = EVD_HOLDS_CI_LEVEL, .flags = ALONE},
+    {"adjustedfor|adjfor|adjustment|adjustments|adjustedvariables|variablesadjustedfor|covariates|confounders|"
+     "controlledfor",
+     .role = EVD_HOLDS_ADJUSTED_FOR, .flags = ALONE},
     {"iscontrol|isthisthecontrolarm", .role = EVD_HOLDS_IS_CONTROL, .flags = ALONE},
     {"format|reportedas|resultarm", .role = EVD_HOLDS_IGNORE, .flags = ALONE},
 
@@ -242,6 +245,23 @@ static void apply(struct evd_heading *heading, const struct term *term, struct e
     heading->describes_sample |= (term->flags & SAMPLE) != 0;
 }
 
+static void take_side_name(struct evd_heading *heading, struct evd_text first_word, struct evd_text last_word) {
+    static const struct {
+        const char *words, *name;
+        enum evd_side side;
+    } names[] = {{"exposed", "Exposed", T},
+                 {"drug", "Drug", T},
+                 {"active", "Active", T},
+                 {"unexposed", "Unexposed", C},
+                 {"nonexposed|non-exposed|non exposed|non_exposed", "Non-exposed", C},
+                 {"placebo|plac|pbo", "Placebo", C},
+                 {"sham", "Sham", C}};
+    const struct evd_text phrase = {first_word.bytes,
+                                    (size_t)(last_word.bytes - first_word.bytes) + last_word.size_bytes};
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+        if (is_listed(phrase, names[i].words)) heading->side_names[names[i].side] = evd_text_from(names[i].name);
+}
+
 static bool is_about_bias(const struct words *words) {
     static const char *const stems[] = {"domain",   "bias",    "rob",     "random",    "sequence",
                                         "alloc",    "conceal", "blind",   "attrit",    "incompl",
@@ -323,6 +343,7 @@ struct evd_heading evd_heading_read(struct evd_text text, struct evd_heading_con
             word.bytes - rest_end <= 1 && !evd_name_is_placebo(word))
             heading.side_after_rest = word;
         if (term != NULL) apply(&heading, term, word);
+        if (term != NULL && term->flags & ARM) take_side_name(&heading, word, words.items[at - 1]);
         if (term != NULL && !(rest_end != NULL && links_phrase(&words, from, term))) continue;
         if (is_listed(word, "80|90|99") && (contains(text, "%") || contains(text, "ci"))) {
             heading.level = word;

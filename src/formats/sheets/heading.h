@@ -17,8 +17,9 @@ struct evd_heading {
     struct evd_text digit;           /* as in `mean1` */
     struct evd_text rest;            /* its other words */
     struct evd_text side_after_rest; /* the word for its side, if that may end a name, as in "Tight control" */
-    struct evd_text event;           /* a word that names both the number and the outcome, as "Deaths" does */
-    struct evd_text level;           /* of an interval, unless it is 95 */
+    struct evd_text side_names[EVD_SIDE_CONTROL + 1]; /* by side, a word that also names the arm, as Placebo does */
+    struct evd_text event; /* a word that names both the number and the outcome, as "Deaths" does */
+    struct evd_text level; /* of an interval, unless it is 95 */
     enum evd_effect_measure measure;
     enum evd_score_type score;
     bool is_log;

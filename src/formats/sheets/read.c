@@ -176,25 +176,6 @@ static void ask_for_directions(struct evd_sheet_reader *reader) {
     }
 }
 
-static void ask_for_design(struct evd_sheet_reader *reader) {
-    static struct evd_imported_option options[] = {
-        {EVD_TEXT_INIT("parallel"), EVD_TEXT_INIT("Parallel groups")},
-        {EVD_TEXT_INIT("cluster"), EVD_TEXT_INIT("Cluster")},
-        {EVD_TEXT_INIT("crossover"), EVD_TEXT_INIT("Crossover")},
-        {EVD_TEXT_INIT("other"), EVD_TEXT_INIT("Other")},
-        {EVD_TEXT_INIT("none"), EVD_TEXT_INIT("They differ: leave it to the reviewer")}};
-    const struct evd_imported_question question = {.id = EVD_TEXT("design"),
-                                                   .topic = EVD_IMPORTED_ASKS_OTHER,
-                                                   .text = EVD_TEXT("Which design do the studies have?"),
-                                                   .options = options,
-                                                   .option_count = sizeof options / sizeof *options};
-    for (size_t at = 0; at < reader->review.study_count; at++) {
-        struct evd_imported_study *study = &reader->review.studies[at];
-        if (study->design.size_bytes == 0 && study->result_count > 0)
-            study->design = evd_sheet_design(evd_sheet_ask(reader, question));
-    }
-}
-
 /* A bad cell is a question and no refusal, because its cause may be a misread column, which a person can correct. */
 static void report_losses(struct evd_sheet_reader *reader) {
     static struct evd_imported_option options[] = {
@@ -237,7 +218,7 @@ static void read_file(struct evd_sheet_reader *reader) {
     evd_sheet_finish_studies(reader);
     evd_sheet_finish_arms(reader);
     ask_for_directions(reader);
-    if (reader->file->needs_design) ask_for_design(reader);
+    if (reader->file->needs_design) evd_sheet_ask_for_design(reader);
     report_losses(reader);
 }
 

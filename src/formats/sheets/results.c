@@ -180,17 +180,32 @@ static void take_level(const struct evd_sheet_column *const *columns, struct evd
     if (!has_interval || equals(outcome->ci_level, "95")) outcome->ci_level = EVD_TEXT("");
 }
 
-/* A person may name the arms of estimates that come without any. Empty until then. */
-static struct evd_text ask_for_arm(struct evd_sheet_reader *reader, bool is_control) {
-    const struct evd_text unnamed = evd_text_from(is_control ? "Unnamed control" : "Unnamed treatment");
+/* Empty unless the sheet has the numbers of two arms side by side, of which one is the control. */
+static struct evd_text arm_in_headings(const struct evd_result_sheet *sheet, bool is_control) {
+    size_t found[2] = {0, 0}; /* by whether it is the control */
+    for (size_t i = 0; i < sheet->column_count; i++) {
+        const size_t group = sheet->columns[i].group;
+        if (group == 0 || !evd_holds_value(sheet->columns[i].role)) continue;
+        size_t *slot = &found[sheet->groups[group].side == EVD_SIDE_CONTROL];
+        if (*slot != 0 && *slot != group) return EVD_TEXT("");
+        *slot = group;
+    }
+    return found[0] == 0 || found[1] == 0 ? EVD_TEXT("") : sheet->groups[found[is_control]].name;
+}
+
+/* Estimates that come without arms compare those in the headings, unless a person names others. Empty if neither. */
+static struct evd_text ask_for_arm(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
+                                   bool is_control) {
+    const struct evd_text unnamed = evd_text_from(is_control ? "Unnamed control" : "Unnamed treatment"),
+                          in_headings = arm_in_headings(sheet, is_control);
     const struct evd_imported_question question = {
         .id = evd_text_from(is_control ? "comparator" : "intervention"),
         .topic = EVD_IMPORTED_ASKS_OTHER,
         .text = evd_text_from(is_control ? "What do the estimates compare it with?"
                                          : "Which intervention are the estimates of?"),
-        .answer = unnamed};
+        .answer = reader->sheet_count == 1 && in_headings.size_bytes > 0 ? in_headings : unnamed};
     const struct evd_text answer = evd_sheet_ask(reader, question);
-    return evd_text_equal(answer, unnamed) ? EVD_TEXT("") : answer;
+    return evd_text_equal(answer, unnamed) ? in_headings : answer;
 }
 
 /* The first of two named arms is the treatment, unless the headings say otherwise. */
@@ -206,8 +221,8 @@ static void name_estimate_arms(struct evd_sheet_reader *reader, const struct evd
     }
     if (count < 2) {
         is_reversed = false;
-        names[0] = ask_for_arm(reader, false);
-        names[1] = ask_for_arm(reader, true);
+        names[0] = ask_for_arm(reader, place->sheet, false);
+        names[1] = ask_for_arm(reader, place->sheet, true);
         if (names[0].size_bytes > 0 && names[1].size_bytes == 0) names[1] = EVD_TEXT("Control");
         if (names[1].size_bytes > 0 && names[0].size_bytes == 0) names[0] = EVD_TEXT("Intervention");
     }
@@ -216,6 +231,15 @@ static void name_estimate_arms(struct evd_sheet_reader *reader, const struct evd
     result->arm = names[is_reversed];
     result->comparator = names[!is_reversed];
     result->side = EVD_SIDE_TREATMENT;
+}
+
+/* Empty for a crude estimate. */
+static struct evd_text covariates_of(const struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                                     const struct evd_sheet_block *block) {
+    static const char crude[] = "none|no|nothing|crude|unadjusted|not adjusted|no adjustment|univariable|univariate";
+    const struct evd_text text = evd_sheet_name(reader, cell_of(place, EVD_HOLDS_ADJUSTED_FOR));
+    const bool is_crude_column = contains(block->outcome, "crude") || contains(block->outcome, "unadjusted");
+    return is_crude_column || is_listed(text, crude) ? EVD_TEXT("") : text;
 }
 
 static bool has_value(const struct evd_sheet_place *place, const struct evd_sheet_column *const *columns) {
@@ -242,6 +266,10 @@ size_t evd_sheet_read_block(struct evd_sheet_reader *reader, const struct evd_sh
     }
     /* An estimate beside the arms' numbers was computed from them. */
     const struct evd_sheet_column *const *columns = block->columns[0];
+    const struct evd_text covariates = covariates_of(reader, place, block);
+    if (count > 1 && covariates.size_bytes > 0 && has_value(place, columns))
+        evd_sheet_omit(reader, place->sheet, place->row,
+                       "The arms’ numbers are used. To import the adjusted estimate too, give it a row of its own.");
     if (count > 1 || !has_value(place, columns) ||
         !evd_sheet_read_numbers(reader, place, columns, common.outcome.name, &numbers))
         return count;
@@ -254,6 +282,7 @@ size_t evd_sheet_read_block(struct evd_sheet_reader *reader, const struct evd_sh
         *result = common;
         if (!evd_sheet_read_estimate(reader, place, columns, &numbers, result)) return 0;
         if (result->outcome.format == EVD_REPORTED_AS_ESTIMATE) name_estimate_arms(reader, place, block, result);
+        result->result.adjusted_for = covariates;
     }
     take_level(columns, &result->outcome);
     return 1;

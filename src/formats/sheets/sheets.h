@@ -80,7 +80,7 @@ struct evd_sheet_reader {
     enum evd_decimal_mark mark;
     size_t result_count, judgement_count, unlisted_omissions;
     struct evd_text renamed_from, renamed_to; /* the latest sheet's outcome, before and after a person named it */
-    size_t bad_cells;
+    size_t bad_cells, design_doubts;
     struct evd_text first_bad_cell;
     struct evd_sheet_study *studies; /* parallel to the review's */
 };
@@ -260,8 +260,20 @@ struct evd_text evd_sheet_judgement(struct evd_text text);
 /** Is it a sign that tables use for a judgement, such as + or ? */
 bool evd_sheet_is_sign(struct evd_text text);
 
-/** `parallel`, `cluster`, `crossover` or `other`; empty if the text is none of them. */
-struct evd_text evd_sheet_design(struct evd_text text);
+/* designs.c */
+
+/** Is the text just the name of a trial's design, or `other`? A column with further words stays a question too. */
+bool evd_sheet_is_trial_design(struct evd_text text);
+
+/** Read a cell of the column of designs. One that mentions no design is rejected. */
+void evd_sheet_take_design(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                           const struct evd_sheet_column *column, struct evd_imported_study *study);
+
+/** Take a design that changes how the study is pooled from a description in the team's own words. */
+void evd_sheet_notice_design(struct evd_sheet_reader *reader, struct evd_text text, struct evd_imported_study *study);
+
+/** After all rows: ask for the design of the studies that have none. */
+void evd_sheet_ask_for_design(struct evd_sheet_reader *reader);
 
 /* arms.c */
 

@@ -64,16 +64,6 @@ static struct evd_text ask_about_sign(struct evd_sheet_reader *reader, struct ev
     return evd_sheet_judgement(evd_sheet_ask(reader, question));
 }
 
-struct evd_text evd_sheet_design(struct evd_text text) {
-    if (is_listed(text, "parallel|parallel group|parallel groups|parallel-group|parallel RCT"))
-        return EVD_TEXT("parallel");
-    if (is_listed(text, "cluster|cluster RCT|cluster-RCT|cluster randomised|cluster randomized|cluster-randomised|"
-                        "cluster-randomized"))
-        return EVD_TEXT("cluster");
-    if (is_listed(text, "crossover|cross-over|cross over|crossover RCT|cross-over RCT")) return EVD_TEXT("crossover");
-    return equals(text, "other") ? EVD_TEXT("other") : EVD_TEXT("");
-}
-
 static struct evd_text cell_of(const struct evd_sheet_place *place, enum evd_column_role role, size_t max_bytes) {
     const struct evd_text text = evd_sheet_text(place->row, place->sheet->by_role[role]);
     return evd_sheet_cell_is_missing(text) ? EVD_TEXT("") : evd_text_cut(text, max_bytes);
@@ -203,28 +193,13 @@ static void take_judgement(struct evd_sheet_reader *reader, const struct evd_she
     }
 }
 
-static void take_design(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
-                        const struct evd_sheet_column *column, struct evd_imported_study *study) {
-    const struct evd_text text = evd_sheet_text(place->row, column);
-    bool is_design = column->role == EVD_HOLDS_DESIGN;
-    const struct evd_text value = is_design ? evd_sheet_design(text) : evd_sheet_plain_number(reader, text);
+static void take_cluster_number(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                                const struct evd_sheet_column *column, struct evd_imported_study *study) {
+    const struct evd_text text = evd_sheet_text(place->row, column), value = evd_sheet_plain_number(reader, text);
     if (value.size_bytes == 0)
-        evd_sheet_reject(reader, place, column,
-                         is_design ? "is none of parallel, cluster, crossover and other"
-                                   : evd_sheet_number_problem(reader, text));
+        evd_sheet_reject(reader, place, column, evd_sheet_number_problem(reader, text));
     else
-        *(is_design ? &study->design : column->role == EVD_HOLDS_ICC ? &study->icc : &study->cluster_size) = value;
-}
-
-/* A column of designs in the team's own words stays a question, but these two designs change how a trial is pooled. */
-static void notice_design(struct evd_text text, struct evd_imported_study *study) {
-    const bool is_denied =
-        contains(text, "non-cluster") || contains(text, "non cluster") || begins(text, "no ") || contains(text, "not ");
-    if (is_denied || study->design.size_bytes > 0) return;
-    if (contains(text, "crossover") || contains(text, "cross-over") || contains(text, "cross over"))
-        study->design = EVD_TEXT("crossover");
-    else if (contains(text, "cluster") || equals(text, "cRCT"))
-        study->design = EVD_TEXT("cluster");
+        *(column->role == EVD_HOLDS_ICC ? &study->icc : &study->cluster_size) = value;
 }
 
 void evd_sheet_describe_study(struct evd_sheet_reader *reader, const struct evd_sheet_place *place, size_t at) {
@@ -237,10 +212,11 @@ void evd_sheet_describe_study(struct evd_sheet_reader *reader, const struct evd_
             take_judgement(reader, place, column, study);
         if (evd_sheet_cell_is_missing(place->row->cells[i].text)) continue;
         if (role == EVD_HOLDS_CHARACTERISTIC) take_value(reader, place, column, study);
-        if (role >= EVD_HOLDS_DESIGN && role <= EVD_HOLDS_ICC) take_design(reader, place, column, study);
+        if (role == EVD_HOLDS_DESIGN) evd_sheet_take_design(reader, place, column, study);
+        if (role == EVD_HOLDS_CLUSTER_SIZE || role == EVD_HOLDS_ICC) take_cluster_number(reader, place, column, study);
         if (role == EVD_HOLDS_CHARACTERISTIC && !column->is_chosen &&
             (contains(column->name, "design") || equals(column->name, "study type")))
-            notice_design(place->row->cells[i].text, study);
+            evd_sheet_notice_design(reader, place->row->cells[i].text, study);
     }
     const bool has_clusters = evd_sheet_double(study->icc) > 0 || evd_sheet_double(study->cluster_size) > 1;
     if (has_clusters && is_listed(study->design, "|parallel")) study->design = EVD_TEXT("cluster");

@@ -67,8 +67,9 @@ struct evd_imported_result {
     size_t comparator; /* an estimate's; otherwise EVD_IMPORTED_NONE */
     /* By enum evd_measure. A ratio and its limits are as people read them; its SE is that of the logarithm. */
     struct evd_text numbers[EVD_IMPORTED_NUMBERS];
-    struct evd_text note;  /* the file's footnote */
-    struct evd_text sheet; /* where it was read, for messages */
+    struct evd_text adjusted_for; /* an estimate's covariates */
+    struct evd_text note;         /* the file's footnote */
+    struct evd_text sheet;        /* where it was read, for messages */
     int64_t row;
 };
 
@@ -94,7 +95,7 @@ struct evd_imported_study {
     size_t reference_count;
     struct evd_imported_value *values;
     size_t value_count;
-    struct evd_text design; /* parallel, cluster, crossover or other */
+    struct evd_text design; /* parallel, cluster, crossover, cohort, caseControl, crossSectional or other */
     struct evd_text cluster_size, icc;
     struct evd_imported_arm *arms;
     size_t arm_count;

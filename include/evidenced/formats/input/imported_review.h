@@ -15,7 +15,9 @@ struct evd_review_file {
     struct evd_text name; /* may be empty */
     const struct evd_imported_choice *choices;
     size_t choice_count;
-    bool states_events; /* the project can store whether an outcome's event is wanted */
+    bool states_events;               /* the project can store whether an outcome's event is wanted */
+    bool takes_observational_designs; /* otherwise a cohort, case-control or cross-sectional study is `other` */
+    bool takes_covariates;            /* the form asks what an estimate is adjusted for */
     /* For tables that go into an existing form. */
     bool needs_design;                       /* ask for the studies' design, unless the table gives it */
     bool needs_outcome_names;                /* ask for an outcome's name, rather than calling it unnamed */

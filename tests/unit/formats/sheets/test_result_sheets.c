@@ -34,7 +34,7 @@ START_TEST(arms_side_by_side_are_found_under_any_usual_headings) {
         "studlab,event.e,n.e,event.c,n.c\nLund 2020,5,100,10,90",
         "Author,Ee,Ne,Ec,Nc\nLund 2020,5.0,100.0,10,90",
         "STUDY;EVENTS_CONTROL;TOTAL_CONTROL;EVENTS_TREATMENT;TOTAL_TREATMENT\nLund 2020;10;90;5;100",
-        ("Study,No. events (intervention),No. of patients (intervention),No. events (placebo),N (placebo)\n"
+        ("Study,No. events (intervention),No. of patients (intervention),No. events (control),N (control)\n"
          "Lund 2020,5,100,10,90"),
         "Study,Intervention,Control\nLund 2020,5/100,10 / 90 (11%)",
         "Study,Intervention n (%),Intervention N,Control n (%),Control N\nLund 2020,5 (5.0),100,10 (11%),90",
@@ -195,7 +195,7 @@ START_TEST(no_arm_is_lost_to_the_words_of_its_name) {
     static const struct example examples[] = {
         {",Low dose,,High dose,,Placebo,\nStudy,Events,Total,Events,Total,Events,Total\nLund 2020,5,80,7,81,10,82",
          LOWER,
-         "Lund 2020: Unnamed outcome events Control* n=82 10; Unnamed outcome events Low dose n=80 5; Unnamed outcome "
+         "Lund 2020: Unnamed outcome events Placebo* n=82 10; Unnamed outcome events Low dose n=80 5; Unnamed outcome "
          "events High dose n=81 "
          "7;\n"},
         {"Study,Low fat events,Low fat N,High fat events,High fat N\nLund 2020,5,80,7,81", LOWER "|control=High fat",
@@ -270,7 +270,7 @@ START_TEST(a_word_in_the_name_of_an_arm_does_not_make_it_the_control) {
         {TWO_ARMS("Dose 1", "Dose 2"), LOWER, ASKED("Dose 1", "Dose 2")},
         {TWO_ARMS("B", "C"), LOWER, ASKED("B", "C")},
         {TWO_ARMS("Glucose control", "Placebo"), LOWER,
-         "Lund 2020: Unnamed outcome events Control* n=90 10; Unnamed outcome events Glucose control n=100 5;\n"},
+         "Lund 2020: Unnamed outcome events Placebo* n=90 10; Unnamed outcome events Glucose control n=100 5;\n"},
         {TWO_ARMS("Intervention", "Waitlist control"), LOWER,
          "Lund 2020: Unnamed outcome events Intervention n=100 5; Unnamed outcome events Waitlist* n=90 10;\n"},
         {TWO_ARMS("Pain treatment", "Pain control"), LOWER,
@@ -315,6 +315,119 @@ END_TEST
 
 #define ARMS                                                                                                           \
     "Study,Arm,Events,n\nLund 2020,Walking,5,100\nLund 2020,Rest,10,90\nEk 2018,Walking,1,9\nEk 2018,Advice,2,8"
+START_TEST(a_design_is_read_from_a_phrase_only_where_that_states_it) {
+    static const struct {
+        const char *text, *answers, *design;
+        bool is_asked;
+    } examples[] = {
+        {"case-control", "", "caseControl", false},
+        {"Nested case–control study", "", "caseControl", false},
+        {"Prospective cohort", "", "cohort", false},
+        {"Non-randomised cohort", "", "cohort", false},
+        {"Cross sectional survey", "", "crossSectional", false},
+        {"cohort", "column:2=design", "cohort", false},
+        {"crossSectional", "column:2=design", "crossSectional", false},
+        {"Cluster RCT, not blinded", "", "cluster", false},
+        {"Cluster RCT without blinding", "", "cluster", false},
+        {"Cluster-randomised feasibility trial in 12 villages", "", "cluster", false},
+        {"Parallel cluster RCT", "", "cluster", false},
+        {"Randomised, double-blind, 2x2 cross-over", "", "crossover", false},
+        {"Parallel, no crossover", "", "", false},
+        {"Parallel, no crossover", "column:2=design", "parallel", false},
+        {"Not a cluster trial", "", "", false},
+        {"Parallel, crossover allowed", "", "parallel", true},
+        {"Cross-sectional, cluster sampling", "", "crossSectional", true},
+        {"Cluster crossover trial", "", "crossover", true},
+        {"RCT with crossover to surgery", "", "", true},
+        {"RCT with crossover to surgery", "design:RCT with crossover to surgery=crossover", "crossover", true},
+        {"Cluster headache trial", "", "", true},
+        {"Case-crossover study", "", "", true},
+        {"Case-cohort", "", "", true},
+        {"Crossover design not used", "", "", true},
+        {"Cluster (unclear)", "", "", true},
+        {"RCT (cohort)", "", "", true},
+    };
+    for (size_t i = 0; i < sizeof examples / sizeof *examples; i++) {
+        struct evd_arena arena;
+        struct evd_imported_review review;
+        struct evd_table_refusal refusal;
+        bool is_asked = false;
+        evd_arena_init(&arena, 192 * EVD_MIB);
+        const struct evd_text file = evd_text_print(&arena, "Study,Design,Cases,N\nA,\"%s\",1,10", examples[i].text);
+        ck_assert(read_sheets(file, examples[i].answers, &arena, &review, &refusal));
+        ck_assert_msg(evd_text_equal(review.studies[0].design, evd_text_from(examples[i].design)), "%s",
+                      examples[i].text);
+        for (size_t at = 0; at < review.question_count; at++) {
+            ck_assert_msg(!review.questions[at].is_open, "%s", examples[i].text);
+            is_asked |= evd_text_starts_with(review.questions[at].id, EVD_TEXT("design:"));
+        }
+        ck_assert_msg(is_asked == examples[i].is_asked, "asking about %s", examples[i].text);
+        evd_arena_done(&arena);
+    }
+}
+END_TEST
+
+START_TEST(an_older_form_gets_another_design_and_covariates_as_a_question) {
+    struct evd_review_file file = {.content = EVD_TEXT("Study,Design,OR,Lower,Upper,Adjusted for\nA,cohort,2,1,4,age")};
+    struct evd_arena arena;
+    struct evd_imported_review review;
+    struct evd_table_refusal refusal;
+    evd_arena_init(&arena, 192 * EVD_MIB);
+    ck_assert(evd_result_sheets_read(&file, &arena, &review, &refusal));
+    ck_assert(evd_text_equal(review.studies[0].design, EVD_TEXT("other")));
+    ck_assert_uint_eq(review.studies[0].results[0].adjusted_for.size_bytes, 0);
+    ck_assert_uint_eq(review.characteristic_count, 2);
+
+    file.needs_design = true;
+    file.choices = &(struct evd_imported_choice){EVD_TEXT("design"), EVD_TEXT("parallel")};
+    file.choice_count = 1;
+    ck_assert(evd_result_sheets_read(&file, &arena, &review, &refusal));
+    ck_assert(evd_text_equal(review.studies[0].design, EVD_TEXT("parallel")));
+    evd_arena_done(&arena);
+}
+END_TEST
+
+#define ADJUSTED "Study,OR,Lower,Upper,Adjusted for\nA,2,1,4,none\nA,3,1,9,age"
+
+START_TEST(crude_and_adjusted_estimates_both_arrive) {
+    static const struct example examples[] = {
+        {ADJUSTED, LOWER,
+         "A: Unnamed outcome estimate OR 2 1 4; Unnamed outcome adjusted for age estimate OR 3 1 9;\n"},
+        {ADJUSTED, LOWER "|repeats=first",
+         "A: Unnamed outcome estimate OR 2 1 4;\n- Row 3: An earlier row has this result.\n"},
+        {"Study,OR,Lower,Upper,Model\nA,3,1,9,age", LOWER "|column:Model=adjustedFor",
+         "A: Unnamed outcome adjusted for age estimate OR 3 1 9;\n"},
+        {"Study,Cases,N,Covariates\nA,1,9,age", "", "A: Unnamed outcome proportion n=9 1; Covariates=age\n"},
+        {"Study,ai,n1i,ci,n2i,OR,Lower,Upper,Adjusted for\nLund 2020,5,100,10,90,3,1,9,age", LOWER,
+         COUNTS
+         "- Row 2: The arms’ numbers are used. To import the adjusted estimate too, give it a row of its own.\n"},
+    };
+    EXPECT_ALL(examples);
+}
+END_TEST
+
+#define NAMED(treated, control)                                                                                        \
+    "Lund 2020: Unnamed outcome events " treated " n=100 5; Unnamed outcome events " control "* n=90 10;\n"
+#define MIXED                                                                                                          \
+    "Study,OR,Lower,Upper,Exposed events,Exposed total,Unexposed events,Unexposed total\nLund "                        \
+    "2020,,,,5,100,10,90\nEk 2018,2,1,4,,,,"
+
+START_TEST(arms_keep_the_names_in_their_headings) {
+    static const struct example examples[] = {
+        {TWO_ARMS("Exposed", "Unexposed"), LOWER, NAMED("Exposed", "Unexposed")},
+        {TWO_ARMS("Exposed", "Non-exposed"), LOWER, NAMED("Exposed", "Non-exposed")},
+        {TWO_ARMS("Treatment", "Sham"), LOWER, NAMED("Intervention", "Sham")},
+        {TWO_ARMS("Drug", "Placebo"), LOWER,
+         "Lund 2020: Unnamed outcome events Placebo* n=90 10; Unnamed outcome events Drug n=100 5;\n"},
+        {MIXED, LOWER "|intervention=Smoke|comparator=Clean air",
+         NAMED("Smoke", "Clean air") "Ek 2018: Unnamed outcome estimate OR Smoke vs Clean air* 2 1 4;\n"},
+        {MIXED, LOWER "|intervention=Smoke",
+         NAMED("Smoke", "Unexposed") "Ek 2018: Unnamed outcome estimate OR Smoke vs Unexposed* 2 1 4;\n"},
+    };
+    EXPECT_ALL(examples);
+}
+END_TEST
+
 #define SPREADS "Study,Intervention,n.e,Control,n.c\nLund 2020,31.5 (10.2),48,38.2 (11.1),50"
 #define REPEATS "Study,Cases,N\nLund 2020,1,10\nLund 2020,2,20"
 
@@ -513,8 +626,11 @@ EVD_TEST_MAIN("formats: result sheets", arms_side_by_side_are_found_under_any_us
               a_percentage_is_no_count_and_a_missing_spread_keeps_its_mean,
               a_row_of_sums_is_asked_about_whatever_its_name, a_word_in_the_name_of_an_arm_does_not_make_it_the_control,
               a_fraction_under_other_words_is_asked_about, a_cluster_or_crossover_trial_is_found_among_other_designs,
-              what_the_file_does_not_say_is_asked, a_decimal_comma_is_decided_for_the_whole_file,
-              what_is_left_out_is_named_by_row_and_column, a_workbook_has_a_sheet_for_each_outcome,
+              a_design_is_read_from_a_phrase_only_where_that_states_it,
+              an_older_form_gets_another_design_and_covariates_as_a_question, crude_and_adjusted_estimates_both_arrive,
+              arms_keep_the_names_in_their_headings, what_the_file_does_not_say_is_asked,
+              a_decimal_comma_is_decided_for_the_whole_file, what_is_left_out_is_named_by_row_and_column,
+              a_workbook_has_a_sheet_for_each_outcome,
               macros_are_not_read_and_entities_and_oversized_entries_are_refused,
               too_many_studies_are_refused_with_the_limit,
               an_extreme_number_an_open_quote_and_a_cut_are_called_by_their_names)
