@@ -31,6 +31,20 @@ async function describeTreatment(draft: Draft): Promise<void> {
   assert.equal((await draft.save()).outcome, 'Done');
 }
 
+test('a batch of answers is announced once, and all of it is sent', async () => {
+  const { timers, service, tab } = setUp();
+  const draft = await tab.open();
+  const seen: unknown[] = [];
+  draft.subscribe(() => seen.push(shownIn(draft)));
+  draft.batch(() => {
+    draft.answer(dose, '100');
+    draft.answer(blinding, 'yes');
+  });
+  assert.deepEqual(seen, [{ dose: '100', blinding: 'yes' }]);
+  await timers.advance(800);
+  assert.deepEqual(typedIn(service), { dose: '100', blinding: 'yes' });
+});
+
 /** A Save that is under way until the network is released. */
 async function heldSave(timers: FakeTimers, tab: FakeTab, draft: Draft) {
   tab.network.holds = call => call.path === '/save';

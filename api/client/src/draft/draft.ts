@@ -73,6 +73,7 @@ export class Draft {
   readonly #heartbeat: Alarm;
   readonly #poll: Alarm;
   #state: DraftState;
+  #isBatching = false;
   #lookIn: number | null = null; // looking failed: again after so long
 
   private constructor(context: DraftContext, options: DraftOptions, server: DraftServer, local: LocalText, both: Both) {
@@ -152,6 +153,18 @@ export class Draft {
   answer(place: Place, value: AnswerValue, notes?: string | null, quotes?: QuoteInput[]): void {
     this.#desk.answer(place, value, notes, quotes);
     this.#typed();
+  }
+
+  /** Runs `edit`, and stores the browser's copy once for all its changes instead of after each. */
+  batch(edit: () => void): void {
+    const wasBatching = this.#isBatching;
+    this.#isBatching = true;
+    try {
+      edit();
+    } finally {
+      this.#isBatching = wasBatching;
+      this.#typed();
+    }
   }
 
   /** Take an answer back; that of an instance or of a chosen option with all that stands below it. */
@@ -286,6 +299,7 @@ export class Draft {
 
   #typed(): void {
     if (this.#ends.signal.aborted) throw new Error('this draft was closed');
+    if (this.#isBatching) return;
     this.#writer.typed();
     this.#autosave.schedule();
     this.#update();

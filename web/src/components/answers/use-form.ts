@@ -13,6 +13,8 @@ export type Change = (place: Place, value: Value | undefined, notes?: string | n
 type Source<A> = {
   read: () => A[];
   write: Change;
+  /** For a source that stores many writes faster together. */
+  batch?: (edit: () => void) => void;
   /** For a source where writing the earlier answers back would not undo the edits. Returns what undoes all or some. */
   writeAll?: (edits: Edit[]) => (places?: Place[]) => void;
 };
@@ -61,14 +63,16 @@ export class LiveForm<A extends Answer = Answer> {
 
   /** Makes several edits, and redraws the whole form. */
   apply(edits: Edit[]): void {
-    const { write, writeAll } = this.#source;
+    const { write, writeAll, batch = (edit: () => void) => edit() } = this.#source;
     this.#next = 'rebuild';
     this.cursor.forgetFill();
     this.#restore = edits.length > 0 ? writeAll?.(edits) : undefined;
-    for (const { question, path, value, notes = null, quotes } of edits) {
-      if (!writeAll) write({ question, path }, value, notes, quotes);
-      this.edited.add(nodeKeyOf({ question, path }));
-    }
+    if (!writeAll && edits.length > 0)
+      batch(() => {
+        for (const { question, path, value, notes = null, quotes } of edits)
+          write({ question, path }, value, notes, quotes);
+      });
+    for (const { question, path } of edits) this.edited.add(nodeKeyOf({ question, path }));
     this.redraw();
   }
 

@@ -77,6 +77,7 @@ function Editor({
     read: () => draft.allShown(),
     write: (place, value, notes, quotes) =>
       value === undefined ? draft.withdraw(place) : draft.answer(place, value, notes, quotes ?? []),
+    batch: (edit) => draft.batch(edit),
   });
   const { tree } = form;
   const shared = { draft, tree, action };
