@@ -4,24 +4,10 @@ import { test } from 'node:test';
 import { outlineOf } from '../../web/src/components/answers/outline.js';
 import { changed, renamed, withFormat } from '../../web/src/rules/grid/corrections.js';
 import type { Mapping } from '../../web/src/rules/grid/mapping.js';
-import { pastedGrid } from '../../web/src/rules/grid/pasted.js';
 import { timesIn } from '../../web/src/rules/printed/times.js';
-import type { FormTree, Question } from '../../web/src/rules/tree.js';
+import type { Question } from '../../web/src/rules/tree.js';
 import { CONTINUOUS, DICHOTOMOUS } from '../http/support/released-templates.js';
-import { confirmed, printed, resultsIn } from './grids.js';
-import { OUTCOMES } from './templates.js';
-
-const FORM = OUTCOMES.definition.questions as Question[];
-const listing = (label: string, outcome: NonNullable<Question['options']>[number]['outcome']) =>
-  FORM.map((asked) =>
-    asked.measures === 'listedOutcome'
-      ? { ...asked, options: [{ id: 'o', label, outcome }, ...asked.options!] }
-      : asked,
-  );
-/** A bar parts the cells of a line. */
-const sheet = (...lines: string[]) => pastedGrid(lines.join('\n').replaceAll('|', '\t'));
-const answersTo = (tree: FormTree, id: string) =>
-  tree.inOrder().flatMap((answer) => (answer.question === id ? tree.describe(answer) : []));
+import { answersTo, confirmed, FORM, listing, printed, resultsIn, sheet } from './grids.js';
 
 const TABLES: [name: string, lines: string[], results: string[], open?: string[]][] = [
   [
@@ -41,7 +27,7 @@ const TABLES: [name: string, lines: string[], results: string[], open?: string[]
   [
     'the total and the estimate are left out, and a heading gives n',
     [
-      '|Everyone (n=81)|A (n=40)|B (n=41)|RR|95% CI',
+      '|All patients (n=81)|A (n=40)|B (n=41)|RR|95% CI',
       'Death at 30 days — no. (%)|12 (14.8)|4 (10.0)|8 (19.5)|0.51|0.17–1.57',
     ],
     ['Death, 30 days, A: events 4 n 40', 'Death, 30 days, B: events 8 n 41'],

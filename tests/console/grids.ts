@@ -5,11 +5,25 @@ import { planOf } from '../../web/src/components/answers/grid/plan.js';
 import { findGrid } from '../../web/src/rules/grid/find.js';
 import type { Grid } from '../../web/src/rules/grid/grid.js';
 import { propose, type Mapping } from '../../web/src/rules/grid/mapping.js';
+import { pastedGrid } from '../../web/src/rules/grid/pasted.js';
 import { phrasesOf } from '../../web/src/rules/grid/phrases.js';
 import { excerptsOf, type GridSource } from '../../web/src/rules/grid/source.js';
 import { FormTree, type Answer, type Edit, type Question } from '../../web/src/rules/tree.js';
+import { OUTCOMES } from './templates.js';
 
 globalThis.crypto ??= webcrypto as Crypto; // Node 18 lacks the global
+
+export const FORM = OUTCOMES.definition.questions as Question[];
+export const listing = (label: string, outcome: NonNullable<Question['options']>[number]['outcome']) =>
+  FORM.map((asked) =>
+    asked.measures === 'listedOutcome'
+      ? { ...asked, options: [{ id: 'o', label, outcome }, ...asked.options!] }
+      : asked,
+  );
+/** A bar parts the cells of a line. */
+export const sheet = (...lines: string[]) => pastedGrid(lines.join('\n').replaceAll('|', '\t'));
+export const answersTo = (tree: FormTree, id: string) =>
+  tree.inOrder().flatMap((answer) => (answer.question === id ? tree.describe(answer) : []));
 
 /** Each character is half as wide as the font's size, and two spaces end a stretch. An empty line is half a line. */
 export function printed(page: string, lineHeight = 12): GridSource {

@@ -1,5 +1,5 @@
 // Where a table's columns are, from the lines that hold its numbers. Pure.
-import { isPlaceholder, isValue } from './grid';
+import { amountsIn, isPlaceholder, isValue, shapeOf } from './grid';
 import { centreOf, extentOf, lowest, overlapOf, phraseOf, type Extent, type Line, type Phrase } from './phrases';
 
 export type Column = Extent & { phrases: Phrase[]; lines: Set<Line> };
@@ -43,6 +43,22 @@ function belongTogether(left: Column, right: Column): boolean {
   );
 }
 
+/** On how many lines the interval holds the number of the other column. */
+function countHeld(intervals: Column, numbers: Column): number {
+  return [...intervals.lines].filter(({ phrases }) => {
+    const [bounds, number] = [intervals, numbers].map((column) =>
+      phrases.find((each) => column.phrases.includes(each)),
+    );
+    if (!bounds || !number || shapeOf(bounds.text) !== 'bounds' || shapeOf(number.text) !== 'single') return false;
+    const [[lower, upper], [amount]] = [amountsIn(bounds.text), amountsIn(number.text)];
+    return lower! <= amount! && amount! <= upper!;
+  }).length;
+}
+
+/** Whether the column at `at` has the intervals of an earlier one than its neighbour, which may be a P value. */
+const skipsNeighbour = (columns: Column[], at: number) =>
+  at > 1 && countHeld(columns[at]!, columns[at - 2]!) > countHeld(columns[at]!, columns[at - 1]!);
+
 /** Narrow phrases go first, so that one long label or two cells that touch cannot bridge a gutter. */
 export function columnsOf(text: string, lines: Line[]): Column[] {
   let columns: Column[] = [];
@@ -72,7 +88,7 @@ export function columnsOf(text: string, lines: Line[]): Column[] {
   return columns
     .sort((a, b) => centreOf(a) - centreOf(b))
     .reduce<Column[]>((joined, column, at, sorted) => {
-      const joins = at > 0 && belongTogether(sorted[at - 1]!, column);
+      const joins = at > 0 && belongTogether(sorted[at - 1]!, column) && !skipsNeighbour(sorted, at);
       return joins ? [...joined.slice(0, -1), merged([joined.at(-1)!, column])] : [...joined, column];
     }, []);
 }

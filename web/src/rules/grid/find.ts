@@ -19,6 +19,8 @@ const MAX_HALF_LINE = 0.9;
 const NO_TABLE = 'No table of numbers was found here. Include its headings and the labels of its rows.';
 
 const textOf = ({ phrases }: Line) => phrases.map(({ text }) => text).join(' ');
+/** Some journals draw a table's rules with full stops or dashes. */
+const isRule = (line: Line) => /^[-−–—_=.·…]{5,}$/.test(textOf(line).replace(/\s/g, ''));
 const isEntry = ({ text }: Cell) => isValue(text) || isPlaceholder(text) || /^(?:[±/\ufffd]|to)$/.test(text);
 
 /** A heading may be a bare number too, so a line needs at least as many entries as other phrases after its label. */
@@ -138,7 +140,7 @@ const withUnit = (label: Cell, heading: string): Cell =>
 
 /** `phrases` are those inside the box, and their spans are in `text`. Throws a Refusal if they form no table. */
 export function findGrid(text: string, phrases: Phrase[]): Grid {
-  const lines = linesOf(withCentredCells(phrases));
+  const lines = linesOf(withCentredCells(phrases)).filter((line) => !isRule(line));
   const numbers = numberLines(lines);
   const inner = columnsOf(text, numbers);
   if (inner.length < 2) throw new Refusal(NO_TABLE);

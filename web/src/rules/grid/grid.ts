@@ -42,6 +42,12 @@ export function isValue(printed: string): boolean {
   return hasTwoParts.test(text) || (text === marked && !/\p{L}/u.test(words));
 }
 
+/** Roughly, for comparing cells. A dash between two numbers is no sign. */
+export const amountsIn = (printed: string): number[] =>
+  [...withUsualSigns(printed).matchAll(/((?<!\d ?)[-−–] ?)?(\d*[.·]?\d+)/g)].map(
+    ([, sign, digits]) => (sign ? -1 : 1) * Number(digits!.replace('·', '.')),
+  );
+
 /** How a cell's numbers are arranged: 12, 12 ± 3, 12 (3), 12 (3%), 12/30, 12 (9 to 15) or 9 to 15. */
 export type Shape = 'single' | 'plusMinus' | 'bracket' | 'share' | 'fraction' | 'interval' | 'bounds';
 

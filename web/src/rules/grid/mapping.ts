@@ -5,6 +5,16 @@ import type { Format } from '../outcome-table';
 import { matchTime, timeIn } from '../printed/times';
 import { isPlaceholder, shapeOf, SIZE, type Cell, type Grid } from './grid';
 import {
+  differInTimeOnly,
+  isCrossed,
+  mayCompare,
+  startsLikeTotal,
+  totalOrArm,
+  withTimeAsName,
+  withTimesOfNeighbours,
+  withUnsureTime,
+} from './unsure';
+import {
   sameName,
   similarNames,
   timeKey,
@@ -32,6 +42,8 @@ export type Meaning = Record<Facet, string> & {
   format?: Format;
   /** The heading that has “n = 52”. */
   size?: Cell;
+  /** Its heading may be a time point, so it is not taken without one. */
+  needsTime?: boolean;
 };
 
 export type Mapping = { axes: Record<Facet, Axis>; rows: Meaning[]; columns: Meaning[]; table: Meaning };
@@ -42,7 +54,6 @@ export type Known = { arms: string[]; outcomes: string[]; times: string[]; hasLi
 type Wordings = Record<Side, Wording[]>;
 
 const ARM_WORD = /\b(?:group|arm|intervention|experimental)\b/i;
-const TOTAL = /^(?:all|total|overall|whole|combined|both)\b/i;
 const MAX_ARM_WORDS = 4;
 
 const distinct = <T>(values: (T | undefined)[]): T[] => [...new Set(values)].flatMap((value) => (value ? [value] : []));
@@ -68,7 +79,7 @@ function wordingsOf(grid: Grid, side: Side, { arms, outcomes }: Known): Wording[
     if (cells.every(({ text }) => /^(?:p ?[=<>\ufffd]|[<>≤] ?0?[.·]\d)/i.test(text))) wording.statistic = 'other';
     else if (wording.statistic === 'participants' && !isCounted) {
       wording.statistic = 'result';
-      if (TOTAL.test(innermost(at))) wording.names.push(innermost(at));
+      if (startsLikeTotal(innermost(at))) wording.names.push(innermost(at));
     } else if (wording.statistic === 'participants' && /^(?:\(?%\)?|N|Total)$/.test(innermost(at + 1)))
       wording.statistic =
         innermost(at) === innermost(at + 1) || /^total/i.test(innermost(at)) ? 'participants' : 'result';
@@ -150,24 +161,32 @@ function matched(printed: string[], known: string[], allowsSimilar: boolean): Ma
 }
 
 /** A heading above all arms names none. An arm that the form lacks is proposed only if the table has all of the form's. */
-function armsOf(paths: string[][], wordings: Wording[], known: Known) {
+function armsOf(paths: string[][], wordings: Wording[], cells: Grid['cells'], known: Known) {
   const named = paths.filter((names) => names[0]);
   const isCommon = (name: string) => named.every((names) => names.includes(name) && names.length > 1);
   const printed = paths.map((names) => names.filter((name) => !isCommon(name) || name === names.at(-1)).join(' '));
   const sizes = new Map(wordings.flatMap(({ size }, at) => (size && printed[at] ? [[printed[at], sizeIn(size)]] : [])));
-  const sum = [...sizes.values()].reduce((a, b) => a + b, 0);
-  const isTotal = printed.map(
-    (name) =>
-      distinct(printed).length > 1 &&
-      !sameName(name, known.arms) &&
-      (TOTAL.test(name) || (sizes.size > 2 && 2 * sizes.get(name)! === sum)),
+  const isNew = (name: string) => distinct(printed).length > 1 && !sameName(name, known.arms);
+  const isTotal = printed.map((name) => isNew(name) && totalOrArm(name, sizes) === 'total');
+  const cellsOfArm = (name: string) =>
+    cells.filter((_, at) => printed[at] === name && wordings[at]!.statistic === 'result').flat();
+  const arms = distinct(printed.filter((_, at) => !isTotal[at] && wordings[at]!.kind !== 'estimate'));
+  const unsure = arms.filter(
+    (name, at) =>
+      isNew(name) &&
+      (totalOrArm(name, sizes) === 'unsure' ||
+        (!sizes.has(name) &&
+          !suggestsControl(name) &&
+          mayCompare(cellsOfArm(name), arms.slice(0, at).map(cellsOfArm)))),
   );
   const matches = matched(
-    printed.filter((_, at) => !isTotal[at] && wordings[at]!.kind !== 'estimate'),
+    arms.filter((name) => !unsure.includes(name)),
     known.arms,
     true,
   );
-  const isOpen = (at: number) => matches.size < known.arms.length && wordings[at]!.kind !== 'estimate';
+  const isOpen = (at: number) =>
+    (matches.size < known.arms.length || unsure.includes(printed[at]!) || wordings[at]!.isUnsure === 'arm') &&
+    wordings[at]!.kind !== 'estimate';
   return { arms: printed.map((name, at) => matches.get(name) ?? (isOpen(at) ? '' : name)), printed, isTotal };
 }
 
@@ -205,14 +224,20 @@ function knownTime(time: string, { times }: Known, others: string[] = []): strin
 function timesOf(wordings: Wording[], known: Known): string[] {
   const all = distinct(wordings.map(({ time }) => time));
   const later = all.filter((time) => timeIn(time)?.kind !== 'baseline');
-  return wordings.map(({ time, kind }) => {
+  return wordings.map(({ time, kind, isUnsure }) => {
+    if (isUnsure === 'time') return known.times.find((name) => foldName(name) === foldName(time!)) ?? '';
     const own = time ?? (kind !== 'final' && later.length === 1 ? later[0] : undefined);
     return own ? knownTime(own, known, all) : '';
   });
 }
 
-function meaningsOf(side: Side, wordings: Wording[], axes: Mapping['axes'], known: Known): Meaning[] {
-  const { arms, printed: printedArms, isTotal } = armsOf(namesFor('arm', wordings, axes, known), wordings, known);
+function meaningsOf(grid: Grid, side: Side, wordings: Wording[], axes: Mapping['axes'], known: Known): Meaning[] {
+  const cells = side === 'rows' ? grid.cells : grid.columns.map((_, at) => grid.cells.map((row) => row[at]));
+  const {
+    arms,
+    printed: printedArms,
+    isTotal,
+  } = armsOf(namesFor('arm', wordings, axes, known), wordings, axes.arm === side ? cells : [], known);
   const paths = namesFor('outcome', wordings, axes, known);
   // A time point that is not on this side stays in the name, which would otherwise be lost or repeated.
   const named = paths.map((names, at) => (axes.time === side ? names : distinct([...names, wordings[at]!.time])));
@@ -232,11 +257,12 @@ function meaningsOf(side: Side, wordings: Wording[], axes: Mapping['axes'], know
     !outcomes[at] ||
     (!known.hasList && !isKnown.includes(true)) ||
     distinct(outcomes).length === 1;
-  return wordings.map(({ kind, statistic, size, time = '' }, at) => ({
+  return wordings.map(({ kind, statistic, size, time = '', isUnsure }, at) => ({
     printed: { outcome: printedOutcomes[at]!, arm: printedArms[at]!, time },
     outcome: outcomes[at]!,
     arm: arms[at]!,
     time: times[at]!,
+    needsTime: isUnsure === 'time',
     kind,
     statistic: statistic === 'other' ? 'result' : statistic,
     size: size && isOfOneArm(size) ? size : undefined,
@@ -248,12 +274,62 @@ function meaningsOf(side: Side, wordings: Wording[], axes: Mapping['axes'], know
   }));
 }
 
-const captionOf = ({ notes }: Grid) =>
+export const captionOf = ({ notes }: Grid): string =>
   /^\W*Tab\w*\.? ?\w+[.:]?\s[^]*?(?=\.\s|$(?![^]))/im.exec(notes)?.[0].replace(/\s+/g, ' ').slice(0, 200) ?? '';
+
+/** Durations name arms if the reviewer says so. They may, if each has its own n and nothing else names an arm. */
+function withDurationsAsArms(
+  wordings: Wording[],
+  side: Side,
+  axes: Mapping['axes'],
+  known: Known,
+  chosen: Partial<Mapping['axes']>,
+): Wording[] {
+  if (!differInTimeOnly(wordings)) return wordings;
+  const timed = wordings.filter(({ time }) => time);
+  if (chosen.arm) {
+    const areArms = chosen.arm === side && (chosen.time !== side || !timed[0]!.names[0]);
+    return areArms ? wordings.map(withTimeAsName) : wordings;
+  }
+  const mayBeArms =
+    (axes.arm === side || axes.arm === 'table') &&
+    known.arms.length !== 1 &&
+    timed.every(({ time, size }) => size && /\d/.test(time!) && timeKey(time!) !== 'baseline');
+  return mayBeArms ? wordings.map((wording) => ({ ...withTimeAsName(wording), isUnsure: 'arm' })) : wordings;
+}
+
+/** Two crossed levels of names beside a third are outcomes, arms and time points, whatever the times are called. */
+function withCrossedTimes(wordings: Wordings, { arm, outcome }: Mapping['axes'], known: Known): Wordings {
+  if (arm === 'table' || outcome === 'table' || arm === outcome || !isCrossed(wordings[arm])) return wordings;
+  if (wordings[outcome].some(({ time }) => time)) return wordings;
+  if (wordings[arm].some(({ names }) => sameName(names.join(' '), known.arms))) return wordings;
+  const namesOutcomes = wordings.columns.some(({ names }) => names.some((name) => sameName(name, known.outcomes)));
+  if (arm === 'rows' && !namesOutcomes)
+    return { ...wordings, columns: wordings.columns.map((wording) => withUnsureTime(wording, 0)) };
+  const score = (at: number) => Math.max(...wordings[arm].map(({ names }) => armScore(names.at(at) ?? '', known)));
+  const isArmInside = score(-1) > score(0);
+  const timed = wordings[arm].map((each) =>
+    withUnsureTime(each, isArmInside ? each.names.length - 2 : each.names.length - 1),
+  );
+  return { ...wordings, [arm]: timed };
+}
+
+function wordingsOfGrid(grid: Grid, known: Known, chosen: Partial<Mapping['axes']>): Wordings {
+  const bySide = (of: (side: Side) => Wording[]) => ({ rows: of('rows'), columns: of('columns') });
+  const isKnown = (name: string) => Boolean(sameName(name, [...known.arms, ...known.outcomes]));
+  const printed = bySide((side) => {
+    const own = wordingsOf(grid, side, known);
+    return (chosen.time ?? side) === side ? withTimesOfNeighbours(own, isKnown) : own;
+  });
+  const axes = axesOf(grid, printed, known);
+  const named = bySide((side) => withDurationsAsArms(printed[side], side, axes, known, chosen));
+  const crossed = withCrossedTimes(named, axes, known);
+  return bySide((side) => ((chosen.time ?? side) === side ? crossed : named)[side]);
+}
 
 /** `chosen` has the axes that the reviewer has corrected. */
 export function propose(grid: Grid, known: Known, chosen: Partial<Mapping['axes']> = {}): Mapping {
-  const wordings = { rows: wordingsOf(grid, 'rows', known), columns: wordingsOf(grid, 'columns', known) };
+  const wordings = wordingsOfGrid(grid, known, chosen);
   const axes = { ...axesOf(grid, wordings, known), ...chosen };
   const caption = captionOf(grid);
   const isAllFinal = [...wordings.rows, ...wordings.columns].every(
@@ -265,8 +341,8 @@ export function propose(grid: Grid, known: Known, chosen: Partial<Mapping['axes'
   const time = timeOfCaption(caption);
   return {
     axes,
-    rows: meaningsOf('rows', wordings.rows, axes, known),
-    columns: meaningsOf('columns', wordings.columns, axes, known),
+    rows: meaningsOf(grid, 'rows', wordings.rows, axes, known),
+    columns: meaningsOf(grid, 'columns', wordings.columns, axes, known),
     table: {
       printed: { outcome: '', arm: '', time: time ?? '' },
       outcome: other ? '' : outcome,

@@ -5,6 +5,7 @@ import { levelsOf } from '../printed/confidence';
 import { ratiosIn, termsIn, type Term } from '../printed/terms';
 import { isPlaceholder, shapeOf, type Cell, type Grid } from './grid';
 import { sizeIn, type Facet, type Mapping } from './mapping';
+import { remarksAt } from './remarks';
 import { timeKey, VERSUS, type Kind, type Statistic } from './wording';
 
 /** A cell that is taken, with what its row and column say. */
@@ -16,6 +17,9 @@ export type Entry = Record<Facet, string> & {
   statistic: Statistic;
   format?: Format;
   size?: Cell;
+  needsTime?: boolean;
+  /** What its headings print beside the outcome's name. */
+  remarks: string[][];
 };
 
 /** One row of an outcome's table in the form. Its n comes first in `entries`, and may be shared with other results. */
@@ -37,7 +41,9 @@ export function entriesOf(grid: Grid, mapping: Mapping): Entry[] {
       const statistic = columns.statistic === 'result' ? rows.statistic : columns.statistic;
       // An n beside the outcome's label is that of all arms, so the arm's own then does not hold.
       const size = rows.size && columns.size ? undefined : of('arm').size;
-      return { row, column, cell, outcome, arm, time, kind, statistic, format: of('outcome').format, size };
+      const [{ format }, { needsTime }] = [of('outcome'), of('time')];
+      const remarks = remarksAt(grid, mapping, row, column);
+      return { row, column, cell, outcome, arm, time, kind, statistic, format, size, needsTime, remarks };
     }),
   );
 }

@@ -1,16 +1,17 @@
 // The labels of a table's rows: wrapped, spanning several rows, indented, or below a sub-heading. Pure.
 import type { Cell } from './grid';
-import { isNextLine, joinCells, lowest, readsOn, type Phrase } from './phrases';
+import { centreOf, isNextLine, joinCells, lowest, readsOn, type Extent, type Phrase } from './phrases';
 
 /** The baselines of a row's first and last line of numbers, and the offset of its first number. */
 export type Band = { top: number; bottom: number; start: number };
-type Label = Cell & { left: number; top: number; bottom: number; size: number };
+type Label = Cell & Extent & { top: number; bottom: number; size: number };
 
 // In font sizes.
 const SAME_LINE = 0.4;
 /** A label nearer than this to a line of numbers has no line of its own. */
 const BESIDE = 0.85;
 const INDENT = 0.4;
+const ALIGNED = 0.15;
 
 const middleOf = ({ top, bottom }: { top: number; bottom: number }) => (top + bottom) / 2;
 const distance = (label: Label, row: Band) => Math.max(row.top - label.bottom, label.top - row.bottom) / label.size;
@@ -36,6 +37,7 @@ function labelsOf(lines: Phrase[], rows: Band[]): Label[] {
   return groups.map((parts) => ({
     ...joinCells(parts),
     left: parts[0]!.left,
+    right: parts[0]!.right,
     top: parts[0]!.baseline,
     bottom: parts.at(-1)!.baseline,
     size: parts[0]!.size,
@@ -62,9 +64,14 @@ function spread(labels: Label[], rows: Band[]): (Label | undefined)[] {
  */
 function parentsOf(sections: Label[], own: (Label | undefined)[], rows: Band[]): Label[][] {
   const labels = [...new Set(own)].flatMap((label) => label ?? []);
-  const isAligned = (a: Label, b: Label) => Math.abs(a.left - b.left) < INDENT * a.size;
-  const isCentred =
-    labels.filter((label, at) => at > 0 && !isAligned(label, labels[at - 1]!)).length > labels.length / 2;
+  const countAligned = (edge: (label: Label) => number) =>
+    labels.filter((label, at) => at > 0 && Math.abs(edge(label) - edge(labels[at - 1]!)) < ALIGNED * label.size).length;
+  // Indents may change with every row, so labels are centred or flush right only if they are aligned that way.
+  const aligned = Math.max(
+    countAligned(centreOf),
+    countAligned(({ right }) => right),
+  );
+  const isCentred = aligned > countAligned(({ left }) => left) && 2 * aligned >= labels.length;
   const isIndented = (label: Label, parent: Label) => !isCentred && label.left > parent.left + INDENT * parent.size;
   let open: { label: Label; isSection: boolean; hasIndented?: boolean }[] = [];
   const waiting = [...sections];

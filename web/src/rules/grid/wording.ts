@@ -39,6 +39,8 @@ export type Wording = {
   statistic: Statistic | 'other';
   /** The heading that has “n = 52”. */
   size?: Cell;
+  /** What the reviewer must confirm the heading to be. */
+  isUnsure?: 'time' | 'arm';
 };
 
 const STATISTIC_HEADINGS: [Wording['statistic'], RegExp][] = [
@@ -119,7 +121,7 @@ export const plain = (text: string): string =>
 
 const wordsIn = (text: string): string[] => foldName(text).match(/[\p{L}\d]+/gu) ?? [];
 
-function isStatistic(text: string): boolean {
+export function isStatistic(text: string): boolean {
   const words = wordsIn(text);
   return (
     words.every((word) => STATISTIC_WORD.test(word)) &&
@@ -209,9 +211,22 @@ const essence = (name: string) =>
     .filter((word) => !FILLER.test(word))
     .join(' ');
 
-/** The one of `known` that is the printed name, perhaps without its unit or its abbreviation. */
+/** What a heading adds to its name, apart from statistics and times: “%” in “HbA1c (%) at week 12, mean (SD)”. */
+export function remarksIn(heading: string): string[] {
+  const text = takeTime(plain(heading).replace(CHANGE, ' ').trim())
+    .rest.replace(/\b(?:n|no\.?|number)(?: of \w+)?,? ?[([]%[)\]]/gi, '')
+    .replace(/(?<!\d ?)%/g, ',%,')
+    .replace(/ in (?=\S+$)| (?=\p{L}+\/\p{L})/gu, ',');
+  return text
+    .split(/[,;—()[\]]/)
+    .slice(1)
+    .map((part) => part.trim())
+    .filter((part) => /[\p{L}\d%]/u.test(part) && !isStatistic(part) && !isTime(part));
+}
+
+/** The one of `known` that is the printed name, perhaps without its unit or its abbreviation. A list is kept whole. */
 export function sameName(printed: string, known: string[]): string | undefined {
-  const spellings = [printed, printed.replace(/ ?\([^)]*\)/g, ''), printed.replace(/(?:,| ?\().*/, '')];
+  const spellings = [printed, printed.replace(/ ?\([^)]*\)/g, ''), printed.replace(/(?:, ?[^\s,]+)?(?: ?\(.*)?$/, '')];
   return spellings
     .map((spelling) => known.filter((name) => essence(name) === essence(spelling)))
     .find(({ length }) => length === 1)?.[0];

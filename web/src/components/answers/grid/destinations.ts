@@ -20,9 +20,11 @@ export type Destination = {
   estimateType?: string;
   /** Of its confidence interval, in percent. */
   level?: string;
+  /** The printed unit or scale, where it is not the outcome's. */
+  unit?: string;
 };
 /** What the form has, or its list says, about an outcome. `kind` is set once it has numbers, which fix its format. */
-export type Standing = { times: string[]; format?: Format; kind?: Kind };
+export type Standing = { times: string[]; format?: Format; kind?: Kind; unit?: string };
 
 const ARMLESS: (Format | undefined)[] = ['estimate', 'proportion', 'incidence', 'correlation', 'diagnostic'];
 const SPREADS: Partial<Record<Format, Question['measures']>> = { meanSd: 'sd', meanSe: 'se', meanCi: 'ciLower' };
@@ -49,6 +51,14 @@ export function formatsOf(tree: FormTree): Format[] {
   return (Object.keys(FORMATS) as Format[]).filter((format) => options?.includes(format) ?? isAsked(format));
 }
 
+/** Whether an outcome can be given a unit of its own. */
+export function takesUnits(tree: FormTree): boolean {
+  const node = outcomesNode(tree);
+  return tree
+    .inside(node?.question.id ?? '')
+    .some(({ measures, kind }) => node && measures === 'scale' && kind === 'text');
+}
+
 export const needsArm = (tree: FormTree, format: Format | undefined): boolean =>
   Boolean(resultsInArms(tree) ?? (armsNode(tree) && !ARMLESS.includes(format)));
 
@@ -70,13 +80,14 @@ export function standingsOf(tree: FormTree): Map<string, Standing> {
   const node = outcomesNode(tree);
   const listed = (node ? listedOutcomes(tree, node.question) : []).map(({ label, outcome }): [string, Standing] => [
     label,
-    { times: outcome!.times ?? [], format: outcome!.type },
+    { times: outcome!.times ?? [], format: outcome!.type, unit: outcome!.unit ?? undefined },
   ]);
   const own = outcomesIn(tree).map((outcome): [string, Standing] => {
     const format = settingOf(outcome, 'format') as Format | undefined;
     const kind = format === 'estimate' ? format : settingOf(outcome, 'score') === 'change' ? 'change' : 'final';
     const times = outcome.times.map(({ name }) => name).filter(Boolean);
-    return [outcome.name, { times, format, kind: hasNumbers(outcome) ? kind : undefined }];
+    const unit = settingOf(outcome, 'scale')?.toString() ?? outcome.listed?.outcome?.unit ?? undefined;
+    return [outcome.name, { times, format, kind: hasNumbers(outcome) ? kind : undefined, unit }];
   });
   return new Map([...listed, ...own]);
 }
@@ -192,15 +203,17 @@ export class Staging {
     return (hasNumbers(outcome) ? [] : outcome.fields).flatMap((node) => {
       const value = values[node.question.measures ?? ''];
       if (value === undefined || value === node.answer?.value) return [];
+      if (node.question.kind === 'text') return { ...node.answer, ...placeOf(node), value };
       if (isNumeric(node.question)) return { ...placeOf(node), value: numericValue(node.question, value) };
       return node.question.options?.some(({ id }) => id === value) ? { ...node.answer, ...placeOf(node), value } : [];
     });
   }
 
   #describe(destination: Destination): Edit[] {
-    const { kind, estimateType, level } = destination;
+    const { kind, estimateType, level, unit } = destination;
     const outcome = this.#outcome(destination)!;
     return this.#settings(destination, {
+      scale: unit,
       score: kind === 'change' ? kind : undefined,
       estimateType: settingOf(outcome, 'estimateType') ? undefined : estimateType,
       ciLevel: settingOf(outcome, 'ciLevel') || level === '95' ? undefined : level,

@@ -1,5 +1,6 @@
 // What confirming a grid would write into a form, and what stands in the way of each cell. Pure.
 import type { Mapping } from '../../../rules/grid/mapping';
+import { remarkDoubt, remarkOf, type Remark } from '../../../rules/grid/remarks';
 import {
   entriesOf,
   estimateTypeOf,
@@ -11,10 +12,11 @@ import {
 } from '../../../rules/grid/results';
 import type { Kind } from '../../../rules/grid/wording';
 import type { Format } from '../../../rules/outcome-table';
+import type { Doubt } from '../../../rules/printed/doubt';
 import { groupBy, keyOf, type Edit, type FormTree } from '../../../rules/tree';
 import { folded } from '../outcomes/outcome';
 import type { Row } from '../table/cells';
-import { formatsOf, needsArm, Staging, standingsOf, type Destination, type Standing } from './destinations';
+import { formatsOf, needsArm, Staging, standingsOf, takesUnits, type Destination, type Standing } from './destinations';
 import { editsOf, readResult, type Part, type Reader, type Reading } from './read-result';
 
 export type Plan = {
@@ -27,7 +29,9 @@ export type Plan = {
   edits: () => Edit[];
 };
 
-type Job = { result: Result; destination: Destination; isFixed: boolean; problem?: string };
+type Job = { result: Result; destination: Destination; isFixed: boolean; problem?: string; doubt?: Doubt };
+/** A result with the reviewer's reply about what is printed beside its outcome, or with that question. */
+type Remarked = Result & { remark?: Remark; doubt?: Doubt };
 
 export const QUESTIONS = {
   outcome: 'Which outcome?',
@@ -51,13 +55,36 @@ function openQuestion(
   return !time && isTimed ? QUESTIONS.time : undefined;
 }
 
-/** An outcome of the form holds one kind of result, so a further kind gets an outcome of its own. */
-function jobsOf({ source }: Reader, tree: FormTree, results: Result[]): Job[] {
+const COUNTED: (Format | undefined)[] = ['events', 'proportion', 'diagnostic'];
+const MEASURED: (Format | undefined)[] = ['meanSd', 'meanSe', 'meanCi', 'median'];
+
+const mainEntry = ({ entries }: Result) => entries.find(({ statistic }) => statistic === 'result') ?? entries.at(-1)!;
+
+/** The print cannot differ from a new outcome, or from the unit of a measurement that has none. */
+function withRemark({ replyTo }: Reader, result: Result, standing: Standing | undefined): Remarked {
+  if (!standing || (!standing.unit && MEASURED.includes(standing.format))) return result;
+  const entry = mainEntry(result);
+  const isCounted = COUNTED.includes(entry.format ?? standing.format);
+  const doubt = remarkDoubt(entry.remarks, { name: result.outcome, unit: standing.unit, isCounted });
+  if (!doubt) return result;
+  const reply = doubt.choices.find(({ id }) => id === replyTo(entry, doubt.id));
+  return reply ? { ...result, remark: remarkOf(reply.id) } : { ...result, doubt };
+}
+
+/** An outcome of the form holds one kind of result in one unit, so any other gets an outcome of its own. */
+function jobsOf(reader: Reader, tree: FormTree, found: Result[]): Job[] {
+  const { source } = reader;
   const standings = new Map([...standingsOf(tree)].map(([name, standing]) => [folded(name), standing]));
   const hasScore = [...tree.questions.values()].some(({ measures }) => measures === 'score');
-  return [...groupBy(results, ({ outcome, kind }) => `${kind} ${folded(outcome)}`).values()].flatMap((group) => {
-    const { outcome: printed, kind } = group[0]!;
-    const kinds = results.filter((other) => folded(other.outcome) === folded(printed)).map((other) => other.kind);
+  const results = found.map((result) => withRemark(reader, result, standings.get(folded(result.outcome))));
+  const groups = groupBy(results, ({ outcome, kind, remark }) => JSON.stringify([kind, folded(outcome), remark]));
+  return [...groups.values()].flatMap((group) => {
+    const { outcome: named, kind, remark } = group[0]!;
+    const siblings = results.filter((other) => folded(other.outcome) === folded(named));
+    const unit = remark?.is === 'unit' && takesUnits(tree) ? remark.text : undefined;
+    const isFree = !standings.get(folded(named))?.kind && siblings.every((other) => other.remark?.text === unit);
+    const printed = remark && !(unit && isFree) ? `${named} (${remark.text})` : named;
+    const kinds = siblings.filter((other) => other.remark?.text === remark?.text).map((other) => other.kind);
     const first = standings.get(folded(printed))?.kind ?? KINDS.find((each) => kinds.includes(each));
     const isApart = kind !== first || (kind === 'change' && !hasScore);
     const outcome = printed && isApart ? `${printed} (${SUFFIXES[kind]})` : printed;
@@ -68,7 +95,7 @@ function jobsOf({ source }: Reader, tree: FormTree, results: Result[]): Job[] {
     const format = isFixed
       ? standing.format
       : (chosen ?? formatOf(source.grid, group, source.paper?.conventions ?? [], standing.format));
-    const isTimed = standing.times.length > 0 || group.some(({ time }) => time);
+    const isTimed = standing.times.length > 0 || group.some((result) => result.time || mainEntry(result).needsTime);
     const types = new Set(group.map((result) => kind === 'estimate' && estimateTypeOf(source.grid, result)));
     const hasInterval = format === 'estimate' || format === 'meanCi';
     const levels = new Set(hasInterval ? group.map((result) => levelOf(source.grid, result)) : []);
@@ -76,12 +103,13 @@ function jobsOf({ source }: Reader, tree: FormTree, results: Result[]): Job[] {
       const destination = {
         ...result,
         outcome,
-        parent: printed,
+        parent: unit ? named : printed,
+        unit,
         format,
         estimateType: (types.size === 1 && [...types][0]) || undefined,
         level: levels.size === 1 ? [...levels][0] : undefined,
       };
-      return { result, destination, isFixed, problem: openQuestion(tree, destination, isTimed) };
+      return { result, destination, isFixed, problem: openQuestion(tree, destination, isTimed), doubt: result.doubt };
     });
   });
 }
@@ -103,16 +131,18 @@ const NO_ROW = 'The form has no row for this result.';
 export function planOf(reader: Reader, tree: FormTree, mapping: Mapping, replaces: boolean): Plan {
   const jobs = jobsOf(reader, tree, resultsOf(entriesOf(reader.source.grid, mapping)));
   markClashes(tree, jobs);
-  const placed = jobs.filter(({ problem }) => !problem).map(({ destination }) => destination);
+  const placed = jobs.filter(({ problem, doubt }) => !problem && !doubt).map(({ destination }) => destination);
   const trial = new Staging(tree, placed);
   const cells = new Map<Entry, Plan['cells'][number]>();
   const ready: { destination: Destination; parts: Part[] }[] = [];
-  for (const { result, destination, isFixed, problem } of jobs) {
-    const row: Row | undefined = problem ? undefined : trial.rowFor(destination);
+  for (const { result, destination, isFixed, problem, doubt } of jobs) {
+    const row: Row | undefined = problem || doubt ? undefined : trial.rowFor(destination);
+    const obstacleOf = (entry: Entry): Reading =>
+      problem || !doubt ? { problem: problem ?? NO_ROW } : entry === mainEntry(result) ? { doubt } : {};
     const { readings, parts } = row
       ? readResult(reader, trial.tree, row, result)
       : {
-          readings: new Map<Entry, Reading>(result.entries.map((entry) => [entry, { problem: problem ?? NO_ROW }])),
+          readings: new Map<Entry, Reading>(result.entries.map((entry) => [entry, obstacleOf(entry)])),
           parts: undefined,
         };
     const isFilled = parts !== undefined && (replaces || [...readings.values()].every((reading) => !reading.replaces));

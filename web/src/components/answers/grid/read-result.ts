@@ -1,5 +1,6 @@
 // Reads the cells of one result into its row of the form, each as a single selection would be read. Pure.
 import type { Cell } from '../../../rules/grid/grid';
+import { impliedSize } from '../../../rules/grid/implied-size';
 import { sizeIn } from '../../../rules/grid/mapping';
 import type { Entry, Result } from '../../../rules/grid/results';
 import { quoteIn, type GridSource } from '../../../rules/grid/source';
@@ -73,6 +74,15 @@ function readEntry(reader: Reader, tree: FormTree, row: Row, entry: Entry, earli
   const fill = fillOf(reader.excerptAt(entry.row, entry.column), [{ label: row.label, columns, at: target.at }], (id) =>
     reader.replyTo(entry, id),
   );
+  const sizeAt = columns.findIndex(({ measures }) => measures === 'participants');
+  const count = fill.cells.find(({ column }) => ['events', 'cases'].includes(columns[column]!.measures!));
+  const lacksSize = sizeAt >= 0 && !columns[sizeAt]!.value && !fill.cells.some(({ column }) => column === sizeAt);
+  // The form keeps no percentage, so nothing else could check it against an n that is entered later.
+  const doubt = count && lacksSize && impliedSize(entry.cell.text, Number(count.text));
+  if (doubt) {
+    count.doubts = [...(count.doubts ?? []), doubt];
+    fill.warnings.push(doubt);
+  }
   return { cell: entry.cell, fill };
 }
 

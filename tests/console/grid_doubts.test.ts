@@ -1,0 +1,207 @@
+// Tables whose words mislead: the grid reads them by their structure, or asks.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { knownIn } from '../../web/src/components/answers/grid/destinations.js';
+import { armSizeEdits } from '../../web/src/components/answers/table/arm-size.js';
+import { openDoubts } from '../../web/src/rules/doubts.js';
+import { changed } from '../../web/src/rules/grid/corrections.js';
+import { impliedSize } from '../../web/src/rules/grid/implied-size.js';
+import { propose, type Mapping } from '../../web/src/rules/grid/mapping.js';
+import { FormTree, type Answer } from '../../web/src/rules/tree.js';
+import { answersTo, confirmed, FORM, listing, outline, printed, resultsIn, sheet } from './grids.js';
+
+const HBA1C = listing('HbA1c', { type: 'meanSd', unit: 'mmol/mol' });
+const DEATH = listing('Death', { type: 'events' });
+
+for (const lines of [
+  ['Mean (SD)|Drug', 'HbA1c (%)|7.1 (0.9)'],
+  ['Mean (SD)|Drug', 'HbA1c %|7.1 (0.9)'],
+  ['|Drug', 'HbA1c, mean (SD), %|7.1 (0.9)'],
+  ['|Drug', '|Mean (SD), %', 'HbA1c|7.1 (0.9)'],
+  ['Group|HbA1c (%), mean (SD)', 'Drug|7.1 (0.9)'],
+])
+  test(`another unit is asked about and kept: ${lines.join(' / ')}`, () => {
+    const asked = confirmed(sheet(...lines), HBA1C);
+    assert.deepEqual(asked.results, []);
+    assert.deepEqual(asked.open, ['The table says “%”, and the form has HbA1c in mmol/mol. What are these results?']);
+    const { results, tree } = confirmed(sheet(...lines), HBA1C, { reply: () => 'unit %' });
+    assert.deepEqual(results, ['HbA1c, Drug: mean 7.1 sd 0.9']);
+    assert.deepEqual(answersTo(tree, 'scale'), ['%']);
+  });
+
+test('the listed unit raises no question, and neither does an arm’s dose', () => {
+  const { results, tree } = confirmed(sheet('Mean (SD)|Drug (10 mg)', 'HbA1c (mmol/mol)|54.1 (9.0)'), HBA1C);
+  assert.deepEqual(results, ['HbA1c, Drug (10 mg): mean 54.1 sd 9.0']);
+  assert.deepEqual(answersTo(tree, 'scale'), []);
+});
+
+test('a second unit gets an outcome of its own, which counts as the listed one', () => {
+  const before = confirmed(sheet('Mean (SD)|Drug', 'HbA1c, mmol/mol|54.1 (9.0)'), HBA1C).tree;
+  const { results, tree } = confirmed(sheet('Mean (SD)|Drug', 'HbA1c (%)|7.1 (0.9)'), before, {
+    reply: () => 'unit %',
+  });
+  assert.deepEqual(results, ['HbA1c (%), Drug: mean 7.1 sd 0.9', 'HbA1c, Drug: mean 54.1 sd 9.0']);
+  assert.deepEqual([answersTo(tree, 'listed'), answersTo(tree, 'scale')], [['HbA1c', 'HbA1c'], ['%']]);
+});
+
+test('a composite is not proposed as its first part', () => {
+  const source = sheet('n (%)|Drug (n = 40)', 'Death, MI or stroke|8 (20)', 'Bleeding|4 (10)');
+  assert.deepEqual(confirmed(source, DEATH).results, []);
+  assert.equal(propose(source.grid, knownIn(new FormTree(DEATH, []))).rows[0]!.outcome, 'Death, MI or stroke');
+});
+
+test('words beside a listed outcome may make it another', () => {
+  const source = sheet('|Drug (n = 40)', 'Death (cardiac) — no. (%)|8 (20)');
+  assert.deepEqual(confirmed(source, DEATH).open, [
+    'The table says “cardiac”, and the form has Death. What are these results?',
+  ]);
+  const { results, tree } = confirmed(source, DEATH, { reply: () => 'outcome cardiac' });
+  assert.deepEqual(results, ['Death (cardiac), Drug: events 8 n 40']);
+  assert.deepEqual(answersTo(tree, 'listed'), ['Another outcome']);
+  assert.deepEqual(confirmed(sheet('|Drug', 'Death — no./total no. (%)|8/40 (20)'), DEATH).open, []);
+});
+
+test('a percentage outlasts an n that is typed afterwards', () => {
+  const { tree } = confirmed(sheet('n (%)|Drug', 'Death|5 (20)'), FORM);
+  const sized = tree.withAnswers(armSizeEdits(tree, tree.instances('arm')[0]!, 60, []) as Answer[]);
+  assert.deepEqual(resultsIn(sized), ['Death, Drug: events 5 n 60']);
+  assert.deepEqual(
+    openDoubts(sized).map(({ text }) => text),
+    ['5 is 20% of 25. Check that this result gets that n.'],
+  );
+});
+
+test('a rounded percentage implies a range of n, and none implies nothing', () => {
+  assert.match(impliedSize('3% (6)', 6)!, /^6 is 3% of 172 to 240\./);
+  assert.equal(impliedSize('0 (0)', 0), undefined);
+  assert.equal(impliedSize('12', 12), undefined);
+});
+
+const LOW_AND_HIGH = ['Death, High: events 3 n 50', 'Death, Low: events 5 n 50'];
+
+test('a placebo arm as large as the others together is an arm', () => {
+  const source = sheet('Events|Placebo (n = 100)|Low (n = 50)|High (n = 50)', 'Death|8|5|3');
+  assert.deepEqual(confirmed(source, FORM).results, [...LOW_AND_HIGH, 'Death, Placebo: events 8 n 100']);
+});
+
+for (const heading of ['Everyone (n = 100)', 'Surgery (n = 100)', 'Combined therapy (n = 48)'])
+  test(`“${heading}” may be a total or an arm`, () => {
+    const { results, open } = confirmed(sheet(`Events|${heading}|Low (n = 50)|High (n = 50)`, 'Death|8|5|3'), FORM);
+    assert.deepEqual({ results, open }, { results: LOW_AND_HIGH, open: ['Which arm?'] });
+  });
+
+for (const cell of ['−1.0 (0.3)', '−0.7 ± 0.3'])
+  test(`a column of differences such as ${cell} is no arm, whatever its heading`, () => {
+    const { results, open } = confirmed(sheet('Mean (SD)|Drug|Placebo|Gain', `Pain|4.1 (1.2)|5.1 (1.1)|${cell}`), FORM);
+    assert.deepEqual(results, ['Pain, Drug: mean 4.1 sd 1.2', 'Pain, Placebo: mean 5.1 sd 1.1']);
+    assert.deepEqual(open, ['Which arm?']);
+  });
+
+test('a third arm is not asked about', () => {
+  const source = sheet('Mean (SD)|Placebo|Low|High', 'Pain|5.1 (1.1)|4.1 (1.2)|3.5 (1.0)');
+  assert.equal(confirmed(source, FORM).results.length, 3);
+});
+
+for (const rule of ['.'.repeat(50), '. '.repeat(25), '.  '.repeat(14)])
+  test(`a rule of “${rule.slice(0, 6)}” keeps the headings above it`, () => {
+    const { grid } = printed(`Outcome    Drug       Placebo\n${rule}\nPain       5 (1)      6 (2)`);
+    assert.deepEqual(outline(grid), ['Drug | Placebo', 'Pain: 5 (1) | 6 (2)']);
+  });
+
+const asPrinted = (mapping: Mapping) =>
+  changed(mapping, mapping.axes.time, ({ time, printed: names }) => ({ time: time || names.time }));
+
+for (const [first, second] of [
+  ['Baseline', 'Harvest'],
+  ['Sowing', 'Harvest'],
+])
+  for (const lines of [
+    [
+      `Mean (SD)|${first}|${second}`,
+      'Pain',
+      'Drug|1.0 (1)|2.0 (1)',
+      'Placebo|3.0 (1)|4.0 (1)',
+      'Sleep',
+      'Drug|5.0 (1)|6.0 (1)',
+      'Placebo|7.0 (1)|8.0 (1)',
+    ],
+    [
+      '|Drug||Placebo',
+      `Mean (SD)|${first}|${second}|${first}|${second}`,
+      'Pain|1.0 (1)|2.0 (1)|3.0 (1)|4.0 (1)',
+      'Sleep|5.0 (1)|6.0 (1)|7.0 (1)|8.0 (1)',
+    ],
+  ])
+    test(`an unusual time is asked about, and makes no outcome or arm: ${lines[0]} / ${lines[1]}`, () => {
+      assert.deepEqual(confirmed(sheet(...lines), FORM).open, ['Which time point?']);
+      const { results, tree } = confirmed(sheet(...lines), FORM, { correct: asPrinted });
+      assert.deepEqual(
+        [answersTo(tree, 'arm'), answersTo(tree, 'outcome')],
+        [
+          ['Drug', 'Placebo'],
+          ['Pain', 'Sleep'],
+        ],
+      );
+      assert.equal(results.length, 8);
+      assert.ok(results.includes('Sleep, Harvest, Drug: mean 6.0 sd 1'));
+    });
+
+test('indented subgroups stay with their outcomes', () => {
+  const source = printed(`
+                Drug
+Death           9/40
+  Men           5/20
+Stroke          7/40
+  Men           4/20
+Bleeding        3/40
+  Men           1/20`);
+  assert.deepEqual(confirmed(source, FORM).results, [
+    'Bleeding, Drug: events 3 n 40',
+    'Bleeding, Men, Drug: events 1 n 20',
+    'Death, Drug: events 9 n 40',
+    'Death, Men, Drug: events 5 n 20',
+    'Stroke, Drug: events 7 n 40',
+    'Stroke, Men, Drug: events 4 n 20',
+  ]);
+});
+
+test('centred labels are not indented', () => {
+  const { grid } = printed('                Drug\nHospital stay   9/40\n    Death       5/40\n  Infection     7/40');
+  assert.deepEqual(outline(grid), ['Drug', 'Hospital stay: 9/40', 'Death: 5/40', 'Infection: 7/40']);
+});
+
+for (const [open, close] of ['()', '[]', '  '])
+  test(`a P value may stand between an estimate and its interval in “${open}${close}”`, () => {
+    const source = printed(`
+Outcome    HR      P        95% CI
+Death      0.75    0.006    ${open}0.61–0.92${close}
+Stroke     1.10    0.90     ${open}0.80–1.51${close}`);
+    assert.deepEqual(confirmed(source, FORM).results, [
+      'Death: estimate 0.75 ciLower 0.61 ciUpper 0.92',
+      'Stroke: estimate 1.10 ciLower 0.80 ciUpper 1.51',
+    ]);
+  });
+
+for (const [short, long] of [
+  ['7 days', '14 days'],
+  ['6-month therapy', '12-month therapy'],
+])
+  test(`“${short}” and “${long}” may be arms`, () => {
+    const source = sheet(`n (%)|${short} (n = 40)|${long} (n = 50)`, 'Death|4 (10)|10 (20)');
+    assert.deepEqual(confirmed(source, FORM).open, ['Which arm?']);
+    const correct = (mapping: Mapping) => changed(mapping, 'columns', ({ printed: { arm } }) => ({ arm }));
+    assert.deepEqual(confirmed(source, FORM, { correct }).results, [
+      `Death, ${long}: events 10 n 50`,
+      `Death, ${short}: events 4 n 40`,
+    ]);
+  });
+
+test('durations name the arms once the reviewer says that arms are columns', () => {
+  const source = sheet('|7 days|14 days', 'Death|4/40|10/50');
+  const correct = ({ axes }: Mapping) =>
+    propose(source.grid, knownIn(new FormTree(FORM, [])), { ...axes, arm: 'columns' });
+  assert.deepEqual(confirmed(source, FORM, { correct }).results, [
+    'Death, 14 days: events 10 n 50',
+    'Death, 7 days: events 4 n 40',
+  ]);
+});
