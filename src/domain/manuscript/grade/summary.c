@@ -71,8 +71,10 @@ static const char *size_of(const struct evd_grade_format *format) {
     const struct evd_evidence *evidence = format->evidence;
     const char *studies = evd_count_studies(evidence->study_count, format->arena);
     if (evidence->participants <= 0) return studies;
+    /* It is shown beside the text that an older release stored with the rating. */
+    const char *subjects = evidence->pooling->scope.subjects == 0 ? "participants" : format->words.review.subjects;
     return EVD_META_PRINT(format->arena, "%s with %s%s %s", studies, evidence->unsized_count > 0 ? "at least " : "",
-                          evd_count_rounded(evidence->participants, format->arena), format->words.review.subjects);
+                          evd_count_rounded(evidence->participants, format->arena), subjects);
 }
 
 static struct evd_grade_result *result_of_evidence(const struct evd_grade_format *format) {
