@@ -187,11 +187,18 @@ test('a form of 0.4.0 can ask for the direction of every scale, and its results 
   assert.equal(cells(await exported(review, 'effects.csv'), 'm1i').join(), '30');
 });
 
-test('Approve all takes the arm that a sole reviewer renamed, and the checks ask once to sort it', async () => {
+test('Approve all takes the arm that a sole reviewer renamed, which stays pooled. Unsorted, it is asked for once', async () => {
   const made = await Amending.of(daemon, 1);
-  await made.analyse(...['8 weeks', '12 weeks'].map((time) => ({ name: time, times: [time], window: undefined })));
+  const ids = await made.analyse(
+    ...['8 weeks', '12 weeks'].map((time) => ({ name: time, times: [time], window: undefined })),
+  );
   await made.change('arm', 'Aspirin', 'Drug');
   await approve(made.review);
+  assert.deepEqual(await Promise.all(ids.map((id) => made.plotted(id))), ['plotted', 'plotted']);
+
+  const { sorting }: Schemas['AnalysisList'] = await made.get('analyses');
+  const arms = sorting.arms.map((each) => (each.arm === 'Drug' ? { ...each, studyId: made.review.studies[1] } : each));
+  await body(made.review.admin.post(`${made.review.path}/interventions`, { sorting: { ...sorting, arms } }));
   const { findings }: Schemas['ReviewChecks'] = await made.get('checks');
   const rows = withoutRepeats(findings.filter(({ kind }) => kind === 'analysis'));
   assert.deepEqual(
