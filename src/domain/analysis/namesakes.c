@@ -1,7 +1,5 @@
 #include "domain/analysis/namesakes.h"
 
-#include <string.h>
-
 static bool is_addition(struct evd_text bracket) {
     return evd_text_starts_with(bracket, EVD_TEXT("(Analysis ")) || evd_text_equal(bracket, EVD_TEXT("(total)")) ||
            evd_text_equal(bracket, EVD_TEXT("(non-event)"));
@@ -10,10 +8,10 @@ static bool is_addition(struct evd_text bracket) {
 /* Without what the import added. */
 static struct evd_text stem_of(struct evd_text name) {
     while (name.size_bytes > 0 && name.bytes[name.size_bytes - 1] == ')') {
-        const char *open = memrchr(name.bytes, '(', name.size_bytes);
-        if (open == NULL || open == name.bytes) break;
-        const size_t at = (size_t)(open - name.bytes);
-        if (!is_addition((struct evd_text){open, name.size_bytes - at})) break;
+        size_t at = name.size_bytes - 1;
+        while (at > 0 && name.bytes[at] != '(')
+            at--;
+        if (at == 0 || !is_addition((struct evd_text){name.bytes + at, name.size_bytes - at})) break;
         name = evd_text_trim((struct evd_text){name.bytes, at});
     }
     return name;
