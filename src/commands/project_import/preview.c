@@ -9,11 +9,11 @@ static struct evd_text as_name(struct evd_text text) {
 }
 
 static struct evd_file_question question_view(const struct evd_imported_question *question, struct evd_arena *arena) {
-    static const char *const topics[] = {[EVD_IMPORTED_ASKS_CONTROL] = "control",
-                                         [EVD_IMPORTED_ASKS_DIRECTION] = "direction",
-                                         [EVD_IMPORTED_ASKS_SPREAD] = "spread",
-                                         [EVD_IMPORTED_ASKS_COLUMN] = "column",
-                                         [EVD_IMPORTED_ASKS_OTHER] = "other"};
+    static const char *const topics[] = {
+        [EVD_IMPORTED_ASKS_CONTROL] = "control", [EVD_IMPORTED_ASKS_DIRECTION] = "direction",
+        [EVD_IMPORTED_ASKS_SPREAD] = "spread",   [EVD_IMPORTED_ASKS_VALUE] = "value",
+        [EVD_IMPORTED_ASKS_ARM] = "arm",         [EVD_IMPORTED_ASKS_COLUMN] = "column",
+        [EVD_IMPORTED_ASKS_OTHER] = "other"};
     struct evd_file_question view = {
         .id = question->id,
         .topic = evd_text_from(topics[question->topic]),

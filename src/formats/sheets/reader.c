@@ -79,7 +79,8 @@ struct evd_text evd_sheet_ask(struct evd_sheet_reader *reader, struct evd_import
         if (is_cut_from(given, question.options[i].value)) question.answer = question.options[i].value;
     for (size_t i = 0; i < question.option_count && given.size_bytes > 0; i++)
         if (evd_text_equal_ignoring_case(question.options[i].value, given)) question.answer = question.options[i].value;
-    question.is_open |= question.answer.size_bytes == 0;
+    question.is_doubt &= given.size_bytes == 0;
+    question.is_open |= question.answer.size_bytes == 0 && !question.is_doubt;
     *at = review->question_count;
     *EVD_SHEET_APPEND(reader, review->questions, review->question_count) = question;
     return question.answer;

@@ -55,6 +55,7 @@ struct evd_imported_outcome {
     enum evd_score_type score;
     enum evd_effect_measure estimate_type; /* of the format `estimate` */
     struct evd_text ci_level;              /* in percent; empty: 95 */
+    enum evd_effect_measure measure;       /* for means: MD or SMD, where a person chose it */
 };
 
 enum { EVD_IMPORTED_NUMBERS = EVD_MEASURE_TRUE_NEGATIVES + 1 };
@@ -149,7 +150,9 @@ enum evd_imported_topic {
     EVD_IMPORTED_ASKS_DIRECTION,
     EVD_IMPORTED_ASKS_SPREAD, /* SD or SE */
     EVD_IMPORTED_ASKS_COLUMN,
-    EVD_IMPORTED_ASKS_OTHER
+    EVD_IMPORTED_ASKS_OTHER,
+    EVD_IMPORTED_ASKS_VALUE, /* what one value of a column means */
+    EVD_IMPORTED_ASKS_ARM    /* which intervention an arm belongs to */
 };
 
 struct evd_imported_option {
@@ -165,6 +168,10 @@ struct evd_imported_question {
     size_t option_count;
     struct evd_text answer; /* the value in force, given or read */
     bool is_open;           /* nothing is imported until it is answered */
+    /* Until a person answers a doubt, the file is imported with `answer`, and the analyses are unconfirmed. */
+    bool is_doubt;
+    struct evd_text outcome;  /* the name of the only outcome that a doubt concerns; empty: it may concern any */
+    struct evd_text proposal; /* the likeliest answer to a doubt; empty: a person has to choose */
 };
 
 /* An answer to the question with that id. The id "direction" also answers each "direction:…" that has none, and so on.
@@ -187,6 +194,21 @@ struct evd_imported_table {
     size_t row_count;
     struct evd_imported_column *columns;
     size_t column_count;
+};
+
+enum { EVD_IMPORTED_DIFFERENCES = 12, EVD_IMPORTED_DIFFERING_VALUES = 8 }; /* listed for an outcome; for a column */
+
+struct evd_imported_differing_value {
+    struct evd_text text; /* empty: the cell is empty */
+    size_t row_count;
+};
+
+/* A column in which the rows of one outcome differ. Its question has its meaning, and says whether that is in doubt. */
+struct evd_imported_difference {
+    struct evd_text outcome, heading, question;
+    struct evd_imported_differing_value values[EVD_IMPORTED_DIFFERING_VALUES];
+    size_t value_count;
+    size_t other_row_count; /* with further values */
 };
 
 struct evd_imported_review {
@@ -212,6 +234,8 @@ struct evd_imported_review {
     size_t question_count;
     struct evd_imported_table *tables;
     size_t table_count;
+    struct evd_imported_difference *differences; /* by outcome, and there the likeliest to matter first */
+    size_t difference_count;
 };
 
 #endif
