@@ -13,7 +13,8 @@ enum { FIRST_MEASURE = EVD_NONE_OF_effect_measure + 1 };
 /* The results of one outcome, in a whole form or in one comparison. */
 struct group {
     const struct evd_form_data *form;
-    struct evd_text intervention, comparator;
+    struct evd_text intervention, comparator; /* as the first result has them */
+    size_t forward, backward;                 /* results that have them in that order, and in the other */
     struct evd_name_tally times, units, subgroups;
     struct evd_name_tally units_by_direction[EVD_END_OF_benefit_direction];
     size_t giving[EVD_END_OF_effect_measure], scores[EVD_END_OF_score_type];
@@ -54,12 +55,15 @@ static int family_of(int stored) {
     return first;
 }
 
+/* The same for A against B and for B against A, which pool the same studies. */
 static evd_uuid comparison_key(const struct evd_analysis_definition *definition, struct evd_term outcome) {
     int family = family_of(definition->measure.value);
+    const struct evd_text sides[] = {definition->intervention, definition->comparator};
+    const bool is_swapped = evd_text_compare(sides[0], sides[1]) > 0;
     const struct evd_text parts[] = {evd_uuid_part(&definition->form),
                                      evd_uuid_part(&outcome.key),
-                                     definition->intervention,
-                                     definition->comparator,
+                                     sides[is_swapped],
+                                     sides[!is_swapped],
                                      {(const char *)&family, sizeof family}};
     return evd_uuid_derive("comparison", parts, sizeof parts / sizeof *parts);
 }
@@ -86,9 +90,12 @@ static void add_comparison(struct survey *survey, const struct evd_form_data *fo
         return;
     const struct evd_term term = {.name = result->outcome.name, .key = comparison_key(&wanted, result->outcome)};
     struct group *group = add_to_group(&survey->comparisons, term, study, result, survey->arena);
-    group->form = form;
-    group->intervention = wanted.intervention;
-    group->comparator = wanted.comparator;
+    if (group->form == NULL) {
+        group->form = form;
+        group->intervention = wanted.intervention;
+        group->comparator = wanted.comparator;
+    }
+    ++*(evd_text_equal(group->intervention, wanted.intervention) ? &group->forward : &group->backward);
 }
 
 static void add_comparisons(struct survey *survey, const struct evd_form_data *form, const struct evd_study_data *study,
@@ -264,8 +271,8 @@ static struct evd_analysis_proposal proposal_of(struct evd_name_count *compariso
             evd_text_cut(evd_names_join(comparison->term.name, " at ", has_time ? times.items[0] : EVD_TEXT(""), arena),
                          EVD_LIMIT_NAME_BYTES),
         .form = group->form->id,
-        .intervention = group->intervention,
-        .comparator = group->comparator,
+        .intervention = group->backward > group->forward ? group->comparator : group->intervention,
+        .comparator = group->backward > group->forward ? group->intervention : group->comparator,
         .outcomes = {&comparison->term.name, 1},
         .times = times,
         .measure = evd_name_of((int)measure->stored),
