@@ -149,6 +149,44 @@ static size_t place_repeat(struct evd_sheet_reader *reader, const struct evd_she
     return EVD_IMPORTED_NONE;
 }
 
+/* Is an arm's result there already with other numbers, but for the same number of participants? */
+static bool repeats_size(struct evd_sheet_reader *reader, size_t study, const struct evd_sheet_result *results,
+                         size_t count) {
+    for (size_t i = 0; i < count; i++) {
+        if (fit_of(reader, study, &results[i], 1) != TAKEN) continue;
+        const struct evd_imported_result *stored =
+            &reader->review.studies[study].results[*position_of(reader, study, &results[i], 1)];
+        if (evd_text_equal(stored->numbers[EVD_MEASURE_PARTICIPANTS],
+                           results[i].result.numbers[EVD_MEASURE_PARTICIPANTS]))
+            return true;
+    }
+    return false;
+}
+
+/* Two outcomes can have equal counts in the control arm by chance. As further arms, their people would count twice. */
+static bool is_further_arm(struct evd_sheet_reader *reader, const struct evd_sheet_place *place) {
+    static struct evd_imported_option options[] = {
+        {EVD_TEXT_INIT("arms"), EVD_TEXT_INIT("They are further arms, with other participants")},
+        {EVD_TEXT_INIT("first"), EVD_TEXT_INIT("Take the first, and leave out the others")}};
+    const struct evd_text id = evd_sheet_question_id(reader, "sharedControl", place->sheet->name),
+                          *asked = evd_sheet_asked(reader, id);
+    if (asked != NULL) return !equals(*asked, "first");
+    const struct evd_text where = evd_sheet_where(reader, place->sheet, place->row, NULL);
+    const struct evd_imported_question question = {
+        .id = id,
+        .topic = EVD_IMPORTED_ASKS_OTHER,
+        .text = evd_text_print(reader->arena,
+                               EVD_TEXT_FMT ": " EVD_TEXT_FMT " repeats one arm’s numbers and the other arm’s size. If "
+                                            "these are the same people, have the column that tells such rows apart "
+                                            "read as the outcome or time point. Otherwise, what are they?",
+                               EVD_TEXT_ARG(where), EVD_TEXT_ARG(place->label)),
+        .options = options,
+        .option_count = sizeof options / sizeof *options,
+        .answer = options[0].value,
+        .is_doubt = true};
+    return !equals(evd_sheet_ask(reader, question), "first");
+}
+
 static bool has_namesakes(const struct evd_sheet_result *results, size_t count) {
     for (size_t i = 0; i < count; i++)
         for (size_t at = 0; at < i; at++)
@@ -170,6 +208,10 @@ size_t evd_sheet_store(struct evd_sheet_reader *reader, const struct evd_sheet_p
            taken = count_fits(reader, study, results, count, TAKEN);
     if (same == count) evd_sheet_omit(reader, place->sheet, place->row, "An earlier row has the same numbers.");
     /* Rows that repeat one arm's numbers are the comparisons of a trial with several arms. */
+    if (same > 0 && repeats_size(reader, study, results, count) && !is_further_arm(reader, place)) {
+        evd_sheet_omit(reader, place->sheet, place->row, "An earlier row has this result.");
+        return study;
+    }
     size_t target = taken > 0 && same == 0 ? place_repeat(reader, place, study, results, count) : study;
     if (target == EVD_IMPORTED_NONE || reader->source->failed) return study;
     for (size_t i = 0; i < count; i++)
@@ -179,6 +221,10 @@ size_t evd_sheet_store(struct evd_sheet_reader *reader, const struct evd_sheet_p
         if (arm->partner == EVD_IMPORTED_NONE) arm->partner = arms[1 - i];
     }
     return target;
+}
+
+struct evd_text evd_sheet_arm_name(const struct evd_sheet_reader *reader, size_t study, size_t arm) {
+    return reader->studies[study].arms[arm].name;
 }
 
 static size_t count_controls(const struct evd_imported_study *study) {

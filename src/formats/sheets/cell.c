@@ -122,7 +122,8 @@ static struct evd_text without_missing_part(struct evd_text text) {
     if (first.size_bytes == 0 || !consume_any(&rest, "(|[|±")) return text;
     if (ends(rest, ")") || ends(rest, "]")) rest.size_bytes--;
     rest = strip(rest);
-    (void)consume_any(&rest, "SD|SEM|SE|95% CI|CI|IQR");
+    /* In `0.5 (SE)` nothing is missing: the label is that of the number. */
+    if (consume_any(&rest, "SD|SEM|SE|95% CI|CI|IQR") && rest.size_bytes == 0) return text;
     return evd_sheet_cell_is_missing(strip(rest)) ? strip(first) : text;
 }
 
@@ -151,6 +152,7 @@ struct evd_sheet_cell evd_sheet_cell_parse(struct evd_text text) {
             return (struct evd_sheet_cell){.shape = EVD_SHAPE_TEXT};
         if (symbol != ' ') scanner.symbols[scanner.symbol_count++] = symbol;
     }
+    if (scanner.cell.says != 0 && is_listed(evd_text_from(scanner.symbols), "n(|n~")) scanner.symbols[1] = '\0';
     move_percent_last(&scanner);
     for (int shape = EVD_SHAPE_NUMBER; shape < EVD_SHAPES; shape++) {
         scanner.cell.shape = (enum evd_shape)shape;

@@ -45,6 +45,7 @@ void evd_sheet_apply_choices(struct evd_sheet_reader *reader, struct evd_result_
         bool is_understood = column->role == (enum evd_column_role)role || column->heading.digit.size_bytes > 0 ||
                              column->heading.side != EVD_SIDE_NONE;
         if (!is_understood) column->heading.rest = column->heading.event = EVD_TEXT("");
+        if (role == EVD_HOLDS_SPREAD && column->role != EVD_HOLDS_SPREAD) column->heading.numbers = 0;
         column->role = (enum evd_column_role)role;
         column->group = group;
         column->is_chosen = true;
@@ -112,19 +113,30 @@ static void name_further_numbers(const struct evd_sheet_reader *reader, const st
         if (evd_text_equal(question->options[i].value, meaning->value)) question->options[i] = *meaning;
 }
 
-void evd_sheet_describe(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet) {
+static void link_chosen_columns(struct evd_result_sheet *sheet) {
+    const struct evd_sheet_column *next[EVD_COLUMN_ROLES] = {NULL};
+    for (size_t i = sheet->column_count; i-- > 0;) {
+        struct evd_sheet_column *column = &sheet->columns[i];
+        if (!column->is_chosen || column->group != 0) continue;
+        column->next = next[column->role];
+        next[column->role] = column;
+    }
+}
+
+void evd_sheet_describe(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
+    link_chosen_columns(sheet);
     const struct evd_imported_question common = list_meanings(reader, sheet);
     struct evd_imported_table table = {.name = sheet->name,
                                        .layout = evd_text_from(layout_of(sheet)),
                                        .row_count = sheet->row_count - sheet->first_data_row};
-    for (const struct evd_sheet_column *column = sheet->columns; column < sheet->columns + sheet->column_count;
-         column++) {
+    for (struct evd_sheet_column *column = sheet->columns; column < sheet->columns + sheet->column_count; column++) {
+        column->question = column_id(reader, sheet, column);
         if (column->name.size_bytes == 0 && column->filled == 0) continue;
         struct evd_imported_question question = common;
         struct evd_imported_option meaning =
             option_of(reader, column->role, column->group == 0 ? NULL : &sheet->groups[column->group]);
         name_further_numbers(reader, column, &meaning, &question);
-        question.id = column_id(reader, sheet, column);
+        question.id = column->question;
         question.text = evd_text_print(reader->arena, EVD_TEXT_FMT ": what does it hold?",
                                        EVD_TEXT_ARG(evd_sheet_where(reader, sheet, NULL, column)));
         question.answer = column->is_unclear && !column->is_chosen ? EVD_TEXT("") : meaning.value;

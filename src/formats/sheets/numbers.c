@@ -15,7 +15,8 @@ struct reading {
     const struct evd_sheet_column *column;
     struct evd_text outcome;
     struct evd_sheet_cell cell;
-    bool is_number; /* in a workbook, so its point is a decimal point */
+    bool is_number;           /* in a workbook, so its point is a decimal point */
+    bool has_several_spreads; /* in its arm, so that only their headings can tell them apart */
     struct evd_sheet_numbers *numbers;
 };
 
@@ -121,7 +122,9 @@ static bool take(const struct reading *reading, size_t at, enum evd_column_role 
             return reject(reading, "is not a count, which is a whole number from 0 up");
         number = head(number, span_digits(number));
     }
-    if (reading->numbers->of[role].size_bytes == 0) reading->numbers->of[role] = number;
+    if (reading->numbers->from[role] != NULL) return true;
+    reading->numbers->of[role] = number;
+    reading->numbers->from[role] = reading->column;
     return true;
 }
 
@@ -151,11 +154,27 @@ static struct evd_text ask_about_outcome(const struct reading *reading, const ch
                              .option_count = option_count});
 }
 
-static bool take_spread(const struct reading *reading, size_t at) {
+static bool is_spread(enum evd_column_role role) {
+    return role >= EVD_HOLDS_SD && role <= EVD_HOLDS_VARIANCE;
+}
+
+/* `heading` is what the number is unless its cell or its row says otherwise; 0 if the heading leaves that open. */
+static bool take_spread(const struct reading *reading, size_t at, enum evd_column_role heading) {
     static struct evd_imported_option options[] = {{EVD_TEXT_INIT("sd"), EVD_TEXT_INIT("Standard deviation (SD)")},
                                                    {EVD_TEXT_INIT("se"), EVD_TEXT_INIT("Standard error (SE)")}};
-    enum evd_column_role role = named_among(reading, EVD_HOLDS_SD, EVD_HOLDS_SE);
-    if (role != 0) return take(reading, at, role);
+    if (is_spread(reading->cell.says)) return take(reading, at, reading->cell.says);
+    if (at == 0 && reading->cell.says != 0) return reject(reading, "is another kind of spread than its column");
+    const struct evd_text kind = reading->has_several_spreads
+                                     ? EVD_TEXT("heading")
+                                     : evd_sheet_spread_kind(reading->reader, reading->place, reading->column);
+    if (!equals(kind, "heading")) {
+        const enum evd_column_role role = equals(kind, "sd")         ? EVD_HOLDS_SD
+                                          : equals(kind, "se")       ? EVD_HOLDS_SE
+                                          : equals(kind, "variance") ? EVD_HOLDS_VARIANCE
+                                                                     : EVD_HOLDS_INTERVAL;
+        return kind.size_bytes > 0 && (equals(kind, "other") || take(reading, at, role));
+    }
+    if (heading != 0) return take(reading, at, heading);
     const struct evd_text answer = ask_about_outcome(reading, "spread", "is the spread an SD or an SE", options, 2);
     return answer.size_bytes > 0 && take(reading, at, equals(answer, "sd") ? EVD_HOLDS_SD : EVD_HOLDS_SE);
 }
@@ -211,14 +230,16 @@ static bool take_fraction(const struct reading *reading) {
 }
 
 static bool take_cell(const struct reading *reading) {
-    const enum evd_column_role role = reading->column->role;
+    const enum evd_column_role role = reading->column->role,
+                               named_spread = named_among(reading, EVD_HOLDS_SD, EVD_HOLDS_SE);
     bool is_pair = role == EVD_HOLDS_INTERVAL || role == EVD_HOLDS_QUARTILES || role == EVD_HOLDS_RANGE;
     switch (reading->cell.shape) {
     case EVD_SHAPE_MISSING: return true;
     case EVD_SHAPE_TEXT: return reject(reading, "is not a number");
     case EVD_SHAPE_NUMBER:
         if (is_pair) break;
-        return role == EVD_HOLDS_SPREAD ? take_spread(reading, 0) : take(reading, 0, role);
+        if (!is_spread(role)) return take(reading, 0, role);
+        return take_spread(reading, 0, role == EVD_HOLDS_SPREAD ? named_spread : role);
     case EVD_SHAPE_FRACTION:
         if (role != EVD_HOLDS_EVENTS) break;
         return take_fraction(reading);
@@ -226,7 +247,7 @@ static bool take_cell(const struct reading *reading) {
         if (!is_count(role)) break;
         return take(reading, 0, role);
     case EVD_SHAPE_WITH_SPREAD:
-        if (role == EVD_HOLDS_MEAN) return take(reading, 0, role) && take_spread(reading, 1);
+        if (role == EVD_HOLDS_MEAN) return take(reading, 0, role) && take_spread(reading, 1, named_spread);
         if (role == EVD_HOLDS_ESTIMATE && named_among(reading, EVD_HOLDS_SE, EVD_HOLDS_SD) == EVD_HOLDS_SE)
             return take(reading, 0, role) && take(reading, 1, EVD_HOLDS_SE);
         if (role != EVD_HOLDS_EVENTS || !reading->column->heading.is_percent) break;
@@ -275,10 +296,62 @@ static const char *problem_of_events(const struct evd_sheet_reader *reader, cons
                : NULL;
 }
 
+/* A mark refers to a footnote, which may say that the number is something else. */
+static bool accepts_marks(const struct reading *reading) {
+    static struct evd_imported_option options[] = {
+        {EVD_TEXT_INIT("ignore"), EVD_TEXT_INIT("They do not change what the numbers are")},
+        {EVD_TEXT_INIT("skip"), EVD_TEXT_INIT("Leave out the results that have one")}};
+    struct evd_sheet_reader *reader = reading->reader;
+    const struct evd_sheet_place *place = reading->place;
+    const struct evd_text text = evd_sheet_text(place->row, reading->column);
+    if (reading->cell.shape <= EVD_SHAPE_TEXT || !(contains(text, "*") || contains(text, "†") || contains(text, "‡")))
+        return true;
+    const struct evd_text id = evd_sheet_question_id(reader, "marks", place->sheet->name),
+                          *asked = evd_sheet_asked(reader, id);
+    const struct evd_text where = evd_sheet_where(reader, place->sheet, place->row, reading->column);
+    const struct evd_text answer =
+        asked != NULL
+            ? *asked
+            : evd_sheet_ask(reader, (struct evd_imported_question){
+                                        .id = id,
+                                        .topic = EVD_IMPORTED_ASKS_OTHER,
+                                        .text = evd_text_print(reader->arena,
+                                                               EVD_TEXT_FMT ": “" EVD_TEXT_FMT "” has a footnote mark. "
+                                                                            "What about such marks?",
+                                                               EVD_TEXT_ARG(where), EVD_TEXT_ARG(text)),
+                                        .options = options,
+                                        .option_count = sizeof options / sizeof *options,
+                                        .answer = options[0].value,
+                                        .is_doubt = true,
+                                        .proposal = options[0].value});
+    if (!equals(answer, "skip")) return true;
+    evd_sheet_omit(reader, place->sheet, place->row, "A result with a footnote mark is left out.");
+    return false;
+}
+
+static bool has_several_spreads(const struct evd_sheet_place *place, const struct evd_sheet_column *const *columns) {
+    size_t count = 0;
+    for (int role = EVD_HOLDS_SD; role <= EVD_HOLDS_VARIANCE && place->sheet->by_role[EVD_HOLDS_SPREAD_KIND] != NULL;
+         role++)
+        count += !evd_sheet_cell_is_missing(evd_sheet_text(place->row, columns[role]));
+    return count > 1;
+}
+
+/* One number with the role of an interval is half its width. */
+static void take_half_width(const struct evd_sheet_reader *reader, struct evd_sheet_numbers *numbers) {
+    const double half = evd_sheet_double(numbers->of[EVD_HOLDS_INTERVAL]),
+                 mean = evd_sheet_double(numbers->of[EVD_HOLDS_MEAN]);
+    if (isnan(half + mean) || numbers->from[EVD_HOLDS_LOWER] != NULL) return;
+    numbers->of[EVD_HOLDS_LOWER] = evd_sheet_print(reader, mean - half);
+    numbers->of[EVD_HOLDS_UPPER] = evd_sheet_print(reader, mean + half);
+    numbers->from[EVD_HOLDS_LOWER] = numbers->from[EVD_HOLDS_UPPER] = numbers->from[EVD_HOLDS_INTERVAL];
+}
+
 bool evd_sheet_read_numbers(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                             const struct evd_sheet_column *const columns[EVD_COLUMN_ROLES], struct evd_text outcome,
                             struct evd_sheet_numbers *ret_numbers) {
     struct evd_sheet_numbers numbers = {0};
+    const bool has_spreads = has_several_spreads(place, columns);
     bool is_read = true;
     for (int role = EVD_HOLDS_EVENTS; role < EVD_COLUMN_ROLES; role++) {
         if (columns[role] == NULL || columns[role]->index >= place->row->count) continue;
@@ -289,18 +362,22 @@ bool evd_sheet_read_numbers(struct evd_sheet_reader *reader, const struct evd_sh
                                         .outcome = outcome,
                                         .cell = evd_sheet_cell_parse(cell->text),
                                         .is_number = cell->is_number,
+                                        .has_several_spreads = has_spreads,
                                         .numbers = &numbers};
         if (cell->display == EVD_DISPLAY_DIFFERENT ||
             (cell->is_number && count_char(cell->text, '-') > 1 && !contains(cell->text, "e")))
             is_read = reject(&reading, "is stored as a date or a fraction. Format the cell as Text and type it again");
         else
-            is_read &= take_cell(&reading);
+            is_read &= accepts_marks(&reading) && take_cell(&reading);
     }
-    if (!is_read) return false;
-    const char *problem = problem_of_events(reader, place, columns[EVD_HOLDS_EVENTS], &numbers);
-    if (problem != NULL)
-        evd_sheet_reject(reader, place, columns[EVD_HOLDS_EVENTS], problem);
-    else
+    const char *problem = is_read ? problem_of_events(reader, place, columns[EVD_HOLDS_EVENTS], &numbers) : NULL;
+    if (problem != NULL) evd_sheet_reject(reader, place, columns[EVD_HOLDS_EVENTS], problem);
+    if (is_read && problem == NULL) {
+        take_half_width(reader, &numbers);
         *ret_numbers = numbers;
-    return problem == NULL;
+        return true;
+    }
+    for (int role = EVD_HOLDS_EVENTS; role < EVD_COLUMN_ROLES; role++) /* the row is listed, or a question is open */
+        evd_sheet_use(place, columns[role]);
+    return false;
 }

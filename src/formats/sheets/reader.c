@@ -119,6 +119,14 @@ void evd_sheet_omit(struct evd_sheet_reader *reader, const struct evd_result_she
     omission->row = row == NULL ? 0 : row->number;
 }
 
+void evd_sheet_omit_column(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
+                           const struct evd_sheet_column *column, struct evd_text reason) {
+    struct evd_imported_omission *omission = add_omission(reader);
+    if (omission != NULL)
+        *omission =
+            (struct evd_imported_omission){.where = evd_sheet_where(reader, sheet, NULL, column), .reason = reason};
+}
+
 void evd_sheet_reject(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                       const struct evd_sheet_column *column, const char *problem) {
     struct evd_imported_omission *listed = add_omission(reader), omission = {.row = place->row->number};

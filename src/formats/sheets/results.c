@@ -42,15 +42,11 @@ static struct evd_text outcome_of_sheet(struct evd_sheet_reader *reader, const s
 /* What all results of the block have in common. */
 static struct evd_sheet_result describe(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                                         const struct evd_sheet_block *block) {
-    const struct evd_text direction = cell_of(place, EVD_HOLDS_DIRECTION), score = cell_of(place, EVD_HOLDS_SCORE);
     struct evd_sheet_result common = {
         .outcome = {.name = place->outcome,
-                    .unit = evd_sheet_name(reader, cell_of(place, EVD_HOLDS_UNIT)),
                     .score = block->score,
                     .ci_level = evd_sheet_plain_number(reader, until(cell_of(place, EVD_HOLDS_CI_LEVEL), "%"))},
-        .result = {.time = place->time,
-                   .subgroup = evd_sheet_name(reader, cell_of(place, EVD_HOLDS_SUBGROUP)),
-                   .arm = EVD_IMPORTED_NONE,
+        .result = {.arm = EVD_IMPORTED_NONE,
                    .comparator = EVD_IMPORTED_NONE,
                    .sheet = place->sheet->name,
                    .row = place->row->number}};
@@ -61,14 +57,11 @@ static struct evd_sheet_result describe(struct evd_sheet_reader *reader, const s
     if (name->size_bytes == 0 && place->sheet->block_count > 1)
         *name = evd_imported_name_fit(block->outcome, EVD_SHEET_NAME_BYTES, reader->arena);
     if (name->size_bytes == 0) *name = outcome_of_sheet(reader, place->sheet, block->outcome);
-    if (begins(direction, "lower")) common.outcome.better = EVD_BENEFIT_LOWER;
-    if (begins(direction, "higher")) common.outcome.better = EVD_BENEFIT_HIGHER;
-    if (begins(score, "final")) common.outcome.score = EVD_SCORE_FINAL;
-    if (begins(score, "change")) common.outcome.score = EVD_SCORE_CHANGE;
+    evd_sheet_qualify(reader, place, &common);
     return common;
 }
 
-static void name_arm(const struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+static void name_arm(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                      const struct evd_sheet_block *block, size_t group, struct evd_sheet_result *result) {
     if (group != 0) {
         result->arm = evd_sheet_name(reader, evd_sheet_text(place->row, block->columns[group][EVD_HOLDS_ARM]));
@@ -76,11 +69,9 @@ static void name_arm(const struct evd_sheet_reader *reader, const struct evd_she
         result->side = place->sheet->groups[group].side;
         return;
     }
-    const struct evd_text flag = cell_of(place, EVD_HOLDS_IS_CONTROL);
     result->arm = place->arm;
-    if (evd_sheet_cell_is_missing(flag)) return;
-    result->side = is_listed(flag, "yes|y|true|1") ? EVD_SIDE_CONTROL : EVD_SIDE_TREATMENT;
-    if (result->arm.size_bytes == 0)
+    result->side = evd_sheet_side(reader, place);
+    if (result->arm.size_bytes == 0 && result->side != EVD_SIDE_NONE)
         result->arm = evd_text_from(result->side == EVD_SIDE_CONTROL ? "Control" : "Intervention");
 }
 
@@ -248,10 +239,57 @@ static bool has_value(const struct evd_sheet_place *place, const struct evd_shee
     return false;
 }
 
-size_t evd_sheet_read_block(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
-                            const struct evd_sheet_block *block,
-                            struct evd_sheet_result ret_results[EVD_SHEET_GROUPS]) {
-    const struct evd_sheet_result common = describe(reader, place, block);
+/* Is a number with this role part of the result, as it is or converted? */
+static bool is_part(enum evd_column_role role, const struct evd_sheet_numbers *numbers,
+                    const struct evd_sheet_result *result) {
+    const enum evd_outcome_format format = result->outcome.format;
+    const struct evd_text *taken = result->result.numbers;
+    const bool is_estimate = format == EVD_REPORTED_AS_ESTIMATE ||
+                             (format == EVD_REPORTED_AS_CORRELATION && numbers->from[EVD_HOLDS_CORRELATION] == NULL);
+    const bool has_se = format == EVD_REPORTED_AS_CORRELATION
+                            ? is_estimate && numbers->from[EVD_HOLDS_PARTICIPANTS] == NULL
+                            : taken[EVD_MEASURE_SE].size_bytes > 0;
+    const bool has_counts = format == EVD_REPORTED_AS_EVENTS || format == EVD_REPORTED_AS_PROPORTION;
+    for (size_t i = 0; i < EVD_IMPORTED_NUMBERS; i++)
+        if (taken[i].bytes == numbers->of[role].bytes) return true;
+    if (role == EVD_HOLDS_NON_EVENTS) return has_counts;
+    if (role == EVD_HOLDS_PARTICIPANTS) return evd_text_equal(taken[EVD_MEASURE_PARTICIPANTS], numbers->of[role]);
+    if (role == EVD_HOLDS_VARIANCE && !is_estimate)
+        return format == EVD_REPORTED_AS_MEAN_SD && numbers->from[EVD_HOLDS_SD] == NULL;
+    if (role == EVD_HOLDS_VARIANCE) return has_se && numbers->from[EVD_HOLDS_SE] == NULL;
+    if (role == EVD_HOLDS_SE) return is_estimate && has_se;
+    if (role == EVD_HOLDS_LOWER || role == EVD_HOLDS_UPPER)
+        return is_estimate && taken[EVD_MEASURE_CI_LOWER + (role == EVD_HOLDS_UPPER)].size_bytes > 0;
+    return role == EVD_HOLDS_ESTIMATE && is_estimate;
+}
+
+static void use_numbers(const struct evd_sheet_place *place, const struct evd_sheet_numbers *numbers,
+                        const struct evd_sheet_result *result) {
+    for (int role = EVD_HOLDS_EVENTS; role < EVD_COLUMN_ROLES; role++)
+        if (numbers->from[role] != NULL && (result == NULL || is_part((enum evd_column_role)role, numbers, result)))
+            evd_sheet_use(place, numbers->from[role]);
+}
+
+/* One arm's numbers make no comparison, so its trial would be missing from the plot without a word. */
+static void list_lone_arm(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                          const struct evd_sheet_block *block, const struct evd_sheet_result *result) {
+    size_t arms = 0, filled = 0;
+    for (size_t group = 1; group <= place->sheet->group_count; group++) {
+        const struct evd_sheet_column *const *columns = block->columns[group];
+        arms +=
+            columns[EVD_HOLDS_EVENTS] != NULL || columns[EVD_HOLDS_MEAN] != NULL || columns[EVD_HOLDS_MEDIAN] != NULL;
+        filled += has_value(place, columns);
+    }
+    if (arms < 2 || filled != 1 || result->comparator.size_bytes > 0 || result->arm.size_bytes == 0) return;
+    const struct evd_text reason = evd_text_print(
+        reader->arena, EVD_TEXT_FMT ": only the arm “" EVD_TEXT_FMT "” has a result for " EVD_TEXT_FMT " in this row.",
+        EVD_TEXT_ARG(place->label), EVD_TEXT_ARG(result->arm), EVD_TEXT_ARG(result->outcome.name));
+    evd_sheet_omit(reader, place->sheet, place->row, reason.bytes);
+}
+
+static size_t read_groups(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                          const struct evd_sheet_block *block, const struct evd_sheet_result common,
+                          struct evd_sheet_result ret_results[EVD_SHEET_GROUPS]) {
     struct evd_sheet_numbers numbers;
     size_t count = 0;
     for (size_t group = 1; group <= place->sheet->group_count; group++) {
@@ -261,15 +299,19 @@ size_t evd_sheet_read_block(struct evd_sheet_reader *reader, const struct evd_sh
             continue;
         ret_results[count] = common;
         name_arm(reader, place, block, group, &ret_results[count]);
-        if (take_raw_numbers(reader, columns, &numbers, &ret_results[count]))
-            take_level(columns, &ret_results[count++].outcome);
+        if (!take_raw_numbers(reader, columns, &numbers, &ret_results[count])) continue;
+        use_numbers(place, &numbers, &ret_results[count]);
+        take_level(columns, &ret_results[count++].outcome);
     }
     /* An estimate beside the arms' numbers was computed from them. */
     const struct evd_sheet_column *const *columns = block->columns[0];
     const struct evd_text covariates = covariates_of(reader, place, block);
-    if (count > 1 && covariates.size_bytes > 0 && has_value(place, columns))
+    if (count > 1 && covariates.size_bytes > 0 && has_value(place, columns)) {
         evd_sheet_omit(reader, place->sheet, place->row,
                        "The arms’ numbers are used. To import the adjusted estimate too, give it a row of its own.");
+        for (int role = EVD_HOLDS_EVENTS; role < EVD_COLUMN_ROLES; role++)
+            evd_sheet_use(place, columns[role]);
+    }
     if (count > 1 || !has_value(place, columns) ||
         !evd_sheet_read_numbers(reader, place, columns, common.outcome.name, &numbers))
         return count;
@@ -280,10 +322,27 @@ size_t evd_sheet_read_block(struct evd_sheet_reader *reader, const struct evd_sh
     if (!is_ratio || place->arm.size_bytes > 0) name_arm(reader, place, block, 0, result);
     if ((is_ratio && result->arm.size_bytes == 0) || !take_raw_numbers(reader, columns, &numbers, result)) {
         *result = common;
-        if (!evd_sheet_read_estimate(reader, place, columns, &numbers, result)) return 0;
+        if (!evd_sheet_read_estimate(reader, place, columns, &numbers, result)) {
+            use_numbers(place, &numbers, NULL);
+            return 0;
+        }
         if (result->outcome.format == EVD_REPORTED_AS_ESTIMATE) name_estimate_arms(reader, place, block, result);
         result->result.adjusted_for = covariates;
     }
+    use_numbers(place, &numbers, result);
     take_level(columns, &result->outcome);
     return 1;
+}
+
+size_t evd_sheet_read_block(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                            const struct evd_sheet_block *block,
+                            struct evd_sheet_result ret_results[EVD_SHEET_GROUPS]) {
+    const struct evd_sheet_result common = describe(reader, place, block);
+    const size_t count = read_groups(reader, place, block, common, ret_results);
+    bool is_filled = false;
+    for (size_t group = 0; group <= place->sheet->group_count && !is_filled; group++)
+        is_filled = has_value(place, block->columns[group]);
+    if (is_filled) evd_sheet_enter(reader, place, common.outcome.name, ret_results, count);
+    if (count == 1) list_lone_arm(reader, place, block, ret_results);
+    return count;
 }

@@ -108,9 +108,8 @@ static void take_section(struct evd_sheet_reader *reader, struct evd_sheet_place
 
 /* A row without a study continues the one above. So does a row without an outcome. */
 static void advance(const struct evd_sheet_reader *reader, struct evd_sheet_place *place) {
-    const struct evd_text label = label_of(reader, place),
-                          outcome = evd_sheet_name(reader, cell_of(place, EVD_HOLDS_OUTCOME));
-    const struct evd_text time = cell_of(place, EVD_HOLDS_TIME);
+    const struct evd_text label = label_of(reader, place), outcome = evd_sheet_joined(reader, place, EVD_HOLDS_OUTCOME),
+                          time = evd_sheet_joined(reader, place, EVD_HOLDS_TIME);
     bool is_blank = cell_of(place, place->sheet->by_role[EVD_HOLDS_STUDY] != NULL ? EVD_HOLDS_STUDY : EVD_HOLDS_AUTHOR)
                         .size_bytes == 0;
     bool continues = label.size_bytes == 0
@@ -123,8 +122,11 @@ static void advance(const struct evd_sheet_reader *reader, struct evd_sheet_plac
         place->year = year_in(cell_of(place, EVD_HOLDS_YEAR));
         if (place->year == 0) place->year = year_in(label);
     }
-    if (time.size_bytes > 0 || !continues || outcome.size_bytes > 0) place->time = evd_sheet_name(reader, time);
-    if (cell_of(place, EVD_HOLDS_OUTCOME).size_bytes > 0) place->outcome = outcome;
+    if (!continues || outcome.size_bytes + time.size_bytes + cell_of(place, EVD_HOLDS_TIME).size_bytes > 0) {
+        place->time = time;
+        place->lead = place->row;
+    }
+    if (outcome.size_bytes + cell_of(place, EVD_HOLDS_OUTCOME).size_bytes > 0) place->outcome = outcome;
     if (cell_of(place, EVD_HOLDS_ARM).size_bytes > 0 || !continues)
         place->arm = evd_sheet_name(reader, cell_of(place, EVD_HOLDS_ARM));
 }
@@ -177,6 +179,7 @@ static void read_row(struct evd_sheet_reader *reader, const struct evd_sheet_pla
         evd_sheet_reject(reader, place, column != NULL ? column : sheet->by_role[EVD_HOLDS_AUTHOR], "names no study");
         return;
     }
+    if (evd_sheet_leaves_out(reader, place)) return;
     const size_t study = evd_sheet_study(reader, place, place->label, adds_studies);
     if (study == EVD_IMPORTED_NONE) {
         evd_sheet_omit(reader, sheet, place->row, "Its study is in no sheet of results.");
@@ -184,14 +187,19 @@ static void read_row(struct evd_sheet_reader *reader, const struct evd_sheet_pla
     }
     size_t described = study;
     bool has_arms = sheet->by_role[EVD_HOLDS_ARM] != NULL && sheet->by_role[EVD_HOLDS_IS_CONTROL] == NULL;
-    if (sheet->block_count > 0 && !has_numbers(place))
+    const bool lacks_result = sheet->block_count > 0 && !has_numbers(place),
+               lacks_arm = has_arms && place->arm.size_bytes == 0;
+    for (size_t i = 0; i < place->row->count && (lacks_result || lacks_arm); i++)
+        if (evd_holds_number(sheet->columns[i].role)) evd_sheet_use(place, &sheet->columns[i]);
+    if (lacks_result)
         evd_sheet_omit(reader, sheet, place->row, "The row has no result.");
-    else if (has_arms && place->arm.size_bytes == 0)
+    else if (lacks_arm)
         evd_sheet_reject(reader, place, sheet->by_role[EVD_HOLDS_ARM], "names no arm");
     else
         described = read_results(reader, place, study);
     evd_sheet_describe_study(reader, place, described);
     if (subgroup.size_bytes > 0) evd_sheet_add_subgroup(reader, described, subgroup);
+    if (!reader->source->failed) evd_sheet_count_unused(reader, place, described);
 }
 
 /* True also while the question is open. */
@@ -221,6 +229,7 @@ void evd_sheet_read_rows(struct evd_sheet_reader *reader, struct evd_result_shee
     struct evd_text subgroup = {0};
     struct evd_sheet_sums all = evd_sheet_sums_new(reader, sheet), section = evd_sheet_sums_new(reader, sheet);
     size_t end = sheet->row_count;
+    evd_sheet_remove_codes(reader, sheet);
     while (end > sheet->first_data_row &&
            (sheet->rows[end - 1].filled == 1 || skip_reason(sheet, &sheet->rows[end - 1]) != NULL))
         end--;
@@ -246,4 +255,6 @@ void evd_sheet_read_rows(struct evd_sheet_reader *reader, struct evd_result_shee
                 (void)evd_sheet_study(reader, &place, place.label, adds_studies);
         }
     }
+    evd_sheet_list_unused(reader, sheet);
+    evd_sheet_find_differences(reader, sheet);
 }

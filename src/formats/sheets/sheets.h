@@ -3,6 +3,7 @@
  *
  * grid.c loads the cells, header.c finds the headings, columns.c gives each column a role, and blocks.c groups the
  * columns into results. rows.c then walks the rows. It builds the model through studies.c, results.c and arms.c.
+ * qualifiers.c reads the columns that change a row's meaning, and differences.c asks about those that might.
  */
 #ifndef FORMATS_SHEETS_SHEETS_H
 #define FORMATS_SHEETS_SHEETS_H
@@ -40,6 +41,16 @@ struct evd_sheet_column {
     bool has_unclear_fraction; /* its heading does not call the second number of `5/95` the participants */
     bool is_unclear;           /* the heading above it may be another arm's, so a person must give its role */
     size_t item;               /* its characteristic or bias domain in the model, or EVD_IMPORTED_NONE */
+
+    struct evd_text question;            /* the id of the question about its meaning */
+    const struct evd_sheet_column *next; /* a further column that a person gave the same role */
+    struct evd_sheet_value *values;      /* what its values mean, for a role such as the direction */
+    size_t value_count;
+    struct evd_text other_values;
+
+    const struct evd_sheet_row *last_used; /* the latest row whose cell was taken or listed */
+    size_t unused_count;
+    int64_t first_unused; /* a row's number */
 };
 
 /* One of the arms in a row, as the headings name it. */
@@ -67,6 +78,8 @@ struct evd_result_sheet {
     struct evd_sheet_block *blocks;
     size_t block_count;
     bool has_bias;
+    struct evd_sheet_entry *entries; /* its rows with numbers, once for each outcome */
+    size_t entry_count;
 };
 
 struct evd_sheet_reader {
@@ -78,7 +91,7 @@ struct evd_sheet_reader {
     struct evd_imported_review review;
     struct evd_uuid_map positions; /* of questions, studies, outcomes and results, by kind and name */
     enum evd_decimal_mark mark;
-    size_t result_count, judgement_count, unlisted_omissions;
+    size_t result_count, judgement_count, entry_count, unlisted_omissions;
     struct evd_text renamed_from, renamed_to; /* the latest sheet's outcome, before and after a person named it */
     size_t bad_cells, design_doubts;
     struct evd_text first_bad_cell;
@@ -94,6 +107,7 @@ struct evd_sheet_study {
 struct evd_sheet_place {
     struct evd_result_sheet *sheet;
     const struct evd_sheet_row *row;
+    const struct evd_sheet_row *lead; /* the latest row that names a study, an outcome or a time */
     struct evd_text label, outcome, time, arm;
     int64_t year;
 };
@@ -137,6 +151,9 @@ struct evd_text evd_sheet_where(const struct evd_sheet_reader *reader, const str
 void evd_sheet_omit(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
                     const struct evd_sheet_row *row, const char *reason);
 
+void evd_sheet_omit_column(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
+                           const struct evd_sheet_column *column, struct evd_text reason);
+
 /** Leave a cell out. Nothing is imported until a person agrees. `problem` completes a sentence about its text. */
 void evd_sheet_reject(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                       const struct evd_sheet_column *column, const char *problem);
@@ -171,7 +188,20 @@ size_t evd_sheet_group(struct evd_result_sheet *sheet, struct evd_text key, stru
 void evd_sheet_apply_choices(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet);
 
 /** Add the sheet to the review's tables, with a question for each column. */
-void evd_sheet_describe(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet);
+void evd_sheet_describe(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet);
+
+/* codes.c: empties the cells whose number a person has called a code for a missing value. */
+void evd_sheet_remove_codes(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet);
+
+/* unused.c */
+
+/** The row's cell in this column is accounted for. The column may be NULL. */
+void evd_sheet_use(const struct evd_sheet_place *place, const struct evd_sheet_column *column);
+
+/** After a row is read: count its cells that were not taken. */
+void evd_sheet_count_unused(const struct evd_sheet_reader *reader, const struct evd_sheet_place *place, size_t study);
+
+void evd_sheet_list_unused(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet);
 
 /* rows.c */
 void evd_sheet_read_rows(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet, bool adds_studies);
@@ -196,6 +226,7 @@ bool evd_sheet_sums_match(const struct evd_sheet_sums *sums, const struct evd_sh
 /* The numbers of one arm, or of one estimate, by role. */
 struct evd_sheet_numbers {
     struct evd_text of[EVD_COLUMN_ROLES];
+    const struct evd_sheet_column *from[EVD_COLUMN_ROLES];
 };
 
 /** Add what the sheet's numbers show to the file's decimal mark. */
@@ -231,6 +262,48 @@ struct evd_sheet_result {
 size_t evd_sheet_read_block(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                             const struct evd_sheet_block *block, struct evd_sheet_result ret_results[EVD_SHEET_GROUPS]);
 
+/* qualifiers.c */
+
+/** Give a result the row's unit, subgroup, time, direction and kind of score. */
+void evd_sheet_qualify(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                       struct evd_sheet_result *result);
+
+/** The row's name for an outcome, time, unit or subgroup. Several columns with that role are joined by commas. */
+struct evd_text evd_sheet_joined(const struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                                 enum evd_column_role role);
+
+/** What the column that marks the control says of the row's arm. */
+enum evd_side evd_sheet_side(struct evd_sheet_reader *reader, const struct evd_sheet_place *place);
+
+/** Is the row marked as left out? Then it is listed. */
+bool evd_sheet_leaves_out(struct evd_sheet_reader *reader, const struct evd_sheet_place *place);
+
+/** What the row calls its spread: sd, se, variance, halfCi, other or heading. Empty while a question is open. */
+struct evd_text evd_sheet_spread_kind(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                                      const struct evd_sheet_column *spread);
+
+/** The answer that a value gives by itself in a column with this role, as "SEM" gives "se". Otherwise "". */
+const char *evd_sheet_plain_meaning(enum evd_column_role role, struct evd_text text);
+
+/* differences.c */
+
+/** Note that the row has numbers for an outcome. It has no results while a question about them is open. */
+void evd_sheet_enter(struct evd_sheet_reader *reader, const struct evd_sheet_place *place, struct evd_text outcome,
+                     const struct evd_sheet_result *results, size_t count);
+
+/** After a sheet's rows: add its differences to the review, and raise the doubts about them. */
+void evd_sheet_find_differences(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet);
+
+/* likely_role.c: the answer to propose for a column that is filed as a description. "": a person must choose. */
+const char *evd_sheet_propose_role(const struct evd_result_sheet *sheet, const struct evd_sheet_column *column,
+                                   bool differs, bool tells_rows_apart);
+
+/* scales.c: after the studies are finished. */
+void evd_sheet_ask_about_scales(struct evd_sheet_reader *reader);
+
+/* interventions.c: after the controls are known. */
+void evd_sheet_group_arms(struct evd_sheet_reader *reader);
+
 /* estimates.c: fills in the type and numbers of an estimate. False if it has to wait for an answer, or is rejected. */
 bool evd_sheet_read_estimate(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                              const struct evd_sheet_column *const columns[EVD_COLUMN_ROLES],
@@ -247,6 +320,9 @@ size_t evd_sheet_study(struct evd_sheet_reader *reader, const struct evd_sheet_p
 
 /** Take what the row says about the study itself: its reference, characteristics and risk of bias. */
 void evd_sheet_describe_study(struct evd_sheet_reader *reader, const struct evd_sheet_place *place, size_t study);
+
+/** Is it a description in which a design may be noticed? */
+bool evd_sheet_describes_design(const struct evd_sheet_column *column);
 
 /** Answer the study's question "Subgroup". */
 void evd_sheet_add_subgroup(struct evd_sheet_reader *reader, size_t study, struct evd_text name);
@@ -280,6 +356,9 @@ void evd_sheet_ask_for_design(struct evd_sheet_reader *reader);
 /** Store the results of one block of a row. Returns their study, which is another if the row repeats a name. */
 size_t evd_sheet_store(struct evd_sheet_reader *reader, const struct evd_sheet_place *place, size_t study,
                        const struct evd_sheet_result *results, size_t count);
+
+/** As the file has it, without the number of a repeat. */
+struct evd_text evd_sheet_arm_name(const struct evd_sheet_reader *reader, size_t study, size_t arm);
 
 /** After all rows: ask which arms are controls, where the file does not say. */
 void evd_sheet_finish_arms(struct evd_sheet_reader *reader);

@@ -124,29 +124,34 @@ static size_t characteristic_of(struct evd_sheet_reader *reader, struct evd_text
     return *at;
 }
 
-/* The values of a study's rows are joined where they differ. */
-static void add_value(const struct evd_sheet_reader *reader, struct evd_imported_study *study, size_t characteristic,
+/* The values of a study's rows are joined where they differ. False if there is no room for this one. */
+static bool add_value(const struct evd_sheet_reader *reader, struct evd_imported_study *study, size_t characteristic,
                       struct evd_text text) {
-    if (reader->source->failed) return;
+    if (reader->source->failed) return false;
     for (size_t i = 0; i < study->value_count; i++) {
         struct evd_text *list = &study->values[i].text;
         if (study->values[i].characteristic != characteristic) continue;
-        if (ends(*list, "; …") || has_part(*list, text)) return;
-        if (list->size_bytes + text.size_bytes + strlen("; ") > JOINED_BYTES) text = EVD_TEXT("…");
+        if (ends(*list, "; …")) return has_part(head(*list, list->size_bytes - strlen("; …")), text);
+        if (has_part(*list, text)) return true;
+        const bool fits = list->size_bytes + text.size_bytes + strlen("; ") <= JOINED_BYTES;
+        if (!fits) text = EVD_TEXT("…");
         *list = evd_text_print(reader->arena, EVD_TEXT_FMT "; " EVD_TEXT_FMT, EVD_TEXT_ARG(*list), EVD_TEXT_ARG(text));
-        return;
+        return fits;
     }
     *EVD_SHEET_APPEND(reader, study->values, study->value_count) = (struct evd_imported_value){characteristic, text};
+    return true;
 }
 
 static void take_value(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                        struct evd_sheet_column *column, struct evd_imported_study *study) {
     if (column->item == EVD_IMPORTED_NONE) column->item = characteristic_of(reader, label_of(reader, place, column));
-    add_value(reader, study, column->item, evd_text_cut(evd_sheet_text(place->row, column), VALUE_BYTES));
+    const struct evd_text text = evd_sheet_text(place->row, column);
+    if (add_value(reader, study, column->item, evd_text_cut(text, VALUE_BYTES)) && text.size_bytes <= VALUE_BYTES)
+        evd_sheet_use(place, column);
 }
 
 void evd_sheet_add_subgroup(struct evd_sheet_reader *reader, size_t study, struct evd_text name) {
-    add_value(reader, &reader->review.studies[study], characteristic_of(reader, EVD_TEXT("Subgroup")), name);
+    (void)add_value(reader, &reader->review.studies[study], characteristic_of(reader, EVD_TEXT("Subgroup")), name);
 }
 
 static size_t domain_of(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
@@ -202,6 +207,11 @@ static void take_cluster_number(struct evd_sheet_reader *reader, const struct ev
         *(column->role == EVD_HOLDS_ICC ? &study->icc : &study->cluster_size) = value;
 }
 
+bool evd_sheet_describes_design(const struct evd_sheet_column *column) {
+    return column->role == EVD_HOLDS_CHARACTERISTIC && !column->is_chosen &&
+           (contains(column->name, "design") || equals(column->name, "study type"));
+}
+
 void evd_sheet_describe_study(struct evd_sheet_reader *reader, const struct evd_sheet_place *place, size_t at) {
     struct evd_imported_study *study = &reader->review.studies[at];
     take_reference(reader, place, study);
@@ -214,9 +224,7 @@ void evd_sheet_describe_study(struct evd_sheet_reader *reader, const struct evd_
         if (role == EVD_HOLDS_CHARACTERISTIC) take_value(reader, place, column, study);
         if (role == EVD_HOLDS_DESIGN) evd_sheet_take_design(reader, place, column, study);
         if (role == EVD_HOLDS_CLUSTER_SIZE || role == EVD_HOLDS_ICC) take_cluster_number(reader, place, column, study);
-        if (role == EVD_HOLDS_CHARACTERISTIC && !column->is_chosen &&
-            (contains(column->name, "design") || equals(column->name, "study type")))
-            evd_sheet_notice_design(reader, place->row->cells[i].text, study);
+        if (evd_sheet_describes_design(column)) evd_sheet_notice_design(reader, place->row->cells[i].text, study);
     }
     const bool has_clusters = evd_sheet_double(study->icc) > 0 || evd_sheet_double(study->cluster_size) > 1;
     if (has_clusters && is_listed(study->design, "|parallel")) study->design = EVD_TEXT("cluster");

@@ -26,6 +26,7 @@ static void expect_all(const struct example *examples, size_t count) {
 #define COUNTS "Lund 2020: Unnamed outcome events Intervention n=100 5; Unnamed outcome events Control* n=90 10;\n"
 #define MEANS                                                                                                          \
     "Lund 2020: Unnamed outcome meanSd Intervention n=48 31.5 10.2; Unnamed outcome meanSd Control* n=50 38.2 11.1;\n"
+#define NOT_TAKEN "The cell in row 2 is not taken. The row’s result is missing, or is taken from other numbers.\n"
 
 START_TEST(arms_side_by_side_are_found_under_any_usual_headings) {
     static const char *const counts[] = {
@@ -48,8 +49,7 @@ START_TEST(arms_side_by_side_are_found_under_any_usual_headings) {
         "Study,Intervention mean,SD,N,Control mean,SD,N\nLund 2020,31.5,10.2,48,38.2,11.1,50",
         "Study,Intervention mean (SD),n intervention,Control mean ± SD,n control\nLund 2020,31.5 (10.2),48,38.2 ± "
         "11.1,50",
-        "Study,IG_n,IG_Mean_post,IG_SD_post,CG_n,CG_Mean_post,CG_SD_post,Hedges_g,SE\nLund "
-        "2020,48,31.5,10.2,50,38.2,11.1,-0.6,0.2",
+        "Study,IG_n,IG_Mean_post,IG_SD_post,CG_n,CG_Mean_post,CG_SD_post\nLund 2020,48,31.5,10.2,50,38.2,11.1",
     };
     for (size_t i = 0; i < sizeof counts / sizeof *counts; i++)
         expect_content(
@@ -59,6 +59,9 @@ START_TEST(arms_side_by_side_are_found_under_any_usual_headings) {
                 : "Lund 2020: Unnamed outcome events Control* n=90 10; Unnamed outcome events Intervention n=100 5;\n");
     for (size_t i = 0; i < sizeof means / sizeof *means; i++)
         expect_content(evd_text_from(means[i]), LOWER, MEANS);
+    expect_content(
+        EVD_TEXT("study,m1i,sd1i,n1i,m2i,sd2i,n2i,Hedges_g,SE\nLund 2020,31.5,10.2,48,38.2,11.1,50,-0.6,0.2"), LOWER,
+        MEANS "- Column 8 (Hedges_g): " NOT_TAKEN "- Column 9 (SE): " NOT_TAKEN);
 }
 END_TEST
 

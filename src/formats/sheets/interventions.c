@@ -1,0 +1,106 @@
+/* Groups the arms that each study names in its own words, so that the studies make one comparison. */
+#include "evidenced/domain/results/arm_name.h"
+#include "formats/sheets/sheets.h"
+
+enum { LISTED_NAMES = 200 };
+
+/* Arms of one name, whatever their dose. */
+struct kind {
+    struct evd_text name, intervention; /* empty: it stays as it is */
+    size_t controls, treatments;        /* its arms */
+};
+
+struct survey {
+    struct kind *kinds;
+    size_t count, study_count, comparison_count;
+};
+
+static size_t kind_of(struct evd_sheet_reader *reader, struct survey *survey, const struct evd_imported_study *study,
+                      size_t study_at, size_t arm) {
+    const struct evd_text written = evd_sheet_arm_name(reader, study_at, arm);
+    const struct evd_text name = study->arms[arm].is_control ? written : evd_arm_without_dose(written, reader->arena);
+    size_t *at = evd_sheet_position(reader, "armKind", &name, 1);
+    if (*at == EVD_IMPORTED_NONE) {
+        *at = survey->count;
+        EVD_SHEET_APPEND(reader, survey->kinds, survey->count)->name = name;
+    }
+    return *at;
+}
+
+/* A study counts with its first treatment and its first control. */
+static void add_study(struct evd_sheet_reader *reader, struct survey *survey, size_t at) {
+    const struct evd_imported_study *study = &reader->review.studies[at];
+    struct evd_text pair[2] = {{0}};
+    for (size_t i = 0; i < study->arm_count && study->arm_count > 1; i++) {
+        const size_t found = kind_of(reader, survey, study, at, i);
+        struct kind *kind = &survey->kinds[found];
+        const bool is_control = study->arms[i].is_control;
+        ++*(is_control ? &kind->controls : &kind->treatments);
+        if (pair[is_control].size_bytes == 0) pair[is_control] = kind->name;
+    }
+    if (pair[0].size_bytes == 0 || pair[1].size_bytes == 0) return;
+    size_t *seen = evd_sheet_position(reader, "comparison", pair, 2);
+    survey->study_count++;
+    survey->comparison_count += *seen == EVD_IMPORTED_NONE;
+    *seen = at;
+}
+
+static struct evd_text ask_how_to_group(struct evd_sheet_reader *reader, const struct survey *survey) {
+    static struct evd_imported_option options[] = {
+        {EVD_TEXT_INIT("apart"), EVD_TEXT_INIT("Keep them apart: a plot for each comparison")},
+        {EVD_TEXT_INIT("together"), EVD_TEXT_INIT("All interventions against all controls")},
+        {EVD_TEXT_INIT("treatments"), EVD_TEXT_INIT("All interventions together, against each control")},
+        {EVD_TEXT_INIT("controls"), EVD_TEXT_INIT("Each intervention against all controls")}};
+    const struct kind *kinds = survey->kinds;
+    return evd_sheet_ask(
+        reader, (struct evd_imported_question){
+                    .id = EVD_TEXT("arms"),
+                    .topic = EVD_IMPORTED_ASKS_ARM,
+                    .text = evd_text_print(reader->arena,
+                                           "The arms have %zu names, such as “" EVD_TEXT_FMT "”, “" EVD_TEXT_FMT
+                                           "” and “" EVD_TEXT_FMT "”. Which are pooled together?",
+                                           survey->count, EVD_TEXT_ARG(kinds[0].name), EVD_TEXT_ARG(kinds[1].name),
+                                           EVD_TEXT_ARG(kinds[2].name)),
+                    .options = options,
+                    .option_count = sizeof options / sizeof *options,
+                    .answer = options[0].value,
+                    .is_doubt = survey->comparison_count > 1,
+                    .proposal = options[2 * survey->comparison_count > survey->study_count].value});
+}
+
+/* A name that is as often the control as the treatment stays apart: either group could reverse a study. */
+static void group_kind(struct evd_sheet_reader *reader, struct kind *kind, struct evd_text grouping, bool is_shown) {
+    if (kind->treatments > kind->controls && (equals(grouping, "together") || equals(grouping, "treatments")))
+        kind->intervention = EVD_TEXT("Intervention");
+    if (kind->controls > kind->treatments && (equals(grouping, "together") || equals(grouping, "controls")))
+        kind->intervention = EVD_TEXT("Control");
+    const struct evd_text id = evd_sheet_question_id(reader, "arm", kind->name);
+    const bool is_given = evd_sheet_choice(reader, id).size_bytes > 0;
+    if (!is_shown && !is_given) return;
+    const struct evd_text answer = evd_sheet_ask(
+        reader, (struct evd_imported_question){
+                    .id = id,
+                    .topic = EVD_IMPORTED_ASKS_ARM,
+                    .text = evd_text_print(reader->arena, "Under which name is “" EVD_TEXT_FMT "” pooled?",
+                                           EVD_TEXT_ARG(kind->name)),
+                    .answer = kind->intervention.size_bytes > 0 ? kind->intervention : kind->name});
+    if (is_given) kind->intervention = answer;
+}
+
+void evd_sheet_group_arms(struct evd_sheet_reader *reader) {
+    struct evd_imported_review *review = &reader->review;
+    struct survey survey = {0};
+    for (size_t at = 0; at < review->study_count; at++)
+        add_study(reader, &survey, at);
+    if (survey.count <= 2) return;
+    const struct evd_text grouping = ask_how_to_group(reader, &survey);
+    for (size_t i = 0; i < survey.count; i++)
+        group_kind(reader, &survey.kinds[i], grouping, i < LISTED_NAMES);
+    for (size_t at = 0; at < review->study_count; at++) {
+        struct evd_imported_study *study = &review->studies[at];
+        for (size_t i = 0; i < study->arm_count && study->arm_count > 1; i++) {
+            const size_t kind = kind_of(reader, &survey, study, at, i);
+            study->arms[i].intervention = survey.kinds[kind].intervention;
+        }
+    }
+}

@@ -1,0 +1,355 @@
+/* The columns that change what a row's numbers mean, and the doubts about them. The studies and numbers are invented.
+ */
+#include "../../../support/test.h"
+#include "sheet_text.h"
+
+struct example {
+    const char *file, *answers, *expected;
+};
+
+static struct evd_imported_review review_of(const char *file, const char *answers, struct evd_arena *arena) {
+    struct evd_imported_review review;
+    struct evd_table_refusal refusal;
+    ck_assert(read_sheets(evd_text_from(file), answers, arena, &review, &refusal));
+    return review;
+}
+
+/* Each doubt as "id=proposal". */
+static const char *doubts_of(const char *file, const char *answers, struct evd_arena *arena) {
+    const struct evd_imported_review review = review_of(file, answers, arena);
+    struct evd_buffer out;
+    evd_buffer_init(&out, arena, 0);
+    for (size_t i = 0; i < review.question_count; i++) {
+        if (!review.questions[i].is_doubt) continue;
+        print_part(&out, out.size_bytes > 0 ? " " : "", review.questions[i].id);
+        print_part(&out, "=", review.questions[i].proposal);
+    }
+    evd_buffer_add_byte(&out, '\0');
+    return (const char *)out.bytes;
+}
+
+static const char *studies_of(const char *file, const char *answers, struct evd_arena *arena) {
+    return sheet_text(evd_text_from(file), answers, arena);
+}
+
+static void expect_all(const char *(*print)(const char *, const char *, struct evd_arena *),
+                       const struct example *examples, size_t count) {
+    struct evd_arena arena;
+    evd_arena_init(&arena, 192 * EVD_MIB);
+    for (size_t i = 0; i < count; i++) {
+        evd_arena_reset(&arena);
+        ck_assert_str_eq(print(examples[i].file, examples[i].answers, &arena), examples[i].expected);
+    }
+    evd_arena_done(&arena);
+}
+
+#define EXPECT_ALL(print, examples) expect_all((print), (examples), sizeof(examples) / sizeof *(examples))
+
+#define LOWER  "direction=lower|outcome=Pain"
+#define COUNTS "Study,ai,n1i,ci,n2i"
+#define MEANS  "Study,m1i,sd1i,n1i,m2i,sd2i,n2i"
+#define SPREAD "Study,Treatment mean,Treatment spread,Treatment N,Control mean,Control spread,Control N"
+
+START_TEST(a_differing_column_is_doubted_under_any_heading) {
+    static const struct example examples[] = {
+        {COUNTS ",Zq\nA,1,9,2,9,p\nB,1,9,3,9,p", LOWER, ""},
+        {COUNTS ",Zq\nA,1,9,2,9,p\nB,1,9,3,9,q", LOWER, "column:6=characteristic"},
+        {COUNTS ",Zq\nA,1,9,2,9,\nB,1,9,3,9,x", LOWER, "column:6=characteristic"},
+        {COUNTS ",,Zq\nA,1,9,2,9,p,1\nB,1,9,3,9,q,1", LOWER, "column:6=ignore"},
+        {COUNTS ",Zq\nA,1,9,2,9,1\nB,1,9,3,9,1\nC,2,9,3,9,-1", LOWER, "column:6=characteristic"},
+        {COUNTS ",Zq\nA,1,9,2,9,p\nB,1,9,3,9,q", LOWER "|column:Zq=characteristic", ""},
+        {COUNTS ",Zq\nA,1,9,2,9,p\nB,1,9,3,9,q", LOWER "|differences=describe", ""},
+        /* Measurements describe a study, and a column that differs only between outcomes changes no plot. */
+        {COUNTS ",Zq\nA,1,9,2,9,41.5\nB,1,9,3,9,38\nC,2,9,3,9,52", LOWER, ""},
+        {COUNTS ",Outcome,Zq\nA,1,9,2,9,Falls,p\nB,1,9,3,9,Falls,p\nA,2,9,3,9,Death,q", LOWER, ""},
+        {COUNTS ",Time,Zq\nA,1,9,2,9,12,weeks\nB,1,9,3,9,12,months", LOWER, "column:7=timeUnit"},
+        {COUNTS ",Zq\nA,1,9,2,9,included\nB,1,9,3,9,excluded", LOWER, "column:6=exclusion"},
+        {COUNTS ",Zq\nA,1,9,2,9,Baseline\nA,3,9,4,9,8 weeks", LOWER, "column:6=time"},
+        {SPREAD ",Zq\nA,1,1,9,2,1,9,SEM\nB,1,3,9,2,3,9,SD", LOWER, "column:8=spreadKind"},
+        /* The same word in each row contradicts the heading, or only says what the SDs were computed from. */
+        {MEANS ",Zq\nA,1,1,9,2,1,9,SE\nB,1,2,9,2,2,9,SE", LOWER "|scales=MD", "column:8"},
+    };
+    EXPECT_ALL(doubts_of, examples);
+}
+END_TEST
+
+#define WIDE                                                                                                           \
+    COUNTS ",Notes,Town,Funder,Zq,Zr,Zs\nA,1,9,5,9,n1,t1,f1,p,u,s1\nB,2,9,6,9,n2,t2,f2,p,v,s2\n"                       \
+           "C,7,9,2,9,n3,t3,f3,q,u,s3\nD,8,9,3,9,n4,t4,f4,q,v,s4"
+
+START_TEST(columns_are_ranked_by_their_values_and_few_are_asked_about) {
+    static const struct example examples[] = {
+        {WIDE, LOWER, "column:6=characteristic column:9=characteristic column:10=characteristic differences=describe"},
+        {WIDE, LOWER "|column:9=characteristic",
+         "column:6=characteristic column:10=characteristic differences=describe"},
+    };
+    EXPECT_ALL(doubts_of, examples);
+    struct evd_arena arena;
+    evd_arena_init(&arena, 192 * EVD_MIB);
+    const struct evd_imported_review review = review_of(WIDE, LOWER, &arena);
+    ck_assert_uint_eq(review.difference_count, 6);
+    const struct evd_imported_difference *first = review.differences; /* its values part the benefits from the harms */
+    ck_assert(evd_text_equal(first->heading, EVD_TEXT("Zq")) && evd_text_equal(first->outcome, EVD_TEXT("Pain")));
+    ck_assert(first->value_count == 2 && first->values[1].row_count == 2);
+    ck_assert(evd_text_equal(first->values[1].text, EVD_TEXT("q")) && evd_text_equal(first[1].heading, EVD_TEXT("Zr")));
+    evd_arena_done(&arena);
+}
+END_TEST
+
+START_TEST(a_spread_is_what_its_cell_or_its_row_calls_it) {
+    static const struct example examples[] = {
+        {MEANS "\nA,1,0.5 (SE),9,2,0.5 SEM,9", LOWER,
+         "A: Pain meanSe Intervention n=9 1 0.5; Pain meanSe Control* n=9 2 0.5;\n"},
+        {MEANS "\nA,1,4 (IQR),9,2,3,9", LOWER "|unreadable=skip",
+         "A: Pain meanSd Control* n=9 2 3;\n"
+         "- Row 2, column 3 (sd1i): “4 (IQR)” is another kind of spread than its column.\n"},
+        {MEANS ",Zq\nA,1,4,9,2,9,9,1\nB,1,4,9,2,9,9,2", LOWER "|column:Zq=spreadKind",
+         "A:\nB:\n? value:8:1\n? value:8:2\n"},
+        {MEANS ",Zq\nA,1,4,9,2,9,9,1\nB,1,4,9,2,9,9,2\nC,1,4,9,2,9,9,SEM",
+         LOWER "|column:Zq=spreadKind|value:8:1=variance|value:8:2=halfCi",
+         "A: Pain meanSd Intervention n=9 1 2; Pain meanSd Control* n=9 2 3;\n"
+         "B: Pain meanCi Intervention n=9 1 -3 5; Pain meanCi Control* n=9 2 -7 11;\n"
+         "C: Pain meanSe Intervention n=9 1 4; Pain meanSe Control* n=9 2 9;\n"},
+        {MEANS ",Zq\nA,1,4,9,2,9,9,SE", LOWER "|column:Zq=spreadKind|value:8:SE=sd",
+         "A: Pain meanSd Intervention n=9 1 4; Pain meanSd Control* n=9 2 9;\n"},
+        {"Study,Arm,Mean (SD),N,Zq\nA,Drug,1 (4),9,SE\n,Control,2 (5),9,", LOWER "|column:Zq=spreadKind",
+         "A: Pain meanSe Drug n=9 1 4; Pain meanSe Control* n=9 2 5;\n"},
+    };
+    EXPECT_ALL(studies_of, examples);
+}
+END_TEST
+
+START_TEST(a_person_can_make_any_column_a_time_an_outcome_or_an_exclusion) {
+    static const struct example examples[] = {
+        {"Study,Cases,N,Time,Zq\nA,1,9,12,weeks\nB,2,9,1 year,weeks", LOWER "|column:Zq=timeUnit",
+         "A: Pain at 12 weeks proportion n=9 1;\nB: Pain at 1 year proportion n=9 2;\n"},
+        {"Study,Cases,N,Zq\nA,1,9,T0\nA,2,9,T1", LOWER "|column:Zq=score|value:4:T0=baseline|value:4:T1=final",
+         "A: Pain at Baseline proportion n=9 1; Pain proportion n=9 2;\n"},
+        {"Study,Cases,N,Outcome,Zq\nA,1,9,Pain,at rest\nA,2,9,Pain,walking", "column:4=outcome|column:5=outcome",
+         "A: Pain, at rest proportion n=9 1; Pain, walking proportion n=9 2;\n"},
+        {"Study,Cases,N,Zq\nA,1,9,\nB,2,9,a=b", LOWER "|column:Zq=exclusion|value:4:(empty)=keep|value:4:a:b=leaveOut",
+         "A: Pain proportion n=9 1;\n- Row 3: Column 4 marks this row of B as left out.\n"},
+        {"Study,Events,N,Zq\nA,1,9,T\nA,2,9,K", LOWER "|column:Zq=isControl|value:4:K=control",
+         "A: Pain events Intervention n=9 1; Pain events Control* n=9 2;\n"},
+    };
+    EXPECT_ALL(studies_of, examples);
+}
+END_TEST
+
+START_TEST(the_measure_of_means_is_asked_unless_one_unit_is_named) {
+    static const struct example examples[] = {
+        {MEANS "\nA,1,4,9,2,5,9\nB,1,6,9,2,5,9", LOWER, "scales:Pain=MD"},
+        {MEANS "\nA,1,4,9,2,5,9\nB,10,60,9,20,50,9", LOWER, "scales:Pain=SMD"},
+        {MEANS ",Unit\nA,1,4,9,2,5,9,mm\nB,1,6,9,2,5,9,cm", LOWER, "scales:Pain=SMD"},
+        {MEANS ",Unit\nA,1,4,9,2,5,9,mm\nB,10,60,9,20,50,9,mm", LOWER, ""},
+        {MEANS ",Scale\nA,1,4,9,2,5,9,VAS\nB,1,6,9,2,5,9,NRS", LOWER, "column:8=unit scales:Pain=SMD"},
+        {MEANS "\nA,1,4,9,2,5,9\nB,1,6,9,2,5,9", LOWER "|scales=SMD", ""},
+        {MEANS "\nA,1,4,9,2,5,9", LOWER, ""},
+    };
+    EXPECT_ALL(doubts_of, examples);
+}
+END_TEST
+
+START_TEST(codes_marks_and_repeated_people_are_doubts) {
+    static const struct example doubts[] = {
+        {MEANS "\nA,-99,4,9,2,5,9\nB,1,6,9,2,5,9", LOWER "|scales=MD", "code:-99=missing"},
+        {MEANS "\nA,-9,4,9,2,5,9\nB,-7,6,9,2,5,9", LOWER "|scales=MD", ""},
+        {COUNTS "\nA,1,999,2,9\nB,1,9,3,9", LOWER, "code:999"},
+        {COUNTS "\nA,1,999,2,990\nB,1,800,3,810", LOWER, ""},
+        {COUNTS "\nA,1*,9,2,9", LOWER, "marks=ignore"},
+        {COUNTS "\nA,1,9,2,8\nA,5,9,2,8", LOWER, "sharedControl"},
+        {COUNTS "\nA,1,9,2,8\nA,5,10,2,8", LOWER, ""},
+    };
+    static const struct example studies[] = {
+        {"Study,Cases,N\nA,1,9\nB,-99,9", LOWER "|code=missing",
+         "A: Pain proportion n=9 1;\nB:\n- Row 3: -99 in column 2 stands for a missing value.\n"
+         "- Row 3: The row has no result.\n"},
+        {COUNTS "\nA,,9,2,8\nB,1,9,2,8", LOWER,
+         "A: Pain events Control* n=8 2;\nB: Pain events Intervention n=9 1; Pain events Control* n=8 2;\n"
+         "- Row 2: A: only the arm “Control” has a result for Pain in this row.\n"
+         "- Column 3 (n1i): The cell in row 2 is not taken. The row’s result is missing, or is taken from other "
+         "numbers.\n"},
+    };
+    EXPECT_ALL(doubts_of, doubts);
+    EXPECT_ALL(studies_of, studies);
+}
+END_TEST
+
+static const char *interventions_of(const char *file, const char *answers, struct evd_arena *arena) {
+    const struct evd_imported_review review = review_of(file, answers, arena);
+    struct evd_buffer out;
+    evd_buffer_init(&out, arena, 0);
+    for (size_t at = 0; at < review.study_count; at++)
+        for (size_t i = 0; i < review.studies[at].arm_count; i++) {
+            const struct evd_imported_arm *arm = &review.studies[at].arms[i];
+            print_part(&out, out.size_bytes > 0 ? ", " : "",
+                       arm->intervention.size_bytes > 0 ? arm->intervention : arm->name);
+        }
+    evd_buffer_add_byte(&out, '\0');
+    return (const char *)out.bytes;
+}
+
+#define OWN_WORDS COUNTS ",Treatment,Comparator\nA,1,9,2,9,Tai chi,Advice\nB,1,9,3,9,Dance,Waiting"
+
+START_TEST(arms_in_each_studys_own_words_can_be_grouped) {
+    static const struct example doubts[] = {
+        {OWN_WORDS, LOWER, "arms=together"},
+        {COUNTS ",Treatment,Comparator\nA,1,9,2,9,Drug 5 mg,Placebo\nB,1,9,3,9,Drug 10 mg,Placebo", LOWER, ""},
+    };
+    static const struct example groups[] = {
+        {OWN_WORDS, LOWER, "Tai chi, Advice, Dance, Waiting"},
+        {OWN_WORDS, LOWER "|arms=together", "Intervention, Control, Intervention, Control"},
+        {OWN_WORDS, LOWER "|arms=controls|arm:Dance=Tai chi", "Tai chi, Control, Tai chi, Control"},
+        /* Each group could reverse one of the two studies of Dance. */
+        {OWN_WORDS "\nC,1,9,4,9,Tai chi,Dance", LOWER "|arms=together",
+         "Intervention, Control, Dance, Control, Intervention, Dance"},
+    };
+    EXPECT_ALL(doubts_of, doubts);
+    EXPECT_ALL(interventions_of, groups);
+}
+END_TEST
+
+/* Every cell is used, kept or listed: changing it changes the review, or else its row or its column is listed. */
+
+enum { MOST_COLUMNS = 24, ROWS = 4, CELL_BYTES = 24 };
+
+/* A column's cells are `prefix`, and then a number from `least` up. */
+struct column {
+    const char *heading, *prefix;
+    int least;
+};
+
+struct table {
+    struct column columns[MOST_COLUMNS];
+    size_t column_count;
+    int cells[ROWS][MOST_COLUMNS]; /* 0: empty */
+};
+
+static struct table random_table(const struct evd_random *random) {
+    static const struct column layouts[][7] = {
+        {{"ai", "", 1}, {"n1i", "", 40}, {"ci", "", 1}, {"n2i", "", 40}},
+        {{"m1i", "", 20}, {"sd1i", "", 3}, {"n1i", "", 40}, {"m2i", "", 20}, {"sd2i", "", 3}, {"n2i", "", 40}},
+        {{"Arm", "Arm ", 1}, {"Mean", "", 20}, {"SD", "", 3}, {"N", "", 40}},
+        {{"OR", "", 12}, {"Lower", "", 1}, {"Upper", "", 30}},
+        {{"Cases", "", 1}, {"N", "", 40}}};
+    static const struct column extras[] = {{"Outcome", "Outcome ", 1},
+                                           {"Time", "Week ", 1},
+                                           {"Unit", "Scale ", 1},
+                                           {"Town", "Town ", 1},
+                                           {"", "Remark ", 1},
+                                           {"Mean age", "", 30},
+                                           {"SE", "", 1},
+                                           {"Control SE", "", 1},
+                                           {"Hedges g", "", 1},
+                                           {"Median", "", 10},
+                                           {"Title", "Trial of ", 1},
+                                           {"Journal", "Journal ", 1},
+                                           {"Author", "Author ", 1},
+                                           {"DOI", "10.1000/x", 1},
+                                           {"Person-years", "", 100},
+                                           {"Control events", "", 1}};
+    struct table table = {.columns = {{"Study", "Trial ", 1}}, .column_count = 1};
+    for (const struct column *column = layouts[evd_random_below(random, sizeof layouts / sizeof *layouts)];
+         column->heading != NULL; column++)
+        table.columns[table.column_count++] = *column;
+    for (size_t i = 0; i < sizeof extras / sizeof *extras; i++)
+        if (evd_random_below(random, 4) == 0) table.columns[table.column_count++] = extras[i];
+    table.columns[table.column_count++] = (struct column){"Funder", "Fund ", 1};
+    for (size_t row = 0; row < ROWS; row++)
+        for (size_t i = 0; i < table.column_count; i++)
+            table.cells[row][i] = i > 0 && evd_random_below(random, 8) == 0
+                                      ? 0
+                                      : table.columns[i].least + (int)evd_random_below(random, i == 0 ? 3 : 8);
+    return table;
+}
+
+static const char *file_of(const struct table *table, struct evd_arena *arena) {
+    struct evd_buffer out;
+    evd_buffer_init(&out, arena, 0);
+    for (size_t i = 0; i < table->column_count; i++)
+        evd_buffer_print(&out, "%s%s", i > 0 ? "," : "", table->columns[i].heading);
+    for (size_t row = 0; row < ROWS; row++)
+        for (size_t i = 0; i < table->column_count; i++) {
+            evd_buffer_print(&out, i > 0 ? "," : "\n");
+            if (table->cells[row][i] != 0)
+                evd_buffer_print(&out, "%s%d", table->columns[i].prefix, table->cells[row][i]);
+        }
+    evd_buffer_add_byte(&out, '\0');
+    return (const char *)out.bytes;
+}
+
+static struct evd_text content_of(const struct evd_imported_review *review, struct evd_arena *arena) {
+    struct evd_buffer out;
+    evd_buffer_init(&out, arena, 0);
+    for (const struct evd_imported_study *study = review->studies; study < review->studies + review->study_count;
+         study++) {
+        print_study(&out, review, study);
+        for (size_t i = 0; i < study->result_count; i++)
+            print_part(&out, " ", review->outcomes[study->results[i].outcome].unit);
+        if (study->reference_count == 0) continue;
+        const struct evd_text parts[] = {study->references->title, study->references->authors,
+                                         study->references->journal, study->references->doi};
+        for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
+            print_part(&out, " ", parts[i]);
+    }
+    return evd_buffer_text(&out);
+}
+
+static bool lists(const struct evd_imported_review *review, size_t row, size_t column) {
+    char name[CELL_BYTES];
+    const size_t size = (size_t)snprintf(name, sizeof name, "Column %zu", column + 1);
+    for (size_t i = 0; i < review->omission_count; i++) {
+        const struct evd_text where = review->omissions[i].where;
+        if (review->omissions[i].row == (int64_t)row + 2 ||
+            (where.size_bytes >= size && memcmp(where.bytes, name, size) == 0 &&
+             (where.size_bytes == size || where.bytes[size] == ' ')))
+            return true;
+    }
+    return false;
+}
+
+START_TEST(every_cell_is_used_kept_or_listed) {
+    enum { SEEDS = 150, UNSEEN = 9 };
+    static const char answers[] =
+        LOWER "|repeats=studies|unreadable=skip|error=log|control=(first)|oneArm=yes|measure=MD|sum=data";
+    struct evd_arena arena;
+    evd_arena_init(&arena, 192 * EVD_MIB);
+    size_t used = 0, listed = 0;
+    for (uint64_t seed = 1; seed <= SEEDS; seed += EVD_TEST_STRIDE) {
+        struct evd_test_random random;
+        evd_test_random_init(&random, seed);
+        evd_arena_reset(&arena);
+        struct table table = random_table(&random.random);
+        const char *file = file_of(&table, &arena);
+        const struct evd_imported_review review = review_of(file, answers, &arena);
+        const struct evd_text content = content_of(&review, &arena);
+        bool is_open = false; /* then nothing is imported */
+        for (size_t i = 0; i < review.question_count; i++)
+            is_open |= review.questions[i].is_open;
+        for (size_t i = 0; i < table.column_count && !is_open; i++) {
+            const size_t row = evd_random_below(&random.random, ROWS);
+            if (table.cells[row][i] == 0) continue;
+            listed += lists(&review, row, i);
+            if (lists(&review, row, i)) continue;
+            const struct evd_arena_mark mark = evd_arena_mark(&arena);
+            table.cells[row][i] += UNSEEN;
+            const struct evd_imported_review changed = review_of(file_of(&table, &arena), answers, &arena);
+            table.cells[row][i] -= UNSEEN;
+            /* A cell that repeats an earlier row's is listed once it differs. */
+            ck_assert_msg(!evd_text_equal(content, content_of(&changed, &arena)) || lists(&changed, row, i),
+                          "seed %d: row %zu, column %zu is lost in\n%s", (int)seed, row + 2, i + 1, file);
+            evd_arena_rewind(&arena, mark);
+            used++;
+        }
+    }
+    ck_assert_uint_gt(used, SEEDS / EVD_TEST_STRIDE);
+    ck_assert_uint_gt(used, listed);
+    evd_arena_done(&arena);
+}
+END_TEST
+
+EVD_TEST_MAIN("formats: the meaning of rows", a_differing_column_is_doubted_under_any_heading,
+              columns_are_ranked_by_their_values_and_few_are_asked_about, a_spread_is_what_its_cell_or_its_row_calls_it,
+              a_person_can_make_any_column_a_time_an_outcome_or_an_exclusion,
+              the_measure_of_means_is_asked_unless_one_unit_is_named, codes_marks_and_repeated_people_are_doubts,
+              arms_in_each_studys_own_words_can_be_grouped, every_cell_is_used_kept_or_listed)
