@@ -97,23 +97,49 @@ export async function click(scope: Scope, name: string): Promise<void> {
   if (await agree.count().catch(() => 0)) await agree.click();
 }
 
-const MENU_ENTRY_OF_TAB: Record<string, string> = {
-  Included: 'Studies',
-  'Forms and criteria': 'Setup',
-  Stages: 'Setup',
-  Team: 'Setup',
-  Settings: 'Setup',
+/** The tabs of each menu entry, with those under "More". */
+export const TABS: Record<string, string[]> = {
+  Overview: [],
+  Protocol: ['Forms and criteria'],
+  Studies: [
+    'Import',
+    'Duplicates',
+    'Full texts',
+    'Included',
+    'Retrieval',
+    'Reports of one study',
+    'Retractions',
+    'Move in',
+    'Bulk update',
+  ],
+  Screening: ['Conflicts'],
+  Extraction: ['Comparisons', 'Queries'],
+  Results: ['Analyses', 'Summary of findings', 'Checks', 'Agreement'],
+  Paper: ['Manuscript', 'PRISMA', 'Exports', 'Versions', 'Steps done elsewhere'],
+  Inbox: ['Change requests'],
+  Settings: ['Team', 'Stages', 'Project', 'Audit log'],
 };
 
+/** A badge may follow the name. */
+const linkTo = (scope: Locator, name: string) =>
+  scope.getByRole('link', { name: new RegExp(`^${name}( [\\d,]+)?$`), includeHidden: true });
+
+/** Opens a menu entry or a tab as a person does. */
 export async function visit(page: Page, name: string): Promise<void> {
-  const entry = MENU_ENTRY_OF_TAB[name];
-  const foldedMenu = page.locator('.in-workspace nav [aria-expanded=false]');
-  if (await foldedMenu.count()) await foldedMenu.click();
-  await page
-    .getByRole('navigation')
-    .getByRole('link', { name: entry ?? name })
-    .click();
-  if (entry) await page.getByRole('group', { name: 'Related pages' }).getByRole('link', { name }).click();
+  const entry = Object.keys(TABS).find((each) => TABS[each]!.includes(name));
+  const menu = page.getByRole('navigation', { name: 'Project' });
+  const entryLink = linkTo(menu, entry ?? name);
+  await entryLink.waitFor({ state: 'attached' });
+  if (!(await entryLink.isVisible())) await menu.getByRole('button', { name: 'Menu' }).click();
+  const firstPage = await entryLink.getAttribute('href');
+  await entryLink.click();
+  if (!entry) return;
+  const tabs = page.getByRole('group', { name: 'Related pages' });
+  await tabs.locator(`[href="${firstPage}"][aria-current=page]`).waitFor();
+  const tab = linkTo(tabs, name);
+  if ((await tab.getAttribute('href')) === firstPage) return;
+  if (!(await tab.isVisible())) await tabs.getByRole('button', { name: 'More' }).click();
+  await tab.click();
 }
 
 export const sees = (scope: Scope, text: string | RegExp) => scope.getByText(text).first().waitFor();

@@ -125,7 +125,7 @@ async function mapAnOption() {
 
 async function reconcileThroughClosedTab() {
   await body(review.admin.post(`${review.path}/forms/${review.form}/consensus`, { consensus: true }));
-  await visit(page, 'Conflicts');
+  await visit(page, 'Comparisons');
   await click(page, 'Compare');
   await failRequests(page, '/task/draft');
   await question(page, 'Aspirin: Mean').getByRole('textbox').fill('72,5');

@@ -7,7 +7,7 @@ import { fileOf } from '../http/support/bulk.js';
 import { find, paper } from '../http/support/merging.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
-import { audit, card, click, faults, launch, newProfile, sees, skip, textbox } from './browser.js';
+import { audit, card, click, faults, launch, newProfile, sees, skip, textbox, visit } from './browser.js';
 import { voteByKeys } from './keyboard.js';
 
 let daemon: Daemon, browser: Browser;
@@ -156,7 +156,7 @@ test(
     await sees(page, 'No pair has been kept apart');
     assert.equal(await queued(), 2);
 
-    await click(page, 'Setup');
+    await visit(page, 'Forms and criteria');
     const criteria = page.getByLabel('Eligibility criteria');
     await criteria.fill('Adults with asthma.');
     await sees(page, 'not published yet');
@@ -172,7 +172,7 @@ test(
 test('a second click that begins on a busy button and ends after the response creates nothing', { skip }, async () => {
   const { review, page, open } = await begin('single');
   await open('studies');
-  await click(page, 'Setup');
+  await visit(page, 'Forms and criteria');
   await click(page, 'New form');
   await page.getByLabel('Name of the form').fill('Harms');
   await page.getByLabel('Reviewers for each study').waitFor();

@@ -127,7 +127,7 @@ story('choices that a colleague’s Finalise set aside are a finding until they 
   await textbox(page, 'Participants').fill('44');
   const editor = page.url();
   await click(page, 'Leave for later');
-  await page.waitForURL(/conflicts$/);
+  await page.waitForURL(/comparisons$/);
   await reconcile(await review.member('reconciler'), made.task(0), choose({}));
   await visit(page, 'Checks');
   await sees(page, 'has other choices set aside in the comparison');

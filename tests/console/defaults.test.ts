@@ -32,10 +32,10 @@ story('a new project with every default gives a forest plot and a bias figure', 
   await judgeAll(page, 'Death', 'Low');
   await submit(page, 'Complete');
 
-  await visit(lead, 'Conflicts');
+  await visit(lead, 'Comparisons');
   await click(lead, 'Compare'); // which reserves the study
   await sees(lead, 'No differences left');
-  await visit(lead, 'Conflicts');
+  await visit(lead, 'Comparisons');
   await click(lead, 'Accept all that agree');
   await sees(lead, 'Accepted 2 studies');
   await visit(lead, 'Analyses');

@@ -119,8 +119,7 @@ story('a default pair is independent, except on the one study that a partner ask
   await visit(ada, 'Team');
   await sees(ada, `Ada asked to see one study in “${EXTRACTION}”`);
   await audit(ada, 'independent-team');
-  await visit(ben, 'Conflicts');
-  await click(ben, 'Agreement');
+  await visit(ben, 'Agreement');
   await sees(ben, 'Ada asked to see one study');
   await extract(ada, 'No change');
 
@@ -137,7 +136,7 @@ story('a default pair is independent, except on the one study that a partner ask
   assert.deepEqual(await marksOf(review.admin, abbott), independent);
   assert.deepEqual(await marksOf(review.admin, baker), ['independent', 'independent', 'informed']);
 
-  await visit(ada, 'Conflicts');
+  await visit(ada, 'Comparisons');
   await click(ada, 'Compare');
   for (let left = STUDIES.length; left > 0; left--) {
     await sees(ada, '1 difference left');

@@ -1,9 +1,10 @@
 // The menu's ways to a person's work and to the guide, on a laptop's screen.
 import assert from 'node:assert/strict';
+import type { Page } from 'playwright-core';
 import { Chain } from '../http/support/chain.js';
 import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
-import { audit, card, click, sees, visit } from './browser.js';
+import { audit, card, click, sees, TABS, visit } from './browser.js';
 import { daemon, open, story } from './stories.js';
 
 const LAPTOP = { width: 1366, height: 768 };
@@ -25,7 +26,7 @@ story('Screening opens a reviewer’s only queue, and otherwise lists the stages
   await visit(page, 'Extraction');
   await click(page, 'Extract data');
   await page.waitForURL(/\/extract\//);
-  assert.equal(await page.locator('nav [aria-current=page]').textContent(), 'Extraction');
+  assert.equal(await page.locator('nav [aria-current=page] span:first-child').textContent(), 'Extraction');
 
   const lead = await open(review.admin, `/projects/${review.project}/extraction`);
   await sees(lead, 'You need the Reviewer role to fill in forms.');
@@ -57,6 +58,42 @@ story('a project without stages says so, and a page’s help opens in another ta
       .evaluate((image: HTMLImageElement) => image.naturalWidth > 0),
   );
   await audit(guide, 'guide');
+});
+
+const entriesOf = (page: Page) => page.locator('nav a span:first-child').allTextContents();
+
+story('people see the entries that their role and their kind of review need', async () => {
+  const { review, ada } = await Chain.ready(daemon, 1);
+  const lead = await open(review.admin, `/projects/${review.project}`);
+  await sees(lead, 'Settings');
+  assert.deepEqual(await entriesOf(lead), Object.keys(TABS));
+  const reviewer = await open(ada, `/projects/${review.project}`);
+  await sees(reviewer, 'Inbox');
+  assert.deepEqual(await entriesOf(reviewer), ['Overview', 'Protocol', 'Studies', 'Screening', 'Extraction', 'Inbox']);
+
+  const empty = await Review.create(daemon);
+  const page = await open(empty.admin, `/projects/${empty.project}`);
+  await sees(page, 'Settings');
+  assert.deepEqual(await entriesOf(page), ['Overview', 'Protocol', 'Studies', 'Results', 'Paper', 'Inbox', 'Settings']);
+  await page.goto(`${daemon.api}/app/#/projects/${empty.project}/conflicts`);
+  await page.waitForURL(/comparisons$/);
+});
+
+story('every tab opens from the menu, and the menu stays in view on a long page', async () => {
+  const { review } = await Chain.ready(daemon, 1);
+  const page = await open(review.admin, `/projects/${review.project}`);
+  for (const name of Object.values(TABS).flat()) {
+    await visit(page, name);
+    await page.getByRole('heading', { name, level: 1 }).waitFor();
+  }
+  await visit(page, 'Protocol');
+  await card(page, 'Amendments').waitFor();
+  for (const size of [LAPTOP, { width: 375, height: 720 }]) {
+    await page.setViewportSize(size);
+    await page.evaluate('scrollTo(0, document.body.scrollHeight)');
+    assert.ok(await page.evaluate('scrollY > 100'));
+    assert.equal(Math.round((await page.getByRole('navigation', { name: 'Project' }).boundingBox())!.y), 0);
+  }
 });
 
 story('the whole menu and ten studies with long titles fit the screen, also within a stage', async () => {

@@ -26,7 +26,7 @@ async function downloadFromExample(page: Page, directory: string): Promise<Buffe
     await visit(page, 'Protocol');
     await sees(page, 'Adults with asthma');
     await picture(page, 'protocol', 760, 1366);
-    await visit(page, 'Findings');
+    await visit(page, 'Summary of findings');
     await sees(page, 'probably has a beneficial effect on exacerbations');
     await picture(page, 'findings', 700, 1366);
     await visit(page, 'Manuscript');

@@ -138,7 +138,7 @@ async function recordConsensus(page: Page) {
   await look(page, 'consensus', 640);
   await voteByKeys(page, 'i');
   await sees(card(page, ABSTRACTS), 'No votes are in conflict');
-  await click(page, 'Agreement');
+  await visit(page, 'Agreement');
   await sees(page, `Agreement${Number(((100 * (studies - 1)) / studies).toFixed(2))}%`);
   await look(page, 'agreement');
 }
@@ -321,22 +321,15 @@ async function checkExports(page: Page, decisions: number) {
 
 /** The pages that the story does not need, so that SCREENSHOTS has them with its data. */
 async function tour(page: Page) {
-  const pages = {
-    Studies: [],
-    Inbox: ['Queries', 'Change requests'],
-    PRISMA: ['Retrieval', 'Steps done elsewhere'],
-    'Forms and criteria': [],
-    Stages: ['Settings and batches'],
-    Settings: [],
-  };
-  for (const [entry, links] of Object.entries(pages)) {
-    for (const name of [entry, ...links]) {
-      const before = page.url();
-      await (name === entry ? visit(page, name) : click(page, name));
-      await page.waitForURL((url) => url.href !== before);
-      await look(page, `tour-${name.toLowerCase().replaceAll(' ', '-')}`);
-    }
+  const tabs = ['Queries', 'Change requests', 'PRISMA', 'Retrieval', 'Steps done elsewhere', 'Forms and criteria'];
+  for (const name of ['Studies', 'Inbox', ...tabs, 'Project', 'Stages']) {
+    await visit(page, name);
+    await page.getByRole('heading', { name, level: 1 }).waitFor();
+    await look(page, `tour-${name.toLowerCase().replaceAll(' ', '-')}`);
   }
+  await click(page, 'Settings and batches');
+  await page.waitForURL(/stages\/./);
+  await look(page, 'tour-stage');
 }
 
 /** A failure shows what was on the screens. */

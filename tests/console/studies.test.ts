@@ -109,8 +109,7 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await body(
     review.admin.post(`${taskPath(review, study)}/queries`, { revision: answers[0].revision, message: 'See table 2.' }),
   );
-  await visit(page, 'Inbox');
-  await click(page, 'Queries');
+  await visit(page, 'Queries');
   await click(page, 'Answer');
   await page.getByLabel('Your reply').fill('Agreed');
   await click(page, 'It needs correcting');
@@ -135,8 +134,7 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await sees(dialog, 'An earlier request is still open.');
   await click(dialog, 'Cancel');
 
-  await visit(page, 'Settings');
-  await click(page, 'Audit log');
+  await visit(page, 'Audit log');
   await sees(page, `Removed a study: ${rows[0]!.title}`);
   await audit(page, 'audit-log');
 
@@ -158,8 +156,7 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await sees(page, 'Reports included (other methods)');
   await page.getByRole('row', { name: 'Total studies included in meta-analysis Not known' }).waitFor();
 
-  await visit(page, 'Import');
-  await click(page, 'Move in');
+  await visit(page, 'Move in');
   await page.getByRole('button', { name: 'Move in here' }).first().click();
   await page.getByRole('alertdialog').waitFor();
   await page.goBack();

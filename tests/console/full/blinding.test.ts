@@ -57,7 +57,7 @@ story('an older project says who can read what, until strict blinding is turned 
   await visit(page, 'Exports');
   assert.doesNotMatch(await answers(), /987654/);
 
-  await visit(page, 'Settings');
+  await visit(page, 'Project');
   await click(page, 'Archive');
   await sees(card(page, 'Complete copy'), 'you must first ask to see it');
   await click(page, 'Ask to see all work');

@@ -32,7 +32,7 @@ test(
       await body(person.post(`${review.session()}/complete`, review.body({}, { answers })));
     }
     const page = await newProfile(browser);
-    await page.goto(`${daemon.api}/app/#/projects/${review.project}/conflicts?token=${ada.token}`);
+    await page.goto(`${daemon.api}/app/#/projects/${review.project}/comparisons?token=${ada.token}`);
     await Promise.all([page.waitForResponse('**/consensus'), page.getByText('Settle by consensus').click()]);
     await click(page, 'Compare');
     await page.getByText('Change the pairing').click();

@@ -32,8 +32,7 @@ story(
     await bens.getByLabel('What seems wrong?').fill('Table 1 says 41');
     await click(bens, 'Send the query');
     await sees(bens, '“Table 1 says 41”');
-    await visit(page, 'Inbox');
-    await click(page, 'Queries');
+    await visit(page, 'Queries');
     await click(page, 'Answer');
     await page.getByLabel('Your reply').fill('One withdrew');
     await sees(page, 'Participants: 40');
@@ -52,7 +51,7 @@ story(
     await bens.getByLabel('Why is it needed?').fill('An erratum');
     await click(bens, 'Send the request');
     await sees(bens, '“An erratum”');
-    await click(page, 'Change requests');
+    await visit(page, 'Change requests');
     await click(page, 'Approve');
     await sees(page, /^Approved$/);
     assert.equal((await body(ben.get(review.session()))).answers[0].value, 41);

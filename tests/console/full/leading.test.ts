@@ -21,8 +21,7 @@ story('a pair sets up a review, moves in from Rayyan and Covidence, maps columns
   const record = (title: string, ada: string, other: string) =>
     `TY  - JOUR\nTI  - ${title}\nDO  - 10.5555/${title}\nN1  - RAYYAN-INCLUSION: {"ada"=>"${ada}", "ben"=>"${other}"}\nER  - \n`;
   const moveIn = async (stage: string) => {
-    await visit(page, 'Import');
-    await click(page, 'Move in');
+    await visit(page, 'Move in');
     await click(page.getByRole('listitem').filter({ hasText: stage }), 'Move in here');
     await sees(page, `Move in: ${stage}`);
   };
@@ -52,7 +51,7 @@ story('a pair sets up a review, moves in from Rayyan and Covidence, maps columns
   await finish();
   await click(page, 'Go to the conflicts');
   await sees(page, 'Record our consensus');
-  await click(page, 'Agreement');
+  await visit(page, 'Agreement');
   await sees(page, '66.67%');
   await sees(page.getByRole('table'), '0.40');
   await audit(page, 'leading-agreement');
@@ -81,8 +80,7 @@ story('a pair sets up a review, moves in from Rayyan and Covidence, maps columns
   await click(page, 'Check the file');
   await click(page, 'Import 1 record');
   await card(page, 'Finished').waitFor();
-  await visit(page, 'PRISMA');
-  await click(page, 'Steps done elsewhere');
+  await visit(page, 'Steps done elsewhere');
   await page.getByLabel('Number').fill('12');
   await click(page, 'Add to the diagram');
   await sees(page, 'before importing: 12');
@@ -98,7 +96,7 @@ story('a pair sets up a review, moves in from Rayyan and Covidence, maps columns
   await sees(page, 'You have no notices');
   await audit(page, 'leading-inbox');
 
-  await visit(page, 'Settings');
+  await visit(page, 'Project');
   await page.getByLabel('Title of the review').fill('Rest');
   await click(page, 'Rename');
   await sees(page.getByRole('navigation'), 'Rest');
@@ -134,8 +132,7 @@ story('a lead runs a screening stage: a merge conflict, retrieval, a batch and a
   await page.getByLabel('Name of the stage').fill('Full text');
   await click(page, 'Add the stage');
   await card(page, 'Full text').waitFor();
-  await visit(page, 'PRISMA');
-  await click(page, 'Retrieval');
+  await visit(page, 'Retrieval');
   await Promise.all([
     page.waitForResponse('**/retrieval'),
     page.getByRole('group', { name: 'Full text of Shifts' }).getByText('Not retrieved').click(),
@@ -165,8 +162,7 @@ story('a lead runs a screening stage: a merge conflict, retrieval, a batch and a
   await bens.getByLabel('Why is it needed?').fill('I misread it');
   await click(bens, 'Send the request');
   await sees(bens, '“I misread it”');
-  await visit(page, 'Inbox');
-  await click(page, 'Change requests');
+  await visit(page, 'Change requests');
   await sees(page, 'Vote to exclude');
   await audit(page, 'leading-changes');
   await click(page, 'Approve');
@@ -253,8 +249,7 @@ story(
         set: { title: 'Naps at noon' },
       }),
     );
-    await visit(page, 'Import');
-    await click(page, 'Bulk update');
+    await visit(page, 'Bulk update');
     await sees(page, 'Either every study');
     await attach(page, 'old.csv', `studyId,title\n${review.studies[0]},Naps\n`);
     await click(page, 'Check the file');

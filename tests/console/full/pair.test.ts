@@ -7,7 +7,7 @@ import { sha256, upload } from '../../http/support/full_texts.js';
 import { choose } from '../../http/support/gold.js';
 import { Review } from '../../http/support/review.js';
 import { body, Screening } from '../../http/support/screening.js';
-import { audit, card, click, question, sees, textbox } from '../browser.js';
+import { audit, card, click, question, sees, textbox, visit } from '../browser.js';
 import { daemon, open, story } from '../stories.js';
 import { cell, listing, nameArms, submit, trial } from '../tables.js';
 import { submitCorrection } from '../reasons.js';
@@ -56,7 +56,7 @@ story('the partner gets the role in one click, settles a conflict and undoes it'
   await sees(page, 'No votes are in conflict');
   for (const study of review.studies) assert.equal((await screening.read(ada, study)).outcome!.finalResult, 'Excluded');
 
-  await click(page, 'Agreement');
+  await visit(page, 'Agreement');
   await sees(page.locator('.totals'), 'Cohen’s kappa');
   await audit(page, 'pair-agreement');
   await page.goto(`${daemon.api}/app/#${project}/studies/${review.studies[0]}`);

@@ -26,7 +26,7 @@ async function extractBoth(
 ) {
   for (const person of [ben, cleo])
     for (const study of review.studies.slice(0, 2)) await complete(review, person, study, answers());
-  await visit(lead, 'Conflicts');
+  await visit(lead, 'Comparisons');
   await click(lead, 'Accept all that agree');
   await sees(lead, 'Accepted 2 studies');
 }
@@ -115,7 +115,7 @@ story('an outcome that a study has twice gets the worse judgement', async () => 
           [{ ...death('Died', at === 1), $id: ids[1]! }],
         ]),
       );
-  await visit(lead, 'Conflicts');
+  await visit(lead, 'Comparisons');
   await click(lead, 'Accept all that agree');
   await sees(lead, 'Accepted 2 studies');
   await visit(lead, 'Analyses');

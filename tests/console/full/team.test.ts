@@ -139,8 +139,7 @@ async function searchAndUpdate() {
   await click(ada, TRIAL);
   await sees(ada, '0 votes');
   const study = ada.url().split('/').at(-1);
-  await visit(ada, 'Import');
-  await click(ada, 'Bulk update');
+  await visit(ada, 'Bulk update');
   await attach(ada, 'update.csv', `studyId,year\n${study},2017\n`);
   await click(ada, 'Check the file');
   await sees(ada, '2016 → 2017');

@@ -21,6 +21,7 @@ export type Remedy = { label: string; path: string; roles?: Schemas['Role'][] };
 const manage = (label: string, path: string): Remedy => ({ label, path, roles: ['admin'] });
 const WORK: Remedy = { label: 'Go to the overview', path: 'overview' };
 const CONFLICTS: Remedy = { label: 'Go to the conflicts', path: 'conflicts', roles: ['admin', 'reconciler'] };
+const COMPARISONS: Remedy = { ...CONFLICTS, label: 'Go to the comparisons', path: 'comparisons' };
 const TEAM = manage('Change roles', 'team');
 const FORMS = manage('Go to forms and criteria', 'forms');
 
@@ -69,7 +70,7 @@ const REFUSALS: Partial<Record<Code, { sentence?: string; remedies?: Remedy[] }>
       'Somebody has this study open, has unsaved answers on it, or is comparing them. That may be you. Under Stages, “Check for completion” lists the open work and changes nothing.',
     remedies: [manage('Go to the stages', 'stages')],
   },
-  TaskHeld: { sentence: 'Somebody else is working on this.', remedies: [CONFLICTS] },
+  TaskHeld: { sentence: 'Somebody else is working on this.', remedies: [COMPARISONS] },
   ConflictedLegacyAnswer: { sentence: 'An answer from another tool has two values. Choose one first.' },
   PreviewDigestChanged: { sentence: 'More work was done since the preview. Preview the change again.' },
   Cancelled: { sentence: 'This was cancelled.' },
@@ -78,7 +79,7 @@ const REFUSALS: Partial<Record<Code, { sentence?: string; remedies?: Remedy[] }>
   permission: { remedies: [TEAM] },
   ownership: { remedies: [manage('Go to moving in', 'move-in')] },
   notAssigned: { remedies: [manage('Go to the stages’ batches', 'stages'), WORK] },
-  reviewedTheStudy: { remedies: [manage('Change a stage’s team size', 'stages'), CONFLICTS] },
+  reviewedTheStudy: { remedies: [manage('Change a stage’s team size', 'stages'), WORK] },
 
   lastAdmin: { sentence: 'A project needs an administrator. Make somebody else one first.' },
   notAReconciler: { remedies: [TEAM] },

@@ -1,19 +1,21 @@
 // One project: its navigation and the page that the URL names.
 import type { Client } from '@evidenced/client';
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useEffect, useMemo, useState } from 'preact/hooks';
 import { matchRoute, useLocation, useRouter } from 'wouter-preact';
 import { nullIfMissing, ProjectApi } from '../api/project-api';
 import { inWorkflowOrder, ProjectContext, projectLink, useProject } from '../api/context';
-import { useInbox } from '../pages/inbox/inbox';
-import { MENU, type PageProps, type PageRoute } from './routes';
-import { Badge, Card, Empty, Loaded, Note, Page } from '../ui/layout';
-import { useWindowEvent } from '../ui/hooks';
+import { MENU } from './routes';
+import { Card, Empty, Loaded, Note, Page } from '../ui/layout';
 import { useRead } from '../api/query';
 import { MissingRole } from '../components/members/missing-role';
 import { LinkRequestNote } from '../components/account/link-request-note';
 import { useLinkRequests } from '../components/account/link-requests';
 import { Banner } from './banner';
-import { GuideLink } from './guide-link';
+import { Menu } from './menu';
+import { listedMenu, type PageProps, type PageRoute, type Place } from './menu-model';
+import { Tabs } from './tabs';
+import { useMenuCounts } from './use-menu-counts';
+import { useReview } from './use-review';
 
 const NotFound = () => (
   <Page title="Not found">
@@ -25,13 +27,16 @@ const NotFound = () => (
   </Page>
 );
 
-/** The first of `routes` that the location matches. */
-function useMatch(routes: PageRoute[]): { route: PageRoute; props: PageProps } | null {
+const PLACES = MENU.flatMap(({ places }) => places);
+const ROUTES = PLACES.flatMap((place) => [place, ...(place.below ?? [])].map((route: PageRoute) => ({ route, place })));
+
+/** The first route that the location matches. */
+function useMatch(): { route: PageRoute; place: Place; props: PageProps } | null {
   const { stages, link } = useProject();
   const { parser } = useRouter();
   const [path] = useLocation();
   const base = link().slice(1);
-  for (const route of routes) {
+  for (const { route, place } of ROUTES) {
     const pattern = `${base}/${route.path}`;
     const [matches, ids] = matchRoute<Record<string, string>>(
       parser,
@@ -40,81 +45,33 @@ function useMatch(routes: PageRoute[]): { route: PageRoute; props: PageProps } |
     );
     if (!matches) continue;
     const stage = stages.find(({ id }) => id === ids['stage']);
-    return ids['stage'] && !stage ? null : { route, props: { ...ids, stage } as PageProps };
+    if (ids['stage'] && !stage) return null;
+    const instead = stage?.profileId ? undefined : PLACES.find((other) => other.path === route.placeWithoutVotes);
+    return { route, place: instead ?? place, props: { ...ids, stage } as PageProps };
   }
   return null;
 }
 
 function Workspace({ name, isCurrent }: { name: string; isCurrent: boolean }) {
-  const { archived, hasRole, link } = useProject();
-  const [menuOpen, setMenuOpen] = useState(false);
+  const { archived, hasRole } = useProject();
   const [path] = useLocation();
-  const isAllowed = ({ roles }: Pick<PageRoute, 'roles'>) => !roles || hasRole(...roles);
-  const menu = MENU.filter(isAllowed).map(({ group, routes }) => ({ group, routes: routes.filter(isAllowed) }));
-  const allowed = menu.flatMap(({ routes }) => routes);
-  const match = useMatch(MENU.flatMap(({ routes }) => routes));
-  const section = match && MENU.find(({ routes }) => routes.includes(match.route));
-  const missingRoles = [section, match?.route].find((each) => each && !isAllowed(each))?.roles;
-  const hasVotes = match?.props.stage?.profileId;
-  const current = (!hasVotes && match?.route.parentWithoutVotes) || (match?.route.parent ?? match?.route.path);
-  const tabs = match?.route.tab ? allowed.filter((route) => route.tab && (route.parent ?? route.path) === current) : [];
-  const inbox = useInbox();
-  useEffect(() => void inbox.reload(), [current]);
-  const nav = useRef<HTMLElement>(null);
-  useWindowEvent('keydown', ({ key }) => {
-    if (!menuOpen || key !== 'Escape') return;
-    setMenuOpen(false);
-    nav.current!.querySelector('button')!.focus();
-  });
-  // Not at pointerdown: on a phone the page moves up when the menu closes, and the click would miss.
-  useWindowEvent('click', ({ target }) => nav.current!.contains(target as Node) || setMenuOpen(false));
+  const match = useMatch();
+  const counts = useMenuCounts(match?.place.path);
+  const entries = listedMenu(MENU, useReview(), counts, match?.place);
+  const entry = entries.find(({ places }) => places.some((place) => place === match?.place));
+  const missingRoles = [match?.place.roles, match?.route.roles].find((roles) => roles && !hasRole(...roles));
+  const hasTabs = match && (match.route === match.place || match.route.hasTabs);
   return (
     <div class="project">
-      <nav ref={nav} class={menuOpen ? 'open' : ''} aria-label="Project">
-        <div class="row">
-          <strong class="grow" title={name}>
-            {name}
-          </strong>
-          <button aria-expanded={menuOpen} onClick={() => setMenuOpen(!menuOpen)}>
-            Menu
-          </button>
-        </div>
-        {menu.map(({ group, routes }) => (
-          <div class="links">
-            {group && <small>{group}</small>}
-            {routes.map(
-              ({ path: target, label }) =>
-                label && (
-                  <a href={link(target)} aria-current={target === current && 'page'} onClick={() => setMenuOpen(false)}>
-                    {label}
-                    {target === 'inbox' && Boolean(inbox.value?.unread) && (
-                      <Badge tone="info">{inbox.value?.unread}</Badge>
-                    )}
-                  </a>
-                ),
-            )}
-          </div>
-        ))}
-        <div class="links">
-          <GuideLink>Help for this page</GuideLink>
-        </div>
-      </nav>
+      <Menu name={name} entries={entries} current={entry} counts={counts} />
       <main key={path}>
         {archived && <Note tone="warn">This project is archived. You can read and export it, but not change it.</Note>}
-        {tabs.length > 1 && (
-          <div class="tabs" role="group" aria-label="Related pages">
-            {tabs.map((route) => (
-              <a href={link(route.path)} aria-current={route === match?.route && 'page'}>
-                {route.tab}
-              </a>
-            ))}
-          </div>
+        {hasTabs && entry && entry.places.length > 1 && (
+          <Tabs places={entry.places} current={match.place} counts={counts} />
         )}
         <Banner />
         {match && !missingRoles && <match.route.page {...match.props} />}
-        {isCurrent && match && missingRoles && (
-          <MissingRole title={match.route.label ?? match.route.tab ?? 'Another role is needed'} roles={missingRoles} />
-        )}
+        {isCurrent && match && missingRoles && <MissingRole title={match.place.name} roles={missingRoles} />}
         {isCurrent && !match && <NotFound />}
       </main>
     </div>

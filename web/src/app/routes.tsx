@@ -1,6 +1,4 @@
 // A project's pages: their paths, their place in the menu, and who may open them. rules/guide.ts has their help.
-import type { Schemas } from '@evidenced/client';
-import type { ComponentType } from 'preact';
 import { DefinitionsPage } from '../pages/forms/definitions';
 import { DuplicatesPage } from '../pages/duplicates/duplicates';
 import { ManuscriptPage } from '../pages/manuscript/manuscript-page';
@@ -36,6 +34,7 @@ import { LinkSuggestionsPage } from '../pages/prisma/suggestions-page';
 import { StagePage } from '../pages/stages/stage-page';
 import { StoppingPage } from '../pages/stages/stopping-page';
 import { ComparePage } from '../pages/conflicts/compare';
+import { ComparisonsPage } from '../pages/conflicts/comparisons-page';
 import { AdjudicatePage, ConflictsPage } from '../pages/conflicts/conflicts';
 import { ExtractPage } from '../pages/extraction/extract';
 import { InboxPage } from '../pages/inbox/inbox';
@@ -52,107 +51,202 @@ import { CorrectionPage } from '../pages/versions/changes/correction-page';
 import { SaveVersionPage } from '../pages/versions/save-page';
 import { VersionPage } from '../pages/versions/version-page';
 import { VersionsPage } from '../pages/versions/versions-page';
+import type { MenuEntry, Need, Roles } from './menu-model';
 
-export type PageProps = { stage: Schemas['StageView']; study: string; id: string };
+const ADMIN: Roles = ['admin'];
+const UNBLINDED: Roles = ['admin', 'reconciler'];
 
-export type PageRoute = {
-  /** Below the project. `:stage` must name one of its stages. */
-  path: string;
-  page: ComponentType<PageProps>;
-  /** Its entry in the menu, or else the path of the entry that it belongs to. */
-  label?: string;
-  parent?: string;
-  /** Replaces `parent` in a stage that only has a form. */
-  parentWithoutVotes?: string;
-  /** Its tab above the pages of its menu entry. */
-  tab?: string;
-  /** Narrows the roles of its group. */
-  roles?: Schemas['Role'][];
-};
+const screens: Need = ({ hasScreening, hasRole }) => hasScreening && hasRole('admin', 'reconciler', 'reviewer');
+const extracts: Need = ({ hasForms, hasRole }) => hasForms && hasRole('admin', 'reconciler', 'reviewer');
+const hasForms: Need = (review) => review.hasForms;
+const hasTwoVotes: Need = (review) => review.hasScreening && !review.isScreenedAlone;
 
-const ADMIN: Schemas['Role'][] = ['admin'];
-const UNBLINDED: Schemas['Role'][] = ['admin', 'reconciler'];
-
-/** In the order of the overview's steps. */
-export const MENU: { group?: string; roles?: Schemas['Role'][]; routes: PageRoute[] }[] = [
+/** In the order of the work. A path is never removed, because bookmarks and emails have it. */
+export const MENU: MenuEntry[] = [
   {
-    routes: [
-      { path: 'overview', page: OverviewPage, label: 'Overview' },
-      { path: 'work', page: OverviewPage, parent: 'overview' }, // in bookmarks
-      { path: 'studies', page: StudiesPage, label: 'Studies', tab: 'All studies' },
-      { path: 'included', page: IncludedPage, parent: 'studies', tab: 'Included', roles: UNBLINDED },
-      { path: 'studies/:study', page: StudyPage, parent: 'studies' },
-      { path: 'screen-list/:stage', page: ScreenListPage, parent: 'studies' },
-      { path: 'inbox', page: InboxPage, label: 'Inbox', tab: 'Notices' },
-      { path: 'queries', page: QueriesPage, parent: 'inbox', tab: 'Queries' },
-      { path: 'queries/:stage/:study', page: RaiseQueryPage, parent: 'inbox' },
-      { path: 'changes', page: ChangeRequestsPage, parent: 'inbox', tab: 'Change requests' },
-      { path: 'changes/:stage/:study', page: RequestChangePage, parent: 'inbox' },
+    label: 'Overview',
+    places: [{ name: 'Overview', path: 'overview', page: OverviewPage, below: [{ path: 'work', page: OverviewPage }] }],
+  },
+  {
+    label: 'Protocol',
+    places: [
+      { name: 'Protocol', path: 'protocol', page: ProtocolPage },
+      {
+        name: 'Forms and criteria',
+        path: 'forms',
+        page: DefinitionsPage,
+        roles: ADMIN,
+        below: [{ path: 'forms/:id', page: BuilderPage }],
+      },
     ],
   },
   {
-    group: 'Review',
-    routes: [
-      { path: 'protocol', page: ProtocolPage, label: 'Protocol' },
-      { path: 'import', page: ImportPage, label: 'Import', tab: 'Search results', roles: ADMIN },
-      { path: 'move-in', page: MoveInPage, parent: 'import', tab: 'Move in', roles: ADMIN },
-      { path: 'move-in/:stage', page: MoveInStagePage, parent: 'import', roles: ADMIN },
-      { path: 'update', page: BulkUpdatePage, parent: 'import', tab: 'Bulk update', roles: ADMIN },
-      { path: 'duplicates', page: DuplicatesPage, label: 'Duplicates', roles: ADMIN },
-      { path: 'screening', page: ScreeningPage, label: 'Screening' },
-      { path: 'next/:stage', page: NextPage, parent: 'screening', parentWithoutVotes: 'extraction' },
-      { path: 'screen/:stage/:study', page: ScreenPage, parent: 'screening' },
-      { path: 'votes/:stage', page: MyVotesPage, parent: 'screening' },
-      { path: 'full-texts', page: FullTextsPage, label: 'Full texts' },
-      { path: 'extraction', page: ExtractionPage, label: 'Extraction' },
-      { path: 'extract/:stage/:study', page: ExtractPage, parent: 'extraction' },
-      { path: 'conflicts', page: ConflictsPage, label: 'Conflicts', tab: 'To resolve', roles: UNBLINDED },
-      { path: 'agreement', page: AgreementPage, parent: 'conflicts', tab: 'Agreement', roles: UNBLINDED },
-      { path: 'adjudicate/:stage/:study', page: AdjudicatePage, parent: 'conflicts', roles: UNBLINDED },
-      { path: 'reconcile/:stage/:study', page: ComparePage, parent: 'conflicts', roles: UNBLINDED },
+    label: 'Studies',
+    places: [
+      {
+        name: 'All studies',
+        path: 'studies',
+        page: StudiesPage,
+        below: [
+          { path: 'studies/:study', page: StudyPage },
+          { path: 'screen-list/:stage', page: ScreenListPage },
+        ],
+      },
+      { name: 'Import', path: 'import', page: ImportPage, roles: ADMIN },
+      { name: 'Duplicates', path: 'duplicates', page: DuplicatesPage, roles: ADMIN },
+      { name: 'Full texts', path: 'full-texts', page: FullTextsPage },
+      { name: 'Included', path: 'included', page: IncludedPage, roles: UNBLINDED, isRare: true },
+      {
+        name: 'Retrieval',
+        path: 'retrieval',
+        page: RetrievalPage,
+        roles: UNBLINDED,
+        isRare: true,
+        isNeeded: ({ hasRole }) => hasRole('admin', 'reviewer'),
+      },
+      { name: 'Reports of one study', path: 'links', page: LinkSuggestionsPage, roles: ADMIN, isRare: true },
+      { name: 'Retractions', path: 'retractions', page: RetractionsPage, roles: UNBLINDED, isRare: true },
+      {
+        name: 'Move in',
+        path: 'move-in',
+        page: MoveInPage,
+        roles: ADMIN,
+        isRare: true,
+        below: [{ path: 'move-in/:stage', page: MoveInStagePage }],
+      },
+      { name: 'Bulk update', path: 'update', page: BulkUpdatePage, roles: ADMIN, isRare: true },
     ],
   },
   {
-    group: 'Results',
-    roles: UNBLINDED,
-    routes: [
-      { path: 'checks', page: ChecksPage, label: 'Checks', tab: 'To settle' },
-      { path: 'retractions', page: RetractionsPage, parent: 'checks', tab: 'Retractions' },
-      { path: 'analyses', page: AnalysesPage, label: 'Analyses' },
-      { path: 'analyses/proposals', page: ProposalsPage, parent: 'analyses' },
-      { path: 'analyses/new', page: AnalysisEditorPage, parent: 'analyses' },
-      { path: 'analyses/:id', page: AnalysesPage, parent: 'analyses' },
-      { path: 'analyses/:id/edit', page: AnalysisEditorPage, parent: 'analyses' },
-      { path: 'sources/:id/:study', page: SourcesPage, parent: 'analyses' },
-      { path: 'arms', page: ArmSortingPage, parent: 'analyses' },
-      { path: 'outcomes', page: OutcomeSortingPage, parent: 'analyses' },
-      { path: 'times', page: TimeSortingPage, parent: 'analyses' },
-      { path: 'prisma', page: PrismaPage, label: 'PRISMA', tab: 'Diagram' },
-      { path: 'retrieval', page: RetrievalPage, parent: 'prisma', tab: 'Retrieval', roles: ['admin', 'reviewer'] },
-      { path: 'links', page: LinkSuggestionsPage, parent: 'prisma', tab: 'Reports of one study', roles: ADMIN },
-      { path: 'steps', page: PrismaStepsPage, parent: 'prisma', tab: 'Steps done elsewhere', roles: ADMIN },
-      { path: 'exports', page: ExportsPage, label: 'Exports' },
-      { path: 'findings', page: FindingsPage, label: 'Findings' },
-      { path: 'manuscript', page: ManuscriptPage, label: 'Manuscript' },
-      { path: 'versions', page: VersionsPage, label: 'Versions' },
-      { path: 'versions/new', page: SaveVersionPage, parent: 'versions', roles: ADMIN },
-      { path: 'versions/:id', page: VersionPage, parent: 'versions' },
-      { path: 'versions/:id/changes', page: ChangesPage, parent: 'versions' },
-      { path: 'versions/:id/changes/:study', page: CorrectionPage, parent: 'versions' },
+    label: 'Screening',
+    places: [
+      {
+        name: 'Screening',
+        path: 'screening',
+        page: ScreeningPage,
+        isNeeded: screens,
+        below: [
+          { path: 'next/:stage', page: NextPage, placeWithoutVotes: 'extraction' },
+          { path: 'screen/:stage/:study', page: ScreenPage },
+          { path: 'votes/:stage', page: MyVotesPage },
+        ],
+      },
+      {
+        name: 'Conflicts',
+        path: 'conflicts',
+        page: ConflictsPage,
+        roles: UNBLINDED,
+        isNeeded: hasTwoVotes,
+        below: [{ path: 'adjudicate/:stage/:study', page: AdjudicatePage }],
+      },
     ],
   },
   {
-    roles: ADMIN,
-    routes: [
-      { path: 'forms', page: DefinitionsPage, label: 'Setup', tab: 'Forms and criteria' },
-      { path: 'forms/:id', page: BuilderPage, parent: 'forms' },
-      { path: 'stages', page: StagesPage, parent: 'forms', tab: 'Stages' },
-      { path: 'stages/:stage', page: StagePage, parent: 'forms' },
-      { path: 'new-stage', page: NewStagePage, parent: 'forms' },
-      { path: 'stopping/:stage', page: StoppingPage, parent: 'forms' },
-      { path: 'team', page: TeamPage, parent: 'forms', tab: 'Team' },
-      { path: 'settings', page: SettingsPage, parent: 'forms', tab: 'Settings' },
-      { path: 'audit', page: AuditPage, parent: 'forms', tab: 'Audit log' },
+    label: 'Extraction',
+    places: [
+      {
+        name: 'Extraction',
+        path: 'extraction',
+        page: ExtractionPage,
+        isNeeded: extracts,
+        below: [{ path: 'extract/:stage/:study', page: ExtractPage }],
+      },
+      {
+        name: 'Comparisons',
+        path: 'comparisons',
+        page: ComparisonsPage,
+        roles: UNBLINDED,
+        isNeeded: hasForms,
+        below: [{ path: 'reconcile/:stage/:study', page: ComparePage }],
+      },
+      {
+        name: 'Queries',
+        path: 'queries',
+        page: QueriesPage,
+        isRare: true,
+        isNeeded: (review) => extracts(review) || (review.hasForms && review.hasRole('queryReviewer')),
+        below: [{ path: 'queries/:stage/:study', page: RaiseQueryPage }],
+      },
+    ],
+  },
+  {
+    label: 'Results',
+    places: [
+      {
+        name: 'Analyses',
+        path: 'analyses',
+        page: AnalysesPage,
+        roles: UNBLINDED,
+        isNeeded: hasForms,
+        below: [
+          { path: 'analyses/proposals', page: ProposalsPage },
+          { path: 'analyses/new', page: AnalysisEditorPage },
+          { path: 'analyses/:id', page: AnalysesPage, hasTabs: true },
+          { path: 'analyses/:id/edit', page: AnalysisEditorPage },
+          { path: 'sources/:id/:study', page: SourcesPage },
+          { path: 'arms', page: ArmSortingPage },
+          { path: 'outcomes', page: OutcomeSortingPage },
+          { path: 'times', page: TimeSortingPage },
+        ],
+      },
+      { name: 'Summary of findings', path: 'findings', page: FindingsPage, roles: UNBLINDED, isNeeded: hasForms },
+      { name: 'Checks', path: 'checks', page: ChecksPage, roles: UNBLINDED },
+      { name: 'Agreement', path: 'agreement', page: AgreementPage, roles: UNBLINDED, isRare: true },
+    ],
+  },
+  {
+    label: 'Paper',
+    places: [
+      { name: 'Manuscript', path: 'manuscript', page: ManuscriptPage, roles: UNBLINDED },
+      { name: 'PRISMA', path: 'prisma', page: PrismaPage, roles: UNBLINDED },
+      { name: 'Exports', path: 'exports', page: ExportsPage, roles: UNBLINDED },
+      {
+        name: 'Versions',
+        path: 'versions',
+        page: VersionsPage,
+        roles: UNBLINDED,
+        below: [
+          { path: 'versions/new', page: SaveVersionPage, roles: ADMIN },
+          { path: 'versions/:id', page: VersionPage },
+          { path: 'versions/:id/changes', page: ChangesPage },
+          { path: 'versions/:id/changes/:study', page: CorrectionPage },
+        ],
+      },
+      { name: 'Steps done elsewhere', path: 'steps', page: PrismaStepsPage, roles: ADMIN, isRare: true },
+    ],
+  },
+  {
+    label: 'Inbox',
+    isApart: true,
+    places: [
+      { name: 'Inbox', path: 'inbox', page: InboxPage },
+      {
+        name: 'Change requests',
+        path: 'changes',
+        page: ChangeRequestsPage,
+        isRare: true,
+        below: [{ path: 'changes/:stage/:study', page: RequestChangePage }],
+      },
+    ],
+  },
+  {
+    label: 'Settings',
+    isApart: true,
+    places: [
+      { name: 'Team', path: 'team', page: TeamPage, roles: ADMIN },
+      {
+        name: 'Stages',
+        path: 'stages',
+        page: StagesPage,
+        roles: ADMIN,
+        below: [
+          { path: 'stages/:stage', page: StagePage },
+          { path: 'new-stage', page: NewStagePage },
+          { path: 'stopping/:stage', page: StoppingPage },
+        ],
+      },
+      { name: 'Project', path: 'settings', page: SettingsPage, roles: ADMIN },
+      { name: 'Audit log', path: 'audit', page: AuditPage, roles: ADMIN, isRare: true },
     ],
   },
 ];

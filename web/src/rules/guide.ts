@@ -20,7 +20,7 @@ export const TOPICS: Record<string, string[]> = {
   studies: ['studies', 'included'],
   'building-a-form': ['forms'],
   'filling-in-a-form': ['extraction', 'extract'],
-  'comparing-extractions': ['reconcile'],
+  'comparing-extractions': ['comparisons', 'reconcile'],
   analyses: ['analyses'],
   'analyses#checking-and-correcting-a-number': ['sources'],
   'analyses#sorting-arms-outcomes-and-times': ['arms', 'outcomes', 'times'],

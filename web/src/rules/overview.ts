@@ -126,7 +126,7 @@ function actionFor(kind: Kind, { stageId }: Step, { unfinished }: Viewer): Actio
     fullTexts: { label: 'Add full texts', path: 'full-texts' },
     unfinished: unfinished ? { label: 'Finish your form', path: `extract/${stageId}/${unfinished}` } : undefined,
     forms: { label: 'Extract data', path: `next/${stageId}` },
-    comparisons: { label: 'Compare', path: 'conflicts' },
+    comparisons: { label: 'Compare', path: 'comparisons' },
     queries: { label: 'See the queries', path: 'queries' },
     corrections: checks,
     outdated: checks,
@@ -157,7 +157,9 @@ function idleAction(step: Step, viewer: Viewer): Action | undefined {
     case 'extraction':
       return mayReview && (step.total === 0 || step.done < step.total) ? actionFor('forms', step, viewer) : list;
     case 'comparison':
-      return (step.waiting.length > 0 && conflicts) || list;
+      return step.waiting.length > 0 && viewer.seesConflicts
+        ? { label: 'See the comparisons', path: 'comparisons' }
+        : list;
     case 'checks':
       return actionFor('findings', step, viewer);
     case 'analyses':

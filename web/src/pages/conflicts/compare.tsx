@@ -122,13 +122,13 @@ function Editor({ stage, opened, reopen }: EditorProps) {
     if (back) return navigate(back.href);
     const next = await Reconciliation.next(api.client, { project: api.project, form: opened.ids.form });
     const study = next.outcome === 'Done' && next.receipt.task?.studyId;
-    navigate(study && study !== opened.ids.study ? link('reconcile', stage, study) : link('conflicts'));
+    navigate(study && study !== opened.ids.study ? link('reconcile', stage, study) : link('comparisons'));
   }
 
   async function release() {
     await autosave.send();
     await api.post(`${TASK}/release`, opened.ids, { generation: task.generation });
-    navigate(back?.href ?? link('conflicts'));
+    navigate(back?.href ?? link('comparisons'));
   }
 
   async function requestReview(request: ReviewRequest) {

@@ -1,8 +1,8 @@
-// The reconciler's queues, and the adjudication of a screening conflict.
+// The screening conflicts, and the adjudication of one.
 import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
+import { Redirect } from 'wouter-preact';
 import { useProject } from '../../api/context';
-import { Assignment } from './assignment';
 import { MergedOutcomes } from './merged-outcomes';
 import { HiddenNote } from '../../components/blinding/hidden-note';
 import { QuoteList } from '../../components/quotes/quote-list';
@@ -10,14 +10,11 @@ import { DecisionPanel, loadScreening, type Decision } from '../../components/vo
 import { StudyText } from '../../components/study/study';
 import { reasonText } from '../../rules/vote';
 import { VoteBadge } from '../../components/votes/vote-badge';
-import { Button, Field } from '../../ui/controls';
-import { count, titleOf, words } from '../../rules/format';
+import { Field } from '../../ui/controls';
+import { titleOf, words } from '../../rules/format';
 import { useNavigate, useLoad } from '../../ui/hooks';
-import { useGet } from '../../api/query';
 import { ScreeningFullText } from '../../components/viewer/screening-full-text';
-import { Badge, Card, Loaded, Note, Page, PagedList } from '../../ui/layout';
-import { releaseUntouched } from './release-untouched';
-import { FormConsensus } from './form-consensus';
+import { Card, Loaded, Note, Page } from '../../ui/layout';
 import { nextConflict } from './next-conflict';
 import { PartnerNote } from '../../components/members/partner-note';
 import { LastDecision } from './last-decision';
@@ -25,63 +22,10 @@ import { UndoButton } from './undo-button';
 import { useVoters } from './use-voters';
 import { VoteConflicts } from './vote-conflicts';
 
-function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
-  const { api, link, hasRole } = useProject();
-  const [approval, setApproval] = useState<Schemas['ApprovalCounts']>();
-  const solo = useGet('/forms/{form}', { form }).value?.capacity.target === 1;
-  async function approve() {
-    await releaseUntouched(api, form);
-    const { id } = await api.post('/forms/{form}/tasks/approve', { form }, {});
-    setApproval((await api.succeeded(id)).result?.approval);
-  }
-  return (
-    <Card
-      title={stage.name}
-      actions={
-        hasRole('admin') && (
-          <Button
-            confirm={
-              solo
-                ? 'Make every completed form its study’s final answers? A study that you finalised before is skipped: choose Compare for it.'
-                : 'Finalise the answers of every study whose reviewers agree completely, unless it was compared before?'
-            }
-            onClick={approve}
-          >
-            {solo ? 'Approve all' : 'Accept all that agree'}
-          </Button>
-        )
-      }
-    >
-      {hasRole('admin') && !solo && <FormConsensus form={form} />}
-      {approval && (
-        <Note tone="good">
-          Accepted {count(approval.approved, 'study', 'studies')}; {approval.differing} with differences,{' '}
-          {approval.skipped} skipped.
-          {approval.skipped > 0 &&
-            ' A study is skipped if it was compared before, is reserved or queried, or is in a completed stage.'}
-        </Note>
-      )}
-      <PagedList
-        load={(page) => api.get('/forms/{form}/tasks', { form }, page)}
-        empty="No extractions are waiting to be compared."
-      >
-        {(task) => (
-          <>
-            <span class="grow">{titleOf(task)}</span>
-            {task.reviewRequested && <Badge tone="warn">Review requested</Badge>}
-            <Assignment task={task} />
-            <a class="button" href={link('reconcile', stage.id, task.studyId)}>
-              Compare
-            </a>
-          </>
-        )}
-      </PagedList>
-    </Card>
-  );
-}
-
 export function ConflictsPage() {
-  const { stages } = useProject();
+  const { stages, link } = useProject();
+  // Until release 0.6.0, this address listed the comparisons too.
+  if (!stages.some(({ profileId }) => profileId)) return <Redirect to={link('comparisons').slice(1)} replace />;
   return (
     <Page
       title="Conflicts"
@@ -92,7 +36,6 @@ export function ConflictsPage() {
       {stages.map(
         (stage) => stage.profileId && <VoteConflicts key={stage.id} stage={stage} profile={stage.profileId} />,
       )}
-      {stages.map((stage) => stage.formId && <Tasks key={stage.id} stage={stage} form={stage.formId} />)}
     </Page>
   );
 }

@@ -8,13 +8,13 @@ export type NoticeText = { sentence: string; path?: string };
 
 /** `stage` is the quoted name of the stage concerned. */
 const NOTICES: Partial<Record<Schemas['NoticeKind'], (stage: string) => NoticeText>> = {
-  assigned: () => ({ sentence: 'You were asked to compare the extractions of a study', path: 'conflicts' }),
+  assigned: () => ({ sentence: 'You were asked to compare the extractions of a study', path: 'comparisons' }),
   assignmentReleased: () => ({ sentence: 'A comparison is no longer assigned to you' }),
-  assignmentExpiring: () => ({ sentence: 'A comparison that is assigned to you is due soon', path: 'conflicts' }),
+  assignmentExpiring: () => ({ sentence: 'A comparison that is assigned to you is due soon', path: 'comparisons' }),
   assignmentExpired: () => ({ sentence: 'A comparison was not begun in time, and is open to others again' }),
-  inputsChanged: () => ({ sentence: 'A reviewer changed an extraction that you are comparing', path: 'conflicts' }),
+  inputsChanged: () => ({ sentence: 'A reviewer changed an extraction that you are comparing', path: 'comparisons' }),
   reviewRequested: () => ({ sentence: 'You were asked to extract a study, or to look at it again', path: 'overview' }),
-  reviewReturned: () => ({ sentence: 'The extraction that you asked for is complete', path: 'conflicts' }),
+  reviewReturned: () => ({ sentence: 'The extraction that you asked for is complete', path: 'comparisons' }),
   queryRaised: () => ({ sentence: 'A final answer was queried', path: 'queries' }),
   queryResolved: () => ({ sentence: 'Your query was answered', path: 'queries' }),
   queryAddressed: () => ({
@@ -84,7 +84,7 @@ const OPERATIONS: Partial<Record<Schemas['OperationKind'], [name: string, path: 
   stageCompletion: ['completing a stage', 'stages'],
   batchOpening: ['opening a batch', 'stages'],
   definitionDeletion: ['deleting a stage, a form or criteria', 'stages'],
-  goldApproval: ['approving final answers', 'conflicts'],
+  goldApproval: ['approving final answers', 'comparisons'],
   workWithdrawal: ['withdrawing a member’s work', 'team'],
   merge: ['merging two studies', 'duplicates'],
   split: ['separating two studies', 'studies'],

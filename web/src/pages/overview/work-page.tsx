@@ -68,13 +68,14 @@ function Work({ kind, steps, ownForms }: { kind: Kind; steps: Step[]; ownForms: 
 }
 
 function Screening({ steps }: { steps: Step[] }) {
-  const { link } = useProject();
+  const { link, hasRole } = useProject();
   // Decided once, when all stages are counted, so that a refresh does not take the page away from its reader.
   const decision = useRef<{ stage: string | undefined }>();
   if (!steps.some(({ kind, partial }) => kind === 'screening' && partial))
     decision.current ??= { stage: onlyQueue(steps) };
   const stage = decision.current?.stage;
-  if (stage) return <Redirect to={link('next', stage).slice(1)} replace />;
+  // The queue has no tabs, and whoever resolves conflicts needs them.
+  if (stage && !hasRole('admin', 'reconciler')) return <Redirect to={link('next', stage).slice(1)} replace />;
   return <Work kind="screening" steps={steps} ownForms={[]} />;
 }
 

@@ -17,7 +17,7 @@ export function UnfinalisedNote({ stageId }: { stageId: string }) {
         New or corrected answers reach the results only when they are final. Still to finalise:{' '}
         {count(waiting.forYou, 'study', 'studies')}.
       </span>
-      <a class="button" href={link('conflicts')}>
+      <a class="button" href={link('comparisons')}>
         Finalise them
       </a>
     </Note>

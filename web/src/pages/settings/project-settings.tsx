@@ -25,7 +25,7 @@ export function SettingsPage() {
   }
 
   return (
-    <Page title="Settings">
+    <Page title="Project settings">
       {!archived && (
         <Card>
           <Loaded from={project}>

@@ -30,7 +30,7 @@ export function ReasonRemedy({ result: { analysis }, study }: StudyProps) {
         </a>
       )}
       {reason === 'noGold' && (
-        <a class="button" href={link('conflicts')}>
+        <a class="button" href={link('comparisons')}>
           Compare or approve extractions
         </a>
       )}

@@ -1,0 +1,59 @@
+// What the menu consists of, and which part of it a person sees. Pure.
+import type { Schemas } from '@evidenced/client';
+import type { ComponentType } from 'preact';
+
+export type Roles = Schemas['Role'][];
+export type PageProps = { stage: Schemas['StageView']; study: string; id: string };
+
+export type Review = {
+  hasRole: (...roles: Roles) => boolean;
+  hasScreening: boolean;
+  hasForms: boolean;
+  /** One vote decides a study in every stage. */
+  isScreenedAlone: boolean;
+};
+export type Need = (review: Review) => boolean;
+
+export type PageRoute = {
+  /** Below the project. `:stage` must name one of its stages. */
+  path: string;
+  page: ComponentType<PageProps>;
+  /** Who may open it. A page below a place needs that place's roles too. */
+  roles?: Roles;
+  /** A page below a place shows no tabs without this. */
+  hasTabs?: boolean;
+  /** The path of its place in a stage that only has a form. */
+  placeWithoutVotes?: string;
+};
+
+/** A page that has a tab. */
+export type Place = PageRoute & {
+  name: string;
+  /** Listed under "More". */
+  isRare?: boolean;
+  /** Otherwise it is listed only while it is open or work waits there. */
+  isNeeded?: Need;
+  below?: PageRoute[];
+};
+
+export type MenuEntry = {
+  label: string;
+  /** Not a step of the work. */
+  isApart?: boolean;
+  places: Place[];
+};
+
+/** By the path of a place. */
+export type Counts = Record<string, number | undefined>;
+
+export const countOf = (places: Place[], counts: Counts): number =>
+  places.reduce((sum, { path }) => sum + (counts[path] ?? 0), 0);
+
+export function listedMenu(menu: MenuEntry[], review: Review, counts: Counts, current?: Place): MenuEntry[] {
+  const isListed = (place: Place) =>
+    (!place.roles || review.hasRole(...place.roles)) &&
+    (place === current || Boolean(counts[place.path]) || (place.isNeeded?.(review) ?? true));
+  return menu
+    .map((entry) => ({ ...entry, places: entry.places.filter(isListed) }))
+    .filter(({ places }) => places.length > 0);
+}

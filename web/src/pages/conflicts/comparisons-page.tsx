@@ -1,0 +1,81 @@
+// The studies whose extractions wait to be compared and finalised.
+import type { Schemas } from '@evidenced/client';
+import { useState } from 'preact/hooks';
+import { useProject } from '../../api/context';
+import { useGet } from '../../api/query';
+import { PartnerNote } from '../../components/members/partner-note';
+import { count, titleOf } from '../../rules/format';
+import { Button } from '../../ui/controls';
+import { Badge, Card, Empty, Note, Page, PagedList } from '../../ui/layout';
+import { Assignment } from './assignment';
+import { FormConsensus } from './form-consensus';
+import { releaseUntouched } from './release-untouched';
+
+function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
+  const { api, link, hasRole } = useProject();
+  const [approval, setApproval] = useState<Schemas['ApprovalCounts']>();
+  const solo = useGet('/forms/{form}', { form }).value?.capacity.target === 1;
+  async function approve() {
+    await releaseUntouched(api, form);
+    const { id } = await api.post('/forms/{form}/tasks/approve', { form }, {});
+    setApproval((await api.succeeded(id)).result?.approval);
+  }
+  return (
+    <Card
+      title={stage.name}
+      actions={
+        hasRole('admin') && (
+          <Button
+            confirm={
+              solo
+                ? 'Make every completed form its study’s final answers? A study that you finalised before is skipped: choose Compare for it.'
+                : 'Finalise the answers of every study whose reviewers agree completely, unless it was compared before?'
+            }
+            onClick={approve}
+          >
+            {solo ? 'Approve all' : 'Accept all that agree'}
+          </Button>
+        )
+      }
+    >
+      {hasRole('admin') && !solo && <FormConsensus form={form} />}
+      {approval && (
+        <Note tone="good">
+          Accepted {count(approval.approved, 'study', 'studies')}; {approval.differing} with differences,{' '}
+          {approval.skipped} skipped.
+          {approval.skipped > 0 &&
+            ' A study is skipped if it was compared before, is reserved or queried, or is in a completed stage.'}
+        </Note>
+      )}
+      <PagedList
+        load={(page) => api.get('/forms/{form}/tasks', { form }, page)}
+        empty="No extractions are waiting to be compared."
+      >
+        {(task) => (
+          <>
+            <span class="grow">{titleOf(task)}</span>
+            {task.reviewRequested && <Badge tone="warn">Review requested</Badge>}
+            <Assignment task={task} />
+            <a class="button" href={link('reconcile', stage.id, task.studyId)}>
+              Compare
+            </a>
+          </>
+        )}
+      </PagedList>
+    </Card>
+  );
+}
+
+export function ComparisonsPage() {
+  const { stages } = useProject();
+  return (
+    <Page
+      title="Comparisons"
+      lead="Compare each study’s extractions, and finalise its answers. Only final answers reach the results."
+    >
+      <PartnerNote />
+      {stages.map((stage) => stage.formId && <Tasks key={stage.id} stage={stage} form={stage.formId} />)}
+      {!stages.some(({ formId }) => formId) && <Empty>This project has no extraction stage.</Empty>}
+    </Page>
+  );
+}
