@@ -295,7 +295,7 @@ story('the sources of a result that waits lead to its comparison', async () => {
   const page = await open(review.admin, `/projects/${review.project}/sources/${analysis}/${review.studies[0]}`);
   await sees(page, 'Not in the plot.');
   await audit(page, 'sources-waiting');
-  await click(page, 'Compare or approve extractions');
+  await click(page, 'Compare and finalise extractions');
   await click(page, 'Compare');
   await sees(page, '1 difference left');
 });

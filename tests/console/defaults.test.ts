@@ -36,8 +36,8 @@ story('a new project with every default gives a forest plot and a bias figure', 
   await click(lead, 'Compare'); // which reserves the study
   await sees(lead, 'No differences left');
   await visit(lead, 'Comparisons');
-  await click(lead, 'Accept all that agree');
-  await sees(lead, 'Accepted 2 studies');
+  await click(lead, 'Finalise all that agree');
+  await sees(lead, 'Finalised 2 studies');
   await visit(lead, 'Analyses');
   await click(lead, 'Create the forest plot');
   // Both risk ratios are 0.5, and their logarithms have the variances 0.13 and 0.055.

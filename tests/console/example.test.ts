@@ -104,13 +104,13 @@ async function extract(page: Page) {
   await click(page, 'Complete');
   await sees(page, 'Nothing to review');
   await follow(page, 'Compare');
-  await click(page, 'Accept all that agree');
+  await click(page, 'Finalise all that agree');
   await sees(page, 'No extractions are waiting');
 }
 
 async function correct(page: Page) {
   await follow(page, 'See the checks');
-  await sees(page, '1 open finding');
+  await sees(page, '1 open problem');
   await click(page, 'Open the comparison');
   await sees(page, 'Correct the final answers');
   await sees(page, 'The quote says standard error');
@@ -123,13 +123,13 @@ async function correct(page: Page) {
   await sees(dialog, '1 typed number loses its old quote');
   await audit(page, 'example-reason');
   await giveReason(page, 'We entered the SEs. Table 2 has the SDs.');
-  await sees(page, 'The checks found nothing to settle');
+  await sees(page, 'The checks found no problems');
 }
 
 /** Rates the outcome that is left, and downloads the Word file with two more clicks. */
 async function publish(page: Page, commands: string) {
   await visit(page, 'Overview');
-  await sees(card(page, 'Findings'), '1 of 2 outcomes rated');
+  await sees(card(page, 'Summary of findings'), '1 of 2 outcomes rated');
   await click(page, 'Rate the certainty');
   await page.getByRole('button', { name: /^Rate Asthma control/ }).click();
   await page.getByRole('combobox', { name: 'Study design' }).selectOption('randomised');
@@ -146,7 +146,7 @@ async function publish(page: Page, commands: string) {
   await sees(card(page, 'Amendments'), 'a leaflet is part of usual care');
   await audit(page, 'example-protocol');
   await visit(page, 'Overview');
-  await sees(card(page, 'Findings'), 'Done');
+  await sees(card(page, 'Summary of findings'), 'Done');
   await audit(page, 'example-finished');
 }
 
@@ -157,7 +157,7 @@ test('the example shows a passage after four clicks, and its overview leads to a
   t.after(() => browser.close().then(() => rmSync(directory, { recursive: true })));
   await withExample(page, directory, async (commands) => {
     assert.equal(run(commands).items.length, 2);
-    await sees(page, '5 findings to settle');
+    await sees(page, '5 problems to fix');
     await audit(page, 'example');
     await click(page, 'See the forest plot');
     await sees(page, 'Check the numbers of Elstowe 2021');

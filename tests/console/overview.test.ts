@@ -76,7 +76,7 @@ story('completing a stage, and approving a change in it, say what is then open',
   await visit(page, 'Overview');
   await click(page, 'See the requests');
   await sees(page, 'the study is undecided until you reopen the stage');
-  await click(page, 'Approve');
+  await click(page, 'Accept');
   await sees(page, '1 study undecided in a completed stage');
   await audit(page, 'open-after-approval');
   await visit(page, 'Overview');

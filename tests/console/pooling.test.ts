@@ -187,7 +187,7 @@ test('a form of 0.4.0 can ask for the direction of every scale, and its results 
   assert.equal(cells(await exported(review, 'effects.csv'), 'm1i').join(), '30');
 });
 
-test('Approve all takes the arm that a sole reviewer renamed, which stays pooled. Unsorted, it is asked for once', async () => {
+test('Finalise all takes the arm that a sole reviewer renamed, which stays pooled. Unsorted, it is asked for once', async () => {
   const made = await Amending.of(daemon, 1);
   const ids = await made.analyse(
     ...['8 weeks', '12 weeks'].map((time) => ({ name: time, times: [time], window: undefined })),

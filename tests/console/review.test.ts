@@ -231,9 +231,9 @@ async function updateForms(page: Page) {
 async function reconcile(page: Page) {
   await visit(page, 'Checks');
   await sees(page, 'Included studies without usable final answers');
-  await click(page, 'Compare or approve them');
-  await click(page, 'Accept all that agree');
-  await sees(page, 'Accepted 1 study; 1 with differences');
+  await click(page, 'Compare and finalise them');
+  await click(page, 'Finalise all that agree');
+  await sees(page, 'Finalised 1 study; 1 with differences');
   await row(page, included[1]).waitFor({ state: 'detached' });
   await click(row(page, included[0]), 'Compare');
   await sees(page, '1 difference left');
@@ -301,7 +301,7 @@ function columns(csv: string, ...names: string[]): string[] {
 
 async function checkExports(page: Page, decisions: number) {
   await visit(page, 'Exports');
-  await sees(page, 'The checks found nothing to settle.');
+  await sees(page, 'The checks found no problems.');
   await look(page, 'exports');
   await unfoldExports(page);
   assert.deepEqual(
@@ -387,9 +387,9 @@ story('one person does the same alone', async (t) => {
   await changeForm(ada);
   await updateForms(ada);
   await visit(ada, 'Checks');
-  await click(ada, 'Compare or approve them');
-  await click(ada, 'Approve all');
-  await sees(ada, 'Accepted 2 studies');
+  await click(ada, 'Compare and finalise them');
+  await click(ada, 'Finalise all');
+  await sees(ada, 'Finalised 2 studies');
   await checkPrisma(ada);
   await checkExports(ada, studies + 3);
 });

@@ -28,7 +28,7 @@ const rowsOf = async (page: Page, title: string) =>
 async function save(page: Page, name: string) {
   await click(page, 'Save a version');
   await sees(page, /The manuscript has \d+ gaps/);
-  await sees(page, /findings? to settle|nothing to settle/);
+  await sees(page, /problems? to fix|found no problems/);
   await page.getByRole('textbox', { name: /^Name/ }).fill(name);
   await audit(page, 'version-save');
   await page.keyboard.press('Enter');
@@ -97,7 +97,7 @@ story('an update shows what moved the result, and a correction leads to its quot
   await seeTheUpdateEverywhere(page);
 
   await visit(page, 'Overview');
-  await sees(page, `${(await published.get('checks')).open} findings to settle`);
+  await sees(page, `${(await published.get('checks')).open} problems to fix`);
   await click(page, 'See the changes');
   await sees(card(page, 'No longer included'), 'Not randomised');
   await sees(card(page, 'Added'), 'Newman 2026');

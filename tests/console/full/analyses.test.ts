@@ -45,7 +45,7 @@ story('sixty names are sorted in a few steps, which survive a reload and a colle
     })),
   );
   await page.reload();
-  await click(page, 'Sort the arms');
+  await click(page, 'Group the arms');
   await sees(page, '61 names');
   const actions = await countActions(page);
   await click(page, 'Tick the controls');
@@ -89,7 +89,7 @@ story('sixty names are sorted in a few steps, which survive a reload and a colle
   ]);
   await audit(page, 'analysis-29');
 
-  await click(page, 'Sort the arms');
+  await click(page, 'Group the arms');
   await click(page, 'Tick the controls');
   await enter(page, 'for 30 ticked names', 'Any control');
   await click(page, 'Save');

@@ -75,7 +75,7 @@ story('a lead sorts outcomes, settles a change, and shapes the plot with subgrou
     Chen: { study: { age: '60' }, time: 'Week 6', outcome: { ...mm, outcome: 'Knee pain' } },
   });
   await visit(page, 'Analyses');
-  await click(page, 'Sort the outcomes');
+  await click(page, 'Group the outcomes');
   await page.getByRole('checkbox', { name: 'Knee pain' }).check();
   await enter(page, 'Outcome for 1 ticked name', 'Pain');
   await audit(page, 'outcome-sorting');

@@ -55,7 +55,7 @@ test('findings lead to their remedy, and the paper’s files say which were acce
     return unzipSync(readFileSync(await file.path()));
   }
   await page.goto(`${daemon.api}/app/#/projects/${review.project}/prisma?token=${review.admin.token}`);
-  await sees(page, '3 findings to settle');
+  await sees(page, '3 problems to fix');
   await click(page, 'See the checks');
   await click(page, 'List the studies');
   await page.getByRole('link', { name: /trial 3/ }).waitFor();
@@ -63,14 +63,14 @@ test('findings lead to their remedy, and the paper’s files say which were acce
   await click(page, 'Open the comparison');
   await sees(page, 'No differences left');
   await page.goBack();
-  await click(card(page, 'Included studies that are retracted'), 'Accept…');
+  await click(card(page, 'Included studies that are retracted'), 'Dismiss…');
   await page.getByLabel('Reason').fill(`For a sensitivity analysis ${MARKUP}`);
-  await click(page, 'Accept it');
-  await sees(card(page, 'Accepted'), 'Baker 2020');
+  await click(page, 'Dismiss it');
+  await sees(card(page, 'Dismissed'), 'Baker 2020');
   await audit(page, 'checks');
 
   await visit(page, 'Exports');
-  await sees(page, '2 findings to settle');
+  await sees(page, '2 problems to fix');
   await audit(page, 'paper');
   const files = await paper(),
     file = (name: string) => files[Object.keys(files).find((path) => path.endsWith(name))!]!;
@@ -96,6 +96,6 @@ test('findings lead to their remedy, and the paper’s files say which were acce
   assert.match(strFromU8((await paper())['README.txt']!), /as of 2020-01-01(?!.*effects\.xlsx)/s);
   await visit(page, 'Checks');
   await click(page, 'Reopen');
-  await sees(page, '3 open findings');
+  await sees(page, '3 open problems');
   assert.deepEqual(faults, []);
 });

@@ -33,7 +33,7 @@ test(
     }
     const page = await newProfile(browser);
     await page.goto(`${daemon.api}/app/#/projects/${review.project}/comparisons?token=${ada.token}`);
-    await Promise.all([page.waitForResponse('**/consensus'), page.getByText('Settle by consensus').click()]);
+    await Promise.all([page.waitForResponse('**/consensus'), page.getByText('By consensus: an administrator').click()]);
     await click(page, 'Compare');
     await page.getByText('Change the pairing').click();
     await page.getByRole('button', { name: /^Separate (your|your partner’s) “Pain”$/ }).click();

@@ -18,14 +18,14 @@ story(
     const page = await open(admin, `/projects/${review.project}/checks`);
     await sees(page, 'The study has no final answers yet.');
     await audit(page, 'leading-checks');
-    await click(page, 'Compare or approve them');
+    await click(page, 'Compare and finalise them');
     await click(page, 'Assign');
     await click(page, 'Assign it');
     await sees(page, 'Assigned to');
     await click(page, 'Release');
     await page.getByText('Assigned to').waitFor({ state: 'detached' });
-    await click(page, 'Approve all');
-    await sees(page, 'Accepted 1 study');
+    await click(page, 'Finalise all');
+    await sees(page, 'Finalised 1 study');
 
     const bens = await open(ben, `/projects/${review.project}/queries/${review.stage}/${review.studies[0]}`);
     await click(bens, 'Query');
@@ -52,8 +52,8 @@ story(
     await click(bens, 'Send the request');
     await sees(bens, '“An erratum”');
     await visit(page, 'Change requests');
-    await click(page, 'Approve');
-    await sees(page, /^Approved$/);
+    await click(page, 'Accept');
+    await sees(page, /^Accepted$/);
     assert.equal((await body(ben.get(review.session()))).answers[0].value, 41);
   },
 );

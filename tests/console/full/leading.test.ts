@@ -165,8 +165,8 @@ story('a lead runs a screening stage: a merge conflict, retrieval, a batch and a
   await visit(page, 'Change requests');
   await sees(page, 'Vote to exclude');
   await audit(page, 'leading-changes');
-  await click(page, 'Approve');
-  await sees(page, /^Approved$/);
+  await click(page, 'Accept');
+  await sees(page, /^Accepted$/);
   assert.equal((await screening.read(admin, shifts)).outcome!.finalResult, 'Excluded');
 });
 

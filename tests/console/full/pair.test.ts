@@ -37,7 +37,7 @@ story('the partner gets the role in one click, settles a conflict and undoes it'
   await audit(page, 'pair-missing-role');
   await lead.reload();
   await click(lead, 'Add the role');
-  await lead.getByText('cannot see or settle').waitFor({ state: 'detached' });
+  await lead.getByText('cannot see or resolve').waitFor({ state: 'detached' });
   await page.reload();
   await click(page, 'Record our consensus');
   async function decide(name: RegExp) {
@@ -62,7 +62,7 @@ story('the partner gets the role in one click, settles a conflict and undoes it'
   await page.goto(`${daemon.api}/app/#${project}/studies/${review.studies[0]}`);
   await click(page, 'Change the decision');
   await click(page, 'Undo');
-  await page.getByText('This conflict is settled').waitFor({ state: 'detached' });
+  await page.getByText('This conflict is resolved').waitFor({ state: 'detached' });
   await page.goBack();
   await studyTab(page, 'History');
   await sees(card(page, 'History'), 'the decision on the conflict was undone. Result: conflict');

@@ -27,8 +27,8 @@ async function extractBoth(
   for (const person of [ben, cleo])
     for (const study of review.studies.slice(0, 2)) await complete(review, person, study, answers());
   await visit(lead, 'Comparisons');
-  await click(lead, 'Accept all that agree');
-  await sees(lead, 'Accepted 2 studies');
+  await click(lead, 'Finalise all that agree');
+  await sees(lead, 'Finalised 2 studies');
 }
 
 async function publishForm(lead: Page) {
@@ -116,8 +116,8 @@ story('an outcome that a study has twice gets the worse judgement', async () => 
         ]),
       );
   await visit(lead, 'Comparisons');
-  await click(lead, 'Accept all that agree');
-  await sees(lead, 'Accepted 2 studies');
+  await click(lead, 'Finalise all that agree');
+  await sees(lead, 'Finalised 2 studies');
   await visit(lead, 'Analyses');
   await click(lead, 'Create the forest plot');
   assert.match(await analysisRows(lead), /Abbott.*High.*\nBaker.*High/);

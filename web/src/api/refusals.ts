@@ -59,7 +59,7 @@ const REFUSALS: Partial<Record<Code, { sentence?: string; remedies?: Remedy[] }>
     remedies: [CONFLICTS, WORK],
   },
   StageCompleted: {
-    sentence: 'This stage is completed. An administrator can reopen it, or approve a change that you request.',
+    sentence: 'This stage is completed. An administrator can reopen it, or accept a change that you request.',
     remedies: [
       manage('Reopen the stage', 'stages'),
       { label: 'Request a change', path: 'changes', roles: ['reviewer'] },

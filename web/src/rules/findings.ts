@@ -57,7 +57,7 @@ export function remedyOf({ id, kind, studies, studyCount, analysisId }: Finding,
     case 'changeRequests':
       return { label: 'Open the requests', path: ['changes'], needsAdmin: true };
     case 'noGold':
-      return { label: 'Compare or approve them', path: ['comparisons'] };
+      return { label: 'Compare and finalise them', path: ['comparisons'] };
     case 'conflict':
       return { label: 'Resolve the conflicts', path: ['conflicts'] };
     case 'undecided':

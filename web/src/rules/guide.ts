@@ -23,7 +23,7 @@ export const TOPICS: Record<string, string[]> = {
   'comparing-extractions': ['comparisons', 'reconcile'],
   analyses: ['analyses'],
   'analyses#checking-and-correcting-a-number': ['sources'],
-  'analyses#sorting-arms-outcomes-and-times': ['arms', 'outcomes', 'times'],
+  'analyses#grouping-arms-outcomes-and-times': ['arms', 'outcomes', 'times'],
   'summary-of-findings': ['findings'],
   'reporting#the-prisma-diagram': ['prisma', 'links', 'steps'],
   'reporting#checks': ['checks'],

@@ -28,7 +28,7 @@ const WORK: Record<Kind, (n: number, step: Step) => string> = {
   changeRequests: (n) => `${count(n, 'change request')} to decide`,
   frozen: (n, { kind }) => `${studies(n)} ${kind === 'screening' ? 'undecided' : 'unfinished'} in a completed stage`,
   unopened: (n) => `${studies(n)} in no batch yet`,
-  findings: (n) => `${count(n, 'finding')} to settle`,
+  findings: (n) => `${count(n, 'problem')} to fix`,
 };
 
 /** Empty if nothing waits for them. */
@@ -119,7 +119,7 @@ function actionFor(kind: Kind, { stageId }: Step, { unfinished }: Viewer): Actio
     operation: undefined,
     unsearched: { label: 'Find duplicates', path: 'duplicates' },
     pairs: { label: 'Check the pairs', path: 'duplicates' },
-    unpublished: { label: 'Open the setup', path: 'forms' },
+    unpublished: { label: 'Open forms and criteria', path: 'forms' },
     external: { label: 'Finish moving in', path: `move-in/${stageId}` },
     votes: { label: 'Screen studies', path: `next/${stageId}` },
     conflicts: { label: 'Resolve conflicts', path: 'conflicts' },
@@ -237,7 +237,7 @@ export function findingsStep(tables: Schemas['GradeTable'][], areChecksClean: bo
   if (outdatedCount > 0) {
     const text = `${count(outdatedCount, 'rating is', 'ratings are')} outdated`;
     return {
-      title: 'Findings',
+      title: 'Summary of findings',
       progress,
       text,
       isDone: false,
@@ -245,7 +245,7 @@ export function findingsStep(tables: Schemas['GradeTable'][], areChecksClean: bo
     };
   }
   return {
-    title: 'Findings',
+    title: 'Summary of findings',
     progress,
     text: isDone
       ? 'Done'

@@ -13,7 +13,7 @@ export const TEAM_SIZES: Record<TeamSize, { label: string; about: string; review
   },
   team: {
     label: 'Three or more',
-    about: 'Two people review each study, and a third settles their differences.',
+    about: 'Two people review each study, and a third decides where they disagree.',
     reviewers: 2,
     consensus: false,
   },

@@ -84,7 +84,7 @@ export function ErrorNote({ error, children }: Children & { error: unknown }) {
   return (
     <Note tone="bad">
       <div class="grow">
-        {details ? 'This could not be accepted:' : error instanceof Error ? error.message : String(error)}
+        {details ? 'This could not be done:' : error instanceof Error ? error.message : String(error)}
         {details && (
           <ul>
             {details.map((detail) => (

@@ -11,8 +11,8 @@ export function ChecksNote() {
   if (value)
     text =
       value.open > 0
-        ? `${count(value.open, 'finding')} to settle before you submit your paper.`
-        : 'The checks found nothing to settle.';
+        ? `${count(value.open, 'problem')} to fix before you submit your paper.`
+        : 'The checks found no problems.';
   return (
     <Note tone={error || value?.open ? 'warn' : value && 'good'}>
       <span class="grow">{text}</span>

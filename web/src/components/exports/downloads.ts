@@ -153,8 +153,8 @@ function quotes(gold: boolean): DownloadFile<FormScope> {
 }
 
 export const FORM_DOWNLOADS: DownloadRow<FormScope>[] = [
-  { title: 'Final answers', about: 'One reconciled set per study.', files: tables('answers', true) },
-  { title: 'Final time series', about: 'One row per reconciled time point.', files: tables('series', true) },
+  { title: 'Final answers', about: 'One set of answers per study.', files: tables('answers', true) },
+  { title: 'Final time series', about: 'One row per time point of the final answers.', files: tables('series', true) },
   { title: 'Reviewers’ answers', about: 'Each reviewer’s completed forms.', files: tables('answers', false) },
   { title: 'Quotes', about: 'The passage and page behind each answer, as CSV.', files: [quotes(true), quotes(false)] },
 ];

@@ -39,8 +39,8 @@ export function PartnerNote() {
     return (
       <Note tone="warn">
         <span class="grow">
-          This review expects a third person to settle differences, and has none.{' '}
-          <a href={link('team')}>Invite a Reconciler</a>, or settle them together.
+          This review expects a third person to decide where reviewers disagree, and has none.{' '}
+          <a href={link('team')}>Invite a Reconciler</a>, or decide together.
         </span>
         <Button
           confirm={`Either of you can then record what you agree. All work is kept.${role}`}
@@ -55,7 +55,7 @@ export function PartnerNote() {
   return (
     <Note>
       <span class="grow">
-        {name} cannot see or settle conflicts yet. The Reconciler role allows that, and opens the results and exports.
+        {name} cannot see or resolve conflicts yet. The Reconciler role allows that, and opens the results and exports.
       </span>
       <Button onClick={addRole}>Add the role</Button>
     </Note>

@@ -24,11 +24,11 @@ const WHO: Record<TeamSize, { label: string; about: string }> = {
   solo: { label: 'I alone', about: 'You decide and extract every study.' },
   pair: {
     label: 'Two of us',
-    about: 'You and a partner each review every study, then settle your differences together.',
+    about: 'You and a partner each review every study, then decide together where you disagree.',
   },
   team: {
     label: 'A team',
-    about: 'Three or more. Two people review each study, and a third settles their differences.',
+    about: 'Three or more. Two people review each study, and a third decides where they disagree.',
   },
 };
 

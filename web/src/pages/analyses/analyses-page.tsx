@@ -14,10 +14,10 @@ export function AnalysesPage({ id }: { id?: string }) {
   const actions = !archived && list.value?.items[0] && (
     <div class="row">
       <a class="button" href={link(shown ? `arms?analysis=${shown.id}` : 'arms')}>
-        Sort the arms
+        Group the arms
       </a>
       <a class="button" href={link(shown ? `outcomes?analysis=${shown.id}` : 'outcomes')}>
-        Sort outcomes and times
+        Group outcomes and times
       </a>
       <a class="button" href={link('analyses', 'proposals')}>
         New analysis

@@ -27,8 +27,8 @@ export function ChecksPage() {
           <>
             <Note tone={open > 0 ? 'warn' : 'good'}>
               {open > 0
-                ? `${count(open, 'open finding')}. Settle each, or accept it if it is intended.`
-                : 'The checks found nothing to settle.'}
+                ? `${count(open, 'open problem')}. Fix each, or dismiss it if it is intended.`
+                : 'The checks found no problems.'}
             </Note>
             {byKind(findings.filter(({ accepted }) => !accepted)).map((group) => (
               <Card key={group[0]!.kind} title={group[0]!.title}>
@@ -37,7 +37,7 @@ export function ChecksPage() {
               </Card>
             ))}
             {findings.length > open && (
-              <Card title="Accepted">{rows(findings.filter(({ accepted }) => accepted))}</Card>
+              <Card title="Dismissed">{rows(findings.filter(({ accepted }) => accepted))}</Card>
             )}
           </>
         )}

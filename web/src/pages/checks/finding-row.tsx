@@ -29,7 +29,7 @@ export function FindingRow({ finding }: { finding: FoldedFinding }) {
         <FindingStudies finding={finding} />
         <p>{finding.detail}</p>
         {analysisCount && (
-          <p class="muted">This holds in {analysisCount} analyses. Sorting once settles all of them.</p>
+          <p class="muted">This holds in {analysisCount} analyses. Grouping once fixes all of them.</p>
         )}
         {stage && <small>{stage.name}</small>}
         {accepted && (
@@ -56,14 +56,14 @@ export function FindingRow({ finding }: { finding: FoldedFinding }) {
           kind="quiet"
           onClick={() => (accepted ? api.post('/checks/reopen', {}, { findingId }) : setAsking(true))}
         >
-          {accepted ? 'Reopen' : 'Accept…'}
+          {accepted ? 'Reopen' : 'Dismiss…'}
         </Button>
       )}
       {isAsking && (
         <ReasonDialog
-          title="Accept this finding"
-          about="Accepting changes no result. The finding opens again if its facts change."
-          submit="Accept it"
+          title="Dismiss this problem"
+          about="Dismissing changes no result. The problem opens again if its facts change."
+          submit="Dismiss it"
           onSubmit={(reason) => api.post('/checks/accept', {}, { findingId, reason })}
           onClose={() => setAsking(false)}
         />

@@ -33,7 +33,7 @@ function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
             }
             onClick={approve}
           >
-            {solo ? 'Approve all' : 'Accept all that agree'}
+            {solo ? 'Finalise all' : 'Finalise all that agree'}
           </Button>
         )
       }
@@ -41,7 +41,7 @@ function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
       {hasRole('admin') && !solo && <FormConsensus form={form} />}
       {approval && (
         <Note tone="good">
-          Accepted {count(approval.approved, 'study', 'studies')}; {approval.differing} with differences,{' '}
+          Finalised {count(approval.approved, 'study', 'studies')}; {approval.differing} with differences,{' '}
           {approval.skipped} skipped.
           {approval.skipped > 0 &&
             ' A study is skipped if it was compared before, is reserved or queried, or is in a completed stage.'}

@@ -100,7 +100,7 @@ export function AdjudicatePage({ stage, study }: { stage: Schemas['StageView']; 
     <Page title={overrules ? 'Overrule a result' : 'Resolve a conflict'} lead={stage.name}>
       {isSettled ? (
         <Note>
-          <span class="grow">This conflict is settled: the study is {outcome!.finalResult.toLowerCase()}.</span>
+          <span class="grow">This conflict is resolved: the study is {outcome!.finalResult.toLowerCase()}.</span>
           <UndoButton stage={stage.id} study={study} decision={inForce.id} onUndone={page.reload} />
         </Note>
       ) : (

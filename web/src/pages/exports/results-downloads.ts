@@ -34,7 +34,7 @@ const CHARACTERISTICS: DownloadRow<FormScope> = {
 };
 const RESULTS: DownloadRow<FormScope> = {
   title: 'Results table',
-  about: 'All reconciled data as one flat table, for R, Stata or Excel.',
+  about: 'All final answers as one flat table, for R, Stata or Excel.',
   files: [
     file('results.xlsx'),
     file('results.csv'),

@@ -8,7 +8,7 @@ import { VersionBadge } from './version-badge';
 const AGREEMENT_RULES = [
   ['reasonsMustMatch', 'Different exclusion reasons are a conflict'],
   ['unsureIsConflict', 'Maybes alone are a conflict, not an inclusion'],
-  ['consensus', 'Settle by consensus: people may decide conflicts that they voted on'],
+  ['consensus', 'By consensus: people may resolve conflicts that they voted on'],
 ] as const;
 
 /** Random, because a reason with the id of a removed one, in any of the stages, would take over its votes. */

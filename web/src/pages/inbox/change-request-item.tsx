@@ -4,7 +4,7 @@ import { isBlinded } from '../../api/project-api';
 import { useProject } from '../../api/context';
 import { HiddenNote } from '../../components/blinding/hidden-note';
 import { Button, Field } from '../../ui/controls';
-import { dateTime, words } from '../../rules/format';
+import { dateTime } from '../../rules/format';
 import { useAction } from '../../ui/hooks';
 import { Badge, ErrorNote } from '../../ui/layout';
 import { useGet } from '../../api/query';
@@ -13,6 +13,7 @@ import { nameOf, useMembers } from '../../components/members/members';
 import { StudyLink } from '../../components/study/study-link';
 
 const TONES = { open: 'warn', approved: 'good', rejected: undefined } as const;
+const STATES = { open: 'Open', approved: 'Accepted', rejected: 'Rejected' };
 
 type Props = { stage: Schemas['StageView']; request: Schemas['ChangeRequestView'] };
 
@@ -49,7 +50,7 @@ export function ChangeRequestItem({ stage, request }: Props) {
               <input value={comment} onInput={(event) => setComment(event.currentTarget.value)} />
             </Field>
             <Button action={action} kind="primary" disabled={!details.value} onClick={() => decide('approve')}>
-              Approve
+              Accept
             </Button>
             <Button action={action} onClick={() => decide('reject')}>
               Reject
@@ -58,7 +59,7 @@ export function ChangeRequestItem({ stage, request }: Props) {
         )}
         <ErrorNote error={action.error ?? (!isHidden && details.error)} />
       </div>
-      <Badge tone={TONES[request.state]}>{words(request.state)}</Badge>
+      <Badge tone={TONES[request.state]}>{STATES[request.state]}</Badge>
     </>
   );
 }

@@ -50,7 +50,7 @@ export function noticeText(notice: Notice, stages: Schemas['StageView'][], resul
     // It may also be a correction that the colleague made alone.
     if (!notice.consensus.decisionId)
       return {
-        sentence: `${stage}: a colleague settled or corrected the final answers`,
+        sentence: `${stage}: a colleague finalised or corrected the final answers`,
         path: `studies/${notice.studyId}`,
       };
     return {
@@ -70,7 +70,7 @@ export function noticeText(notice: Notice, stages: Schemas['StageView'][], resul
 /** The badge of a notice that needs no more action. */
 export function resolutionOf({ consensus }: Notice): string {
   if (!consensus) return 'Resolved';
-  return consensus.reopened ? 'Settled again' : 'Reopened or replaced';
+  return consensus.reopened ? 'Decided again' : 'Reopened or replaced';
 }
 
 const OPERATIONS: Partial<Record<Schemas['OperationKind'], [name: string, path: string]>> = {
@@ -84,7 +84,7 @@ const OPERATIONS: Partial<Record<Schemas['OperationKind'], [name: string, path: 
   stageCompletion: ['completing a stage', 'stages'],
   batchOpening: ['opening a batch', 'stages'],
   definitionDeletion: ['deleting a stage, a form or criteria', 'stages'],
-  goldApproval: ['approving final answers', 'comparisons'],
+  goldApproval: ['finalising answers', 'comparisons'],
   workWithdrawal: ['withdrawing a member’s work', 'team'],
   merge: ['merging two studies', 'duplicates'],
   split: ['separating two studies', 'studies'],
@@ -104,7 +104,7 @@ function resultOf({ kind, source, counts, result }: OperationView): string | und
   if (duplicates)
     return `The duplicate search merged ${studies(duplicates.merged)} and left ${count(duplicates.queued, 'pair')} for you`;
   if (approval)
-    return `The final answers of ${studies(approval.approved)} are approved; ${approval.differing} with differences`;
+    return `The answers of ${studies(approval.approved)} are finalised; ${approval.differing} with differences`;
   if (adoption) return `The work on ${studies(adoption.studies)} is moved in`;
   return bulkUpdate && `A file changed ${studies(bulkUpdate.changed)}`;
 }

@@ -28,7 +28,7 @@ export function InvitePartner({ isImported }: { isImported: boolean }) {
   const isInvited = invitations.some(({ state }) => state === 'pending');
   const purpose = isImported
     ? 'To have the imported data verified, or to screen a new search, you need a partner.'
-    : 'This review is for two. Your partner will screen, extract and settle differences, as you do.';
+    : 'This review is for two. Your partner will screen, extract, resolve conflicts and compare extractions, as you do.';
   return (
     <Note>
       <span class="grow">

@@ -45,7 +45,7 @@ export function TeamNotes({ steps }: { steps: Step[] }) {
       {lacksReconciler && (
         <Note tone="warn">
           <p>
-            Nobody can settle the studies that you reviewed.{' '}
+            Nobody can decide the studies that you reviewed.{' '}
             <a href={link('team')}>Give your colleagues the Reconciler role</a>.
           </p>
         </Note>

@@ -16,7 +16,7 @@ export function LinkPage({ secret, signedInAs }: Props) {
     await continueWithCookie('#/');
   }
   return (
-    <Welcome title="Sign in on this device" lead="Screen, extract and reconcile a systematic review together.">
+    <Welcome title="Sign in on this device" lead="Screen, extract and write up a systematic review together.">
       <Card>
         {account.error && isUnanswered(secret) ? (
           <>

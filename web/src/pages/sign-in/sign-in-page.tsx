@@ -21,7 +21,7 @@ export function SignInPage({ error }: { error: unknown }) {
   const signsUp = section === 'join' && hasLinks();
   const lead = signsUp ? undefined : LEADS[section];
   return (
-    <Welcome title="Welcome to evidenced" lead={lead ?? 'Screen, extract and reconcile a systematic review together.'}>
+    <Welcome title="Welcome to evidenced" lead={lead ?? 'Screen, extract and write up a systematic review together.'}>
       <ErrorNote error={error instanceof Failure ? messageOf(error) : error} />
       {signsUp ? <Invitation key={secret} project={project} secret={secret} /> : <SignInCard />}
     </Welcome>

@@ -17,7 +17,7 @@ export function ClosureCard({ closure, onReopen }: Props) {
       {!closure.targetMet && <Note tone="warn">Screening was closed before the test allowed it.</Note>}
       {closure.unsupported && closure.targetMet && !closure.outdated && (
         <Note tone="warn">
-          The test no longer supports this stop. Settle any undecided studies, or reopen screening.
+          The test no longer supports this stop. Finish screening any undecided studies, or reopen screening.
         </Note>
       )}
       {closure.outdated && (

@@ -28,7 +28,7 @@ export function SaveVersionPage() {
   return (
     <Page
       title="Save a version"
-      lead="A version keeps the included studies, the PRISMA diagram, the analyses, the findings and the manuscript."
+      lead="A version keeps the included studies, the PRISMA diagram, the analyses, the summary of findings and the manuscript."
     >
       {asOf ? (
         <Note tone="warn">{RECOMPUTED}</Note>

@@ -22,7 +22,7 @@ export function NoData({ forms }: { forms: Schemas['AnalysedForm'][] }) {
           <a href={link('overview')}>Extract each study’s arms and results</a>.
         </li>
         <li>
-          <a href={link('comparisons')}>Compare or approve the extractions</a>. Only final answers are pooled.
+          <a href={link('comparisons')}>Compare and finalise the extractions</a>. Only final answers are pooled.
         </li>
       </ol>
     </Card>

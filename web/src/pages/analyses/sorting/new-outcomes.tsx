@@ -12,12 +12,12 @@ export function NewOutcomes({ outcomes }: { outcomes: Schemas['SortableName'][] 
   return (
     <Note>
       <span class="grow">
-        Nobody has sorted {names.slice(0, MOST_NAMED).join(', ')}
-        {names.length > MOST_NAMED && ` and ${names.length - MOST_NAMED} more`}. If two outcomes mean the same, sort
+        Nobody has grouped {names.slice(0, MOST_NAMED).join(', ')}
+        {names.length > MOST_NAMED && ` and ${names.length - MOST_NAMED} more`}. If two outcomes mean the same, group
         them first, so that their studies are pooled together.
       </span>
       <a class="button" href={link('outcomes')}>
-        Sort the outcomes
+        Group the outcomes
       </a>
     </Note>
   );

@@ -85,7 +85,7 @@ export function Sorter<S extends { version: number }>({
         ) : (
           <Note tone="warn">
             <span class="grow">
-              Somebody else has sorted {subject.path === 'arms' ? 'arms' : 'outcomes or times'} since you began. Your
+              Somebody else has grouped {subject.path === 'arms' ? 'arms' : 'outcomes or times'} since you began. Your
               changes are kept, but not saved.
             </span>
             <Button action={action} onClick={() => setDraft({ base: current, steps })}>

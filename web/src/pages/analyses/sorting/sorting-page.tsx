@@ -48,7 +48,7 @@ function SortingPage({ subject }: { subject: Subject }) {
 
   return (
     <Page title={subject.title} lead={subject.lead}>
-      <div class="tabs" role="group" aria-label="What to sort">
+      <div class="tabs" role="group" aria-label="What to group">
         {[ARMS, OUTCOMES, TIMES].map(({ path, tab }) => (
           <a
             href={link(analysis ? `${path}?analysis=${analysis}` : path)}

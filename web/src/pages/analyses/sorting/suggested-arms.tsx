@@ -13,18 +13,18 @@ export function SuggestedArms({ sorting, arms }: { sorting: Sorting; arms: Arm[]
   ).filter((group) => group.arms.length > 0);
   return (
     <Card
-      title={groups.length > 0 ? 'Which arms are the same intervention?' : 'All arms are sorted into interventions'}
+      title={groups.length > 0 ? 'Which arms are the same intervention?' : 'All arms are grouped into interventions'}
       actions={
         <a class="button" href={link('arms')}>
-          Sort the arms
+          Group the arms
         </a>
       }
     >
       {groups.length > 0 && (
         <>
           <p class="muted">
-            Each box is a suggested intervention, with the names that the papers use. If two boxes mean the same, sort
-            the arms first. Creating an analysis accepts these suggestions.
+            Each box is a suggested intervention, with the names that the papers use. If two boxes mean the same, group
+            the arms first. Creating an analysis uses these suggestions.
           </p>
           <ul class="row tight suggested-arms">
             {groups.map(({ intervention, arms: own }) => {

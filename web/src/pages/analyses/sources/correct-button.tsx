@@ -63,7 +63,7 @@ export function CorrectButton({ analysis, study, answer = '', kind, children }: 
           ) : (
             <p>
               Or <a href={link('queries', stage.id, study)}>raise a query</a> for a colleague. The study leaves the
-              plots until that is settled.
+              plots until its answers are final again.
             </p>
           )}
           <Button onClick={close}>Cancel</Button>

@@ -31,7 +31,7 @@ export function ReasonRemedy({ result: { analysis }, study }: StudyProps) {
       )}
       {reason === 'noGold' && (
         <a class="button" href={link('comparisons')}>
-          Compare or approve extractions
+          Compare and finalise extractions
         </a>
       )}
       {!lacksAnswers && mayBeMisread && (
@@ -46,7 +46,7 @@ export function ReasonRemedy({ result: { analysis }, study }: StudyProps) {
       )}
       {reason === 'unsortedOutcome' && (
         <a class="button" href={link(`outcomes?analysis=${analysis.id}`)}>
-          Sort all outcomes
+          Group all outcomes
         </a>
       )}
       {EDITS[reason] && (

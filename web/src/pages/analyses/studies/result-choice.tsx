@@ -41,7 +41,7 @@ export function ResultChoice({ result, study: { id, options, reason } }: StudyPr
       ))}
       {stored && !input && reason === 'needsChoice' && (
         <Note tone="warn">
-          The saved choice does not settle this. Choose exactly one result for each separate group of participants.
+          The saved choice does not decide this. Choose exactly one result for each separate group of participants.
         </Note>
       )}
       <div class="row tight">
