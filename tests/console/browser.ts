@@ -92,7 +92,11 @@ export async function click(scope: Scope, name: string): Promise<void> {
     .or(scope.getByRole('link', { name, exact: true }))
     .first();
   await control.click();
-  const agree = control.page().locator('[role=alertdialog][open] [value=agree]');
+  await agreeIfAsked(control.page());
+}
+
+async function agreeIfAsked(page: Page): Promise<void> {
+  const agree = page.locator('[role=alertdialog][open] [value=agree]');
   // A click that leaves the console destroys the page that is being searched.
   if (await agree.count().catch(() => 0)) await agree.click();
 }
@@ -133,6 +137,7 @@ export async function visit(page: Page, name: string): Promise<void> {
   if (!(await entryLink.isVisible())) await menu.getByRole('button', { name: 'Menu' }).click();
   const firstPage = await entryLink.getAttribute('href');
   await entryLink.click();
+  await agreeIfAsked(page);
   if (!entry) return;
   const tabs = page.getByRole('group', { name: 'Related pages' });
   await tabs.locator(`[href="${firstPage}"][aria-current=page]`).waitFor();

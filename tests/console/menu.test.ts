@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
 import { Chain } from '../http/support/chain.js';
 import { Review } from '../http/support/review.js';
-import { body } from '../http/support/screening.js';
+import { body, Screening } from '../http/support/screening.js';
 import { audit, card, click, sees, TABS, visit } from './browser.js';
 import { daemon, open, story } from './stories.js';
 
@@ -81,6 +81,7 @@ story('people see the entries that their role and their kind of review need', as
 
 story('every tab opens from the menu, and the menu stays in view on a long page', async () => {
   const { review } = await Chain.ready(daemon, 1);
+  await Screening.add(review, { agreement: { mode: 'dual' } });
   const page = await open(review.admin, `/projects/${review.project}`);
   for (const name of Object.values(TABS).flat()) {
     await visit(page, name);

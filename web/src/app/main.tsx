@@ -30,6 +30,7 @@ import { migrateVotes } from '../api/votes';
 import { Banner } from './banner';
 import { GuideLink } from './guide-link';
 import { watchForUpgrade } from './upgrade-note';
+import { useLeaveGuard } from './use-leave-guard';
 
 async function connect() {
   if (!(await resumeSession())) return null;
@@ -47,6 +48,7 @@ function App() {
     [path] = useLocation(),
     [, signInLink] = useRoute('/sign-in/:secret'),
     [crash] = useErrorBoundary();
+  useLeaveGuard();
   // Not useWindowEvent: a new path renders this component, which would replace the listener before its turn.
   useEffect(() => {
     const reload = () => (crash || location.hash.includes('?token=')) && location.reload();

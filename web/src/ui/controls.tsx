@@ -5,6 +5,7 @@ import { withheldText } from '../rules/blinding';
 import { askToConfirm } from './dialog';
 import { useAction, type Action } from './hooks';
 import { ErrorNote, Note } from './layout';
+import { markSaved } from './unsaved';
 import { useState } from 'preact/hooks';
 
 type Children = { children?: ComponentChildren };
@@ -67,17 +68,25 @@ type FormProps = Children & {
   onInput?: () => void;
   inline?: boolean;
   danger?: boolean;
+  /** The owner stores the input as it is typed, so leaving needs no question. */
+  keepsInput?: boolean;
 };
 
-export function Form({ submit, onSubmit, onInput, inline, danger, children }: FormProps) {
+export function Form({ submit, onSubmit, onInput, inline, danger, keepsInput, children }: FormProps) {
   const { busy, error, run } = useAction();
   return (
     <form
+      data-guarded
+      data-unguarded={keepsInput || undefined}
       onInput={onInput}
       onSubmit={(event) => {
         event.preventDefault();
-        const data = new FormData(event.currentTarget);
-        void run(() => onSubmit(data));
+        const form = event.currentTarget;
+        const data = new FormData(form);
+        void run(async () => {
+          await onSubmit(data);
+          markSaved(form);
+        });
       }}
     >
       <fieldset class={inline ? 'row inline' : 'stack'} disabled={busy}>

@@ -106,6 +106,7 @@ export function RatingDialog({ table, row: latest, subgroup, onClose }: Props) {
       )}
       {row.result && (
         <Form
+          keepsInput
           submit={row.state === 'outdated' && !unsent ? 'Confirm it for this result' : 'Save the rating'}
           onSubmit={() => save(row.result!.id)}
         >

@@ -56,7 +56,7 @@ export function ProfileCard({ edits, differing, isCompleted, onSeparate, onPrevi
           </Button>
         </div>
       )}
-      <Form submit="Preview the change" onSubmit={preview}>
+      <Form keepsInput submit="Preview the change" onSubmit={preview}>
         <ProfileFields edits={edits} />
       </Form>
       {notes.length > 0 && (

@@ -45,7 +45,7 @@ export function ChangeRequestItem({ stage, request }: Props) {
           <small>If the votes then differ, or one is missing, the study is undecided until you reopen the stage.</small>
         )}
         {request.state === 'open' && hasRole('admin') && (
-          <div class="row inline">
+          <div class="row inline" data-guarded>
             <Field label="Your reply (optional)">
               <input value={comment} onInput={(event) => setComment(event.currentTarget.value)} />
             </Field>

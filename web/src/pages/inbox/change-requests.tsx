@@ -8,7 +8,10 @@ export function ChangeRequestsPage() {
   const { api, link, stages, hasRole } = useProject();
   const completed = stages.filter(({ status }) => status === 'Completed');
   return (
-    <Page title="Change requests" lead="Work in a completed stage changes only when an administrator accepts the change.">
+    <Page
+      title="Change requests"
+      lead="Work in a completed stage changes only when an administrator accepts the change."
+    >
       {stages.map((stage) => (
         <Card key={stage.id} title={stage.name}>
           {hasRole('admin') && stage.status === 'Completed' && <FrozenWork stage={stage} />}

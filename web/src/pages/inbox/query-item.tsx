@@ -47,7 +47,7 @@ export function QueryItem({ stage, query, onResolved }: Props) {
         <p class="lines">“{query.message}”</p>
         {query.reply && <p class="muted lines">Reply: {query.reply}</p>}
         {generation !== undefined && (
-          <div class="row inline">
+          <div class="row inline" data-guarded>
             <Field label="Your reply">
               <input value={reply} onInput={(event) => setReply(event.currentTarget.value)} />
             </Field>

@@ -14,6 +14,7 @@ export function useGrid(tree: FormTree, source: GridSource) {
   const { paper } = source;
   const known = useMemo(() => knownIn(tree), [tree]);
   const [mapping, setMapping] = useState<Mapping>(() => propose(source.grid, known));
+  const [proposed] = useState(mapping);
   const [replaces, setReplaces] = useState(false);
   const [replies] = useState(() => new GridReplies(paper?.sha256));
   const [replyCount, setReplyCount] = useState(0);
@@ -31,6 +32,7 @@ export function useGrid(tree: FormTree, source: GridSource) {
     plan,
     replaces,
     setReplaces,
+    isCorrected: mapping !== proposed || replyCount > 0,
     hasReplies: replies.hasAny,
     /** The proposal starts again, since the headings then mean something else. */
     setAxis(facet: Facet, axis: Axis) {

@@ -1,0 +1,21 @@
+// Which input would be lost if a dialog or a page were left. The markup says where that can happen:
+//   data-guarded    text that is typed inside it exists only on the screen; every Dialog and Form has it
+//   data-unguarded  overrides that, where the input is stored as it is typed or is not worth a question
+//   data-unsaved    it holds unsaved work other than text, such as a corrected grid
+type TextField = HTMLInputElement | HTMLTextAreaElement;
+
+const TEXT_FIELD = 'textarea, input:not([type=checkbox], [type=radio], [type=file], [type=search], [type=password])';
+
+const typedInto = new WeakSet<EventTarget>();
+addEventListener('input', ({ target }) => target && typedInto.add(target), true);
+
+const fieldsOf = (scope: Element) => [...scope.querySelectorAll<TextField>(TEXT_FIELD)];
+
+/** A field is disabled while its form is being sent, and the outbox then has its text. */
+const isUnsaved = (field: TextField): boolean =>
+  typedInto.has(field) && field.value.trim() !== '' && field.matches('[data-guarded] :enabled:not([data-unguarded] *)');
+
+export const hasUnsavedInput = (scope: Element = document.body): boolean =>
+  scope.matches('[data-unsaved]') || scope.querySelector('[data-unsaved]') !== null || fieldsOf(scope).some(isUnsaved);
+
+export const markSaved = (form: Element): void => fieldsOf(form).forEach((field) => typedInto.delete(field));
