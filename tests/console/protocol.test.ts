@@ -61,6 +61,7 @@ story('an import asks how the search was run, and an amendment gets its reason',
   await body(screening.decide(await review.member('reviewer'), review.studies[0]!, 'include'));
   await republishProfile(review, screening.profile, { agreement, criteria: 'Adults\nIn English' });
   const page = await open(review.admin, `/projects/${review.project}/import`);
+  await page.getByText('Source type and search details').click();
   await page.getByLabel('Search strategy').fill('1 zinc.ti.\n2 cold*.ti.');
   await page.reload();
   await attach(page, 'embase.csv', 'title\nZinc for colds\n');

@@ -83,7 +83,8 @@ export function idleText(step: Step, skippedRecords = 0): string {
   if (notRetrieved > 0 && done === total && (state === 'done' || asImported))
     return `${studies(notRetrieved)} could not be retrieved`;
   if (asImported && kind === 'screening') return 'Imported with the review. Nothing was screened here';
-  if (asImported && kind === 'fullTexts' && done === total) return 'Every study has its PDF';
+  if (asImported && kind === 'fullTexts')
+    return done === total ? 'Every study has its PDF' : 'Imported with the review. No PDF is needed';
   if (state === 'done' && kind === 'import' && skippedRecords > 0)
     return `${count(skippedRecords, 'unusable record was', 'unusable records were')} skipped`;
   if (state === 'done') return stageId && total === 0 ? 'No study reached this step' : 'Done';

@@ -16,21 +16,27 @@ export const sourceOf = (data: FormData, index = 0) => ({
   sourceType: data.getAll('sourceType')[index] as Schemas['SourceType'],
 });
 
-export function SourceFields({ source, sourceType }: Source) {
-  return (
-    <div class="columns">
-      <Field label="Source name">
-        <input name="source" placeholder="For example, Embase" defaultValue={source ?? ''} />
-      </Field>
-      <Field label="Source type">
-        <select name="sourceType">
-          {Object.entries(TYPES).map(([type, label]) => (
-            <option value={type} selected={type === sourceType || undefined}>
-              {label}
-            </option>
-          ))}
-        </select>
-      </Field>
-    </div>
-  );
-}
+export const SourceName = ({ source }: Source) => (
+  <Field label="Source name">
+    <input name="source" placeholder="For example, Embase" defaultValue={source ?? ''} />
+  </Field>
+);
+
+export const SourceType = ({ sourceType }: Source) => (
+  <Field label="Source type">
+    <select name="sourceType">
+      {Object.entries(TYPES).map(([type, label]) => (
+        <option value={type} selected={type === sourceType || undefined}>
+          {label}
+        </option>
+      ))}
+    </select>
+  </Field>
+);
+
+export const SourceFields = ({ source, sourceType }: Source) => (
+  <div class="columns">
+    <SourceName source={source} />
+    <SourceType sourceType={sourceType} />
+  </div>
+);

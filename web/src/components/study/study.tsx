@@ -6,6 +6,7 @@ import { Note } from '../../ui/layout';
 import { withoutMarkup } from '../../rules/markup';
 import { typeAndLanguage } from '../../rules/record-fields';
 import { WholeRecord } from './whole-record';
+import { StudyLinks } from './study-links';
 
 type Study = Schemas['StudyRow'] &
   Partial<Pick<Schemas['StudyView'], 'id' | 'aliases' | 'retracted' | 'authorKeywords' | 'hits'>>;
@@ -22,11 +23,6 @@ type Props = {
 };
 
 export function StudyText({ study, matcher, children }: Props) {
-  const links = [
-    [`DOI ${study.doi}`, study.doi && `https://doi.org/${study.doi.split('/').map(encodeURIComponent).join('/')}`],
-    [`PubMed ${study.pmid}`, study.pmid && `https://pubmed.ncbi.nlm.nih.gov/${encodeURIComponent(study.pmid)}/`],
-    ['Full text', /^https?:\/\//i.test(study.url ?? '') ? study.url : null],
-  ];
   const description = typeAndLanguage(study);
   // A query's hits are offsets into the undivided list.
   const hasHits = study.hits?.some(({ field }) => field === 'keywords');
@@ -75,14 +71,7 @@ export function StudyText({ study, matcher, children }: Props) {
         </small>
       )}
       <div class="row">
-        {links.map(
-          ([label, href]) =>
-            href && (
-              <a href={href} target="_blank" rel="noreferrer">
-                {label}
-              </a>
-            ),
-        )}
+        <StudyLinks study={study} />
       </div>
       {study.id && <WholeRecord key={study.id} studies={[study.id, ...(study.aliases ?? [])]} />}
     </article>

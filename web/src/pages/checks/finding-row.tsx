@@ -28,9 +28,7 @@ export function FindingRow({ finding }: { finding: FoldedFinding }) {
         {accepted && <strong>{finding.title}</strong>}
         <FindingStudies finding={finding} />
         <p>{finding.detail}</p>
-        {analysisCount && (
-          <p class="muted">This holds in {analysisCount} analyses. Grouping once fixes all of them.</p>
-        )}
+        {analysisCount && <p class="muted">This holds in {analysisCount} analyses. Grouping once fixes all of them.</p>}
         {stage && <small>{stage.name}</small>}
         {accepted && (
           <p>

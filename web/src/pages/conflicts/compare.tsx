@@ -17,6 +17,7 @@ import { ErrorNote, Loaded, Note, Page } from '../../ui/layout';
 import { useQueryState } from '../../ui/location';
 import { TableReader } from '../../components/answers/grid/table-reader';
 import { FigureReader } from '../../components/figures/figure-reader';
+import { hasImportedAnswers } from '../../components/study/imported-answers';
 import { Pane } from '../../components/viewer/pane';
 import { Workspace } from '../../components/viewer/workspace';
 import { AcceptedQueries } from './accepted-queries';
@@ -49,15 +50,25 @@ async function read(api: ProjectApi, ids: { study: string; form: string }) {
   return { comparison, autosave, overtaken: draftIsCurrent ? undefined : draft };
 }
 
-async function open(api: ProjectApi, ids: { study: string; form: string }, signal: AbortSignal) {
+async function open(api: ProjectApi, me: string, ids: { study: string; form: string }, signal: AbortSignal) {
   await draftsClosed();
   await outbox.settled(outbox.list().filter(({ path }) => path.includes(ids.study)));
   await api.post(`${TASK}/start`, ids, {});
-  const [record, first] = await Promise.all([api.get('/studies/{study}', ids), read(api, ids)]);
+  const [record, first, isOwnImported] = await Promise.all([
+    api.get('/studies/{study}', ids),
+    read(api, ids),
+    hasImportedAnswers(api, me, ids.study, ids.form),
+  ]);
   // Choices from a closed tab may pair instances, which changes the comparison.
   const current = (await first.autosave.resume()) ? await read(api, ids) : first;
   holdDraft(current.autosave, signal);
-  return { ids, record, questions: await api.questions(ids.form, current.comparison.formVersion), ...current };
+  return {
+    ids,
+    record,
+    isOwnImported,
+    questions: await api.questions(ids.form, current.comparison.formVersion),
+    ...current,
+  };
 }
 
 type EditorProps = { stage: string; opened: Awaited<ReturnType<typeof open>>; reopen: () => Promise<void> };
@@ -220,8 +231,8 @@ function Editor({ stage, opened, reopen }: EditorProps) {
 }
 
 export function ComparePage({ stage, study }: { stage: Schemas['StageView']; study: string }) {
-  const { api } = useProject(),
-    page = useLoad((signal) => open(api, { study, form: stage.formId! }, signal));
+  const { api, me } = useProject(),
+    page = useLoad((signal) => open(api, me, { study, form: stage.formId! }, signal));
   const [{ analysis, finding }] = useQueryState();
   const heading =
     analysis || finding

@@ -45,6 +45,8 @@ export class Differences {
     readonly rows: Row[],
     count: number,
     readonly own?: string,
+    /** The user's answers came with the project's file. */
+    readonly isOwnImported = false,
   ) {
     this.candidates = Array.from({ length: count }, (_, index) => candidateLabel(index)).sort(
       (a, b) => Number(b === own) - Number(a === own),
@@ -66,13 +68,13 @@ export class Differences {
   }
 
   who(candidate: string, isShort = false): string {
-    if (candidate === this.own) return 'You';
+    if (candidate === this.own) return this.isOwnImported ? 'Imported' : 'You';
     if (this.#isPair) return 'Partner';
     return isShort ? candidate : `Reviewer ${candidate}`;
   }
 
   whose(candidate: string): string {
-    if (candidate === this.own) return 'your';
+    if (candidate === this.own) return this.isOwnImported ? 'the imported' : 'your';
     return this.#isPair ? 'your partner’s' : `reviewer ${candidate}’s`;
   }
 

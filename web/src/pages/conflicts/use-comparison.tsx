@@ -12,7 +12,12 @@ import { amend, choose, decidedKeys, finalAnswers, openKeys, revert, type Row } 
 import type { ResolutionDraft } from './resolution-draft';
 import { suggestPairs } from './resolution-pairs';
 
-type Opened = { comparison: Schemas['ComparisonView']; questions: Question[]; autosave: ResolutionDraft };
+type Opened = {
+  isOwnImported: boolean;
+  comparison: Schemas['ComparisonView'];
+  questions: Question[];
+  autosave: ResolutionDraft;
+};
 
 function show(view: Reconciling, nodes: Node[], compact?: boolean) {
   const rows = nodes.flatMap((node) => view.differences.at(node));
@@ -25,7 +30,7 @@ function show(view: Reconciling, nodes: Node[], compact?: boolean) {
 }
 
 export function useComparison(opened: Opened, page: Pick<Reconciling, 'action' | 'finalKeys' | 'realign'>) {
-  const { autosave, questions } = opened;
+  const { autosave, questions, isOwnImported } = opened;
   const { rows, candidates, ownCandidate } = opened.comparison;
   const form = useForm(questions, {
     read: () => finalAnswers(rows, autosave.resolution),
@@ -36,7 +41,7 @@ export function useComparison(opened: Opened, page: Pick<Reconciling, 'action' |
       return (places = edits) => autosave.set(revert(autosave.resolution, resolution, places));
     },
   });
-  const differences = useMemo(() => new Differences(questions, rows, candidates, ownCandidate), [rows]);
+  const differences = useMemo(() => new Differences(questions, rows, candidates, ownCandidate, isOwnImported), [rows]);
   const suggested = useMemo(() => suggestPairs(rows, questions), [rows]);
   const open = openKeys(rows, autosave.resolution);
   const decided = decidedKeys(autosave.resolution);

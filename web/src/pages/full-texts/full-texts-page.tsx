@@ -1,5 +1,6 @@
 import { useProject } from '../../api/context';
 import { citation } from '../../components/study/study';
+import { StudyLinks } from '../../components/study/study-links';
 import { Download } from '../../ui/controls';
 import { titleOf } from '../../rules/format';
 import { Badge, Card, Page, PagedList } from '../../ui/layout';
@@ -12,6 +13,9 @@ export function FullTextsPage() {
   const { api, link } = useProject();
   const canAttach = useCanAttach();
   const { value: storage } = useGet('/file-storage', {});
+  const isAsImported = useGet('/overview', {}).value?.steps.some(
+    ({ kind, asImported }) => kind === 'fullTexts' && asImported,
+  );
   return (
     <Page
       title="Full texts"
@@ -22,13 +26,19 @@ export function FullTextsPage() {
     >
       {canAttach && <FolderCard />}
       <Card
-        title="Studies without a full text"
+        title={isAsImported ? 'Imported studies' : 'Studies without a full text'}
         actions={
           <Download name="missing-full-texts.ris" load={() => api.file('/missing-full-texts.ris', {})}>
             Export as RIS
           </Download>
         }
       >
+        {isAsImported && (
+          <p class="muted">
+            Their data came with the review, so they need no PDF. Attach one to check a study’s numbers or to quote from
+            it.
+          </p>
+        )}
         <PagedList
           load={(page) => api.get('/missing-full-texts', {}, page)}
           empty="No study is waiting for a full text."
@@ -40,6 +50,9 @@ export function FullTextsPage() {
                 <p>
                   <small>{citation(study)}</small>
                 </p>
+                <small class="row">
+                  <StudyLinks study={study} />
+                </small>
               </div>
               {study.retrieval === 'notRetrieved' && <Badge tone="warn">Not retrieved</Badge>}
               {study.retrieval === 'sought' && <Badge>Requested</Badge>}

@@ -1,5 +1,7 @@
 import type { OperationView } from '@evidenced/client';
+import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
+import { SourceType } from '../../components/import/source-fields';
 import { searchRequest } from '../../components/protocol/search-editor';
 import { TextInput } from '../../components/protocol/text-input';
 import { edited, lengthProblem, SEARCH_FIELDS, type Values } from '../../rules/protocol';
@@ -43,14 +45,20 @@ export function SearchFields({ file = '', details }: Props) {
       onChange={(value) => details.set(file, { ...values, [field.name]: value })}
     />
   ));
+  // Details that were typed before a reload are sent with the file, so they are shown.
+  const [startsOpen] = useState(Object.values(values).some(Boolean));
   return (
-    <>
-      <div class="columns">
-        {platform}
-        {date}
+    <details open={startsOpen || undefined} data-unguarded>
+      <summary>Source type and search details</summary>
+      <div class="stack">
+        <SourceType />
+        <div class="columns">
+          {platform}
+          {date}
+        </div>
+        {strategy}
+        <small>These are for your paper. You can add the search details later, on the Protocol page.</small>
       </div>
-      {strategy}
-      <small>Optional, and for your paper. You can add these later, on the Protocol page.</small>
-    </>
+    </details>
   );
 }

@@ -6,17 +6,22 @@ import { Button } from '../../ui/controls';
 import { ErrorNote } from '../../ui/layout';
 import { OperationProgress } from '../../ui/operation';
 
-type Props = { operation: OperationView; Report: FunctionComponent<{ operation: OperationView }> };
+export type ReportProps = {
+  operation: OperationView;
+  /** The names of the files that will be imported before this one. */
+  earlierFiles?: string[];
+};
+type Props = ReportProps & { Report: FunctionComponent<ReportProps> };
 
 /** The progress of one file, and then its report. */
-export function UploadResult({ operation, Report }: Props) {
+export function UploadResult({ operation, earlierFiles, Report }: Props) {
   const { api } = useProject();
   return (
     <>
       <OperationProgress operation={operation} />
       {operation.refusal && <ErrorNote error={failureOf(operation)} />}
       {operation.status !== 'running' ? (
-        <Report operation={operation} />
+        <Report operation={operation} earlierFiles={earlierFiles} />
       ) : (
         <div class="row">
           <Button onClick={() => api.post('/operations/{operation}/cancel', { operation: operation.id })}>

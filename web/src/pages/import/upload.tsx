@@ -6,20 +6,20 @@ import { ok } from '../../api/project-api';
 import { tracked } from '../../api/commands';
 import { useProject } from '../../api/context';
 import { FIELD_NAMES, readingOptions } from '../../rules/file-options';
+import { HistoryRow, statusOf } from './history-row';
 import { ImportSource } from './import-source';
-import { LoadedStage } from './loaded-stage';
 import { ReadingOptions, useReading } from './reading-options';
-import { SourceFields, sourceOf } from '../../components/import/source-fields';
+import { SourceName, sourceOf } from '../../components/import/source-fields';
 import { useDuplicateSearch } from '../../components/duplicates/duplicate-search';
 import { Button, Field, Form } from '../../ui/controls';
-import { count, dateTime, words } from '../../rules/format';
+import { count, words } from '../../rules/format';
 import { rowName } from '../../rules/sheet-rows';
 import { useAction } from '../../ui/hooks';
 import { Badge, Card, ErrorNote, Note, Page, PagedList, Table, Totals } from '../../ui/layout';
 import { MissingFiles, missingFilesOf } from './missing-files';
 import { SearchFields, useSearchDetails } from './search-fields';
 import { SearchedSources } from './searched-sources';
-import { UploadResult } from './upload-result';
+import { UploadResult, type ReportProps } from './upload-result';
 
 export type UploadProps = {
   kind: 'import' | 'bulkUpdate';
@@ -27,7 +27,7 @@ export type UploadProps = {
   send: (file: File, data: FormData, options: ImportOptions, previewed?: OperationView) => Promise<OperationResult>;
   /** The label of the button that applies a dry run; null when there is nothing to apply. */
   applyLabel: (dryRun: OperationView) => string | null;
-  Report: FunctionComponent<{ operation: OperationView }>;
+  Report: FunctionComponent<ReportProps>;
   /** Called after a file was applied or undone. */
   onChanged?: () => void;
   /** `files` is parallel to `operations`. */
@@ -40,14 +40,6 @@ export type UploadProps = {
   beforeHistory?: ComponentChildren;
   children: ComponentChildren;
 };
-
-const statusOf = ({ status, undoneBy }: OperationView) =>
-  undoneBy ? 'Undone' : { running: 'Running', succeeded: 'Finished', refused: 'Not applied' }[status];
-
-function nameOf({ source, undoes, kind, result }: OperationView): string {
-  if (undoes) return 'Undo';
-  return source ?? (result?.bulkUpdate?.reviewers?.length ? 'Decisions from another tool' : words(kind));
-}
 
 /** A chosen file and its latest operation, or an operation from the history. */
 type Entry = { file?: File; operation?: OperationView; error?: unknown };
@@ -66,7 +58,7 @@ export function Upload({
   onApplied,
   onUnreadable,
   fileCount = 1,
-  undoQuestion = 'Undo the changes that this file made?',
+  undoQuestion,
   beforeHistory,
   children,
 }: UploadProps) {
@@ -158,7 +150,7 @@ export function Upload({
         <ErrorNote error={action.error} />
       </Card>
       {entries.map(
-        (entry) =>
+        (entry, index) =>
           Boolean(entry.operation ?? entry.error) && (
             <Card
               key={entry.operation?.id}
@@ -176,7 +168,13 @@ export function Upload({
               {Boolean(entry.error) && (
                 <small>Choose this file alone to try again, or to set its columns and reading options.</small>
               )}
-              {entry.operation && <UploadResult operation={entry.operation} Report={Report} />}
+              {entry.operation && (
+                <UploadResult
+                  operation={entry.operation}
+                  Report={Report}
+                  earlierFiles={ready.filter((other) => entries.indexOf(other) < index).map(({ file }) => file!.name)}
+                />
+              )}
             </Card>
           ),
       )}
@@ -186,33 +184,19 @@ export function Upload({
             Import {ready.length < entries.length && `${ready.length} of `}
             {count(entries.length, 'file')}
           </Button>
-          <small>Each file was checked alone. Records that they share are matched during the import.</small>
         </div>
       )}
       {beforeHistory}
       <Card title="History">
         <PagedList load={loadHistory} empty="Nothing yet.">
           {(item) => (
-            <>
-              <div class="grow">
-                <p>
-                  {nameOf(item)}
-                  {kind === 'bulkUpdate' && item.status === 'succeeded' && (
-                    <LoadedStage key={item.id} operation={item.id} />
-                  )}
-                </p>
-                <small>{dateTime(item.requestedAt)}</small>
-              </div>
-              <Button action={action} kind="quiet" onClick={() => api.follow(item.id, setOperation)}>
-                Report
-              </Button>
-              {item.status === 'succeeded' && !item.undoneBy && !item.undoes && (
-                <Button action={action} kind="quiet" confirm={undoQuestion} onClick={() => undo(item.id)}>
-                  Undo
-                </Button>
-              )}
-              <Badge>{statusOf(item)}</Badge>
-            </>
+            <HistoryRow
+              operation={item}
+              action={action}
+              undoQuestion={undoQuestion}
+              onReport={() => api.follow(item.id, setOperation)}
+              onUndo={() => undo(item.id)}
+            />
           )}
         </PagedList>
       </Card>
@@ -220,7 +204,7 @@ export function Upload({
   );
 }
 
-export function ImportReport({ operation }: { operation: OperationView }) {
+export function ImportReport({ operation, earlierFiles = [] }: ReportProps) {
   const { id, kind, counts, report } = operation;
   const { api } = useProject();
   const rows = (filter: { result?: 'refused'; warned?: true }) => (
@@ -243,16 +227,23 @@ export function ImportReport({ operation }: { operation: OperationView }) {
   );
   if (kind === 'importUndo')
     return <Totals values={{ 'Studies removed': counts.removed, 'Kept because they are in use': counts.stayed }} />;
+  // Each file is checked against the project alone, so the files before it may still add some of its studies.
+  const mayOverlap = operation.dryRun && earlierFiles.length > 0 && counts.added > 0;
   return (
     <>
       <Totals
         values={{
           Records: counts.rows,
-          'New studies': counts.added,
+          'New studies': mayOverlap ? `Up to ${counts.added.toLocaleString('en')}` : counts.added,
           'Already present': counts.matched,
           Unusable: counts.refused,
         }}
       />
+      {mayOverlap && (
+        <small>
+          Fewer will be new if it shares records with {earlierFiles.join(' or ')}. Those are matched during the import.
+        </small>
+      )}
       {report?.repeats && <Note tone="warn">{report.repeats.sentence}</Note>}
       {report && (
         <details>
@@ -339,15 +330,15 @@ export function ImportPage() {
         </Field>
         {names.length > 1 ? (
           names.map((name) => (
-            <fieldset key={name}>
+            <fieldset key={name} class="stack tight">
               <legend>{name}</legend>
-              <SourceFields />
+              <SourceName />
               <SearchFields file={name} details={searches} />
             </fieldset>
           ))
         ) : (
           <>
-            <SourceFields />
+            <SourceName />
             <SearchFields details={searches} />
             <ReadingOptions reading={reading} />
           </>

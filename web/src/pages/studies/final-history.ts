@@ -22,7 +22,12 @@ function describe(
   };
 }
 
-export async function readFinalHistory(api: ProjectApi, study: string, stage: Stage): Promise<Entry[]> {
+export async function readFinalHistory(
+  api: ProjectApi,
+  study: string,
+  stage: Stage,
+  wasImported: boolean,
+): Promise<Entry[]> {
   const form = stage.formId!;
   const read = (goldId?: string) =>
     api.get('/studies/{study}/forms/{form}/gold', { study, form }, { goldId, orRetraction: true }).catch(nullIfMissing);
@@ -34,6 +39,8 @@ export async function readFinalHistory(api: ProjectApi, study: string, stage: St
     versions.push({ ...gold, tree });
   }
   return versions.map((version, index) => {
+    if (wasImported && !version.previousId)
+      return { text: `${stage.name}: answers imported with the project`, at: version.publishedAt };
     const entry = describe(version, versions.slice(index + 1).find(({ tree }) => tree)?.tree);
     return {
       ...entry,

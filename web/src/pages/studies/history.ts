@@ -3,6 +3,7 @@ import type { Schemas } from '@evidenced/client';
 import { problemOf, type ProjectApi } from '../../api/project-api';
 import type { Project } from '../../api/context';
 import { RESULTS, type Stage, type Study } from '../../components/study/filters';
+import { cameWithProject } from '../../components/study/imported-answers';
 import { screeningIn } from '../../components/study/status';
 import { MARKS } from '../../rules/blinding';
 import { STUDY_FIELDS } from '../../rules/file-options';
@@ -59,11 +60,13 @@ function voteText({ decision, exposureClass: mark }: Schemas['DecisionView']): s
   return `vote to ${decision}${mark && mark !== 'independent' ? ` (${MARKS[mark]})` : ''}`;
 }
 
+const isImported = (cause: Schemas['DecisionView'] | null) => Boolean(cause?.overruleReason && cause.adoptedBy);
+
 function causeOf(cause: Schemas['DecisionView'] | null): string {
   if (!cause) return 'the votes were counted again';
   if (cause.withdrawn && cause.inputs?.length) return 'the decision on the conflict was undone';
   if (cause.withdrawn) return cause.actorId ? 'vote withdrawn by an administrator' : 'vote withdrawn';
-  if (cause.overruleReason && cause.adoptedBy) return 'imported with the project';
+  if (isImported(cause)) return 'imported with the project';
   if (cause.overruleReason) return `overruled to ${cause.decision}`;
   return cause.inputs?.length ? `conflict resolved to ${cause.decision}` : voteText(cause);
 }
@@ -74,7 +77,7 @@ async function readVotes(api: ProjectApi, study: string, stage: Stage): Promise<
   return outcomes.map(({ at, cause, outcome }) => ({
     at,
     text: `${stage.name}: ${causeOf(cause)}. Result: ${RESULTS[outcome.finalResult].toLowerCase()}`,
-    actor: cause?.authorId,
+    actor: isImported(cause) ? undefined : cause?.authorId,
     note: cause?.adoptedBy ? cause.notes : (cause?.overruleReason ?? cause?.notes),
   }));
 }
@@ -84,8 +87,7 @@ async function readOwnVote(api: ProjectApi, study: string, stage: Stage): Promis
   return own ? [{ at: own.at, text: `${stage.name}: your ${voteText(own)}`, note: own.notes }] : [];
 }
 
-async function readExtractions(api: ProjectApi, study: string, stages: Stage[]): Promise<Entry[]> {
-  const rows = await api.all('/studies/{study}/history', { study });
+function extractionEntries(rows: Schemas['HistoryRow'][], stages: Stage[]): Entry[] {
   return rows.flatMap(({ at, kind, formId, actorId }) => {
     const name = stages.find((stage) => stage.formId === formId)?.name ?? 'Extraction';
     return kind ? [{ at, text: `${name}: answers ${VERSIONS[kind]}`, actor: actorId }] : [];
@@ -112,11 +114,21 @@ export async function readHistory(project: Project, study: Study): Promise<Entry
       stages.findIndex(({ profileId }) => profileId === stage.profileId) === at,
   );
   const extracted = study.forms.flatMap(({ formId }) => stages.find((stage) => stage.formId === formId) ?? []);
+  const [{ origin }, rows] = await Promise.all([
+    api.get('', {}),
+    api.all('/studies/{study}/history', { study: study.id }),
+  ]);
+  // The first final answers stand for these.
+  const imported = origin ? rows.filter(cameWithProject) : [];
+  const wasImported = (stage: Stage) => imported.some(({ formId }) => formId === stage.formId);
   const parts = await Promise.all([
     hasRole('admin') ? readEvents(api, study.id) : [],
-    readExtractions(api, study.id, stages),
+    extractionEntries(
+      rows.filter((row) => !imported.includes(row)),
+      stages,
+    ),
     readBulkUpdates(api, study.id),
-    ...extracted.map((stage) => readFinalHistory(api, study.id, stage).catch(noneIfHidden)),
+    ...extracted.map((stage) => readFinalHistory(api, study.id, stage, wasImported(stage)).catch(noneIfHidden)),
     ...screened.map((stage) => (screeningIn(study, stage)?.outcome ? readVotes : readOwnVote)(api, study.id, stage)),
   ]);
   return parts.flat();

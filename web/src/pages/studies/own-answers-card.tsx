@@ -4,6 +4,7 @@ import { nullIfMissing, type ProjectApi } from '../../api/project-api';
 import { useRead } from '../../api/query';
 import { FinalForm } from '../../components/answers/final-form';
 import type { Stage, Study } from '../../components/study/filters';
+import { useHasImportedAnswers } from '../../components/study/imported-answers';
 import { isIn, positionIn } from '../../components/study/status';
 import { MARKS } from '../../rules/blinding';
 import { words } from '../../rules/format';
@@ -30,15 +31,19 @@ export function OwnAnswersCard({ stage, study }: { stage: Stage; study: Study })
   });
   // Beside final answers, a second set of numbers is shown only on request.
   const [isShown, setShown] = useState(!positionIn(study, stage)?.hasGold);
+  const isImported = useHasImportedAnswers(study, form);
   if (!value) return <ErrorNote error={error} />;
   return (
-    <Card title={`Your answers: ${stage.name}`} actions={<Badge>{words(value.state)}</Badge>}>
-      {value.mark && value.mark !== 'independent' && (
+    <Card
+      title={`${isImported ? 'Imported' : 'Your'} answers: ${stage.name}`}
+      actions={<Badge>{words(value.state)}</Badge>}
+    >
+      {!isImported && value.mark && value.mark !== 'independent' && (
         <small>Your last saved version is marked as {MARKS[value.mark]}.</small>
       )}
       <div class="row">
         <button type="button" aria-expanded={isShown} onClick={() => setShown(!isShown)}>
-          {isShown ? 'Hide' : 'Show'} your saved answers
+          {isShown ? 'Hide' : 'Show'} {isImported ? 'the imported' : 'your saved'} answers
         </button>
         {isIn(study, stage) && hasRole('reviewer') && !archived && (
           <a href={link('extract', stage.id, study.id)}>Edit them</a>

@@ -4,6 +4,7 @@ import { choiceOf } from '../../rules/vote';
 import { count, words } from '../../rules/format';
 import { Card } from '../../ui/layout';
 import type { Stage, Study } from '../../components/study/filters';
+import { useHasImportedAnswers } from '../../components/study/imported-answers';
 import { isIn, screeningIn } from '../../components/study/status';
 import { StatusBadge } from '../../components/study/status-badge';
 
@@ -20,6 +21,10 @@ export function StageCard({ stage, study, linksToAnswers }: Props) {
     screening?.outcome?.adjudicationId !== undefined &&
     !['Included', 'Excluded'].includes(screening.outcome.candidateResult);
   const form = study.forms.find(({ formId }) => formId === stage.formId);
+  const hasImportedAnswers = useHasImportedAnswers(study, stage.formId);
+  const own =
+    form?.own &&
+    (hasImportedAnswers ? 'One was imported with the project.' : `Yours: ${words(form.own.state).toLowerCase()}.`);
   const hidden = [screening?.hidden && 'votes', form?.hidden && 'answers'].filter(Boolean).join(' and ');
   const isOpen = isIn(study, stage);
   const linkTo = (page: string, text: string, isAllowed: boolean) =>
@@ -45,7 +50,7 @@ export function StageCard({ stage, study, linksToAnswers }: Props) {
       {stage.formId && (isOpen || form) && (
         <p class="row">
           <span>
-            {form?.completed ?? 0} completed. {form?.own && `Yours: ${words(form.own.state).toLowerCase()}.`}
+            {form?.completed ?? 0} completed. {own}
           </span>
           {linkTo('extract', 'Open the form', hasRole('reviewer'))}
           {linksToAnswers && form && <a href={`${link('studies', study.id)}?tab=answers`}>See the answers</a>}
