@@ -40019,7 +40019,8 @@ components:
         - `measureOutsideOutcome`: This must be asked for each outcome: repeat it under the question that lists the outcomes.
         - `measureAlone`: This needs a question beside it for the number that it belongs to, such as the estimate or the median.
         - `measureOptionUnknown`: The effect table cannot read this option. Remove it, and ask for details in another question.
-        - `outcomeUnitChanged`: A published outcome keeps its unit, because its numbers are in that unit. Add another outcome with the new unit.
+        - `outcomeUnitChanged`: A published outcome keeps its unit, because its numbers are in that unit. Add another outcome with the new unit. If only its label was wrong, list the outcome in `correctedUnits`.
+        - `additionsNotAskable`: Only a form can ask for additions, and only while its completed sessions still count.
         - `measureRepeated`: Another question beside this one measures the same.
         - `biasApart`: All risk-of-bias judgements of a form must repeat together, or not at all.
         - `unknownJudgement`: A risk-of-bias option is Low, Some concerns, Unclear, Moderate, High, Serious, Critical or No information.
@@ -40219,6 +40220,7 @@ components:
         - measureAlone
         - measureOptionUnknown
         - outcomeUnitChanged
+        - additionsNotAskable
         - measureRepeated
         - biasApart
         - unknownJudgement
@@ -47885,7 +47887,7 @@ components:
           description: In the step `fullTexts`, the studies that are marked as not retrieved. `total` does not count them.
         waiting:
           type: array
-          maxItems: 21
+          maxItems: 22
           items:
             $ref: "#/components/schemas/WaitingWork"
           description: In the order in which to do it.
@@ -49751,6 +49753,11 @@ components:
             - boolean
             - "null"
           description: Replaces the policies of earlier publications. Otherwise the strictest applies.
+        askAdditions:
+          type:
+            - boolean
+            - "null"
+          description: Forms only, with `keepCounted`. The reviewers of completed sessions are asked for what this version adds.
       additionalProperties: false
     PublicationPolicyOrNull:
       type:
@@ -49771,6 +49778,11 @@ components:
             - boolean
             - "null"
           description: Replaces the policies of earlier publications. Otherwise the strictest applies.
+        askAdditions:
+          type:
+            - boolean
+            - "null"
+          description: Forms only, with `keepCounted`. The reviewers of completed sessions are asked for what this version adds.
       additionalProperties: false
     PublicationReceipt:
       type: object
@@ -49851,6 +49863,16 @@ components:
           $ref: "#/components/schemas/OutcomeListOrNull"
           description: Publishes the published version with these outcomes, instead of the draft. The draft gets the same change,
             and keeps its own.
+        correctedUnits:
+          type:
+            - array
+            - "null"
+          maxItems: 500
+          items:
+            type: string
+            maxLength: 100
+            x-max-bytes: 100
+          description: The ids of the listed outcomes whose unit was mislabelled. Their numbers stay, and take the new label.
       additionalProperties: false
     PublishProfileRequest:
       type: object
@@ -53420,6 +53442,9 @@ components:
             $ref: "#/components/schemas/ConflictingAnswer"
           description: Adopted values that disagree. Complete is refused until a Save or the Complete itself answers or withdraws
             each path.
+        needsAdditions:
+          type: boolean
+          description: It counts, and a publication asks for what was added to the form since. Complete it on the published version.
     SetHighlightsRequest:
       type: object
       description: All of the project's highlighted terms.
@@ -56841,6 +56866,16 @@ components:
         overridesEarlier:
           type: boolean
           description: Replaces the policies of earlier publications. Otherwise the strictest applies.
+        askAdditions:
+          type: boolean
+          description: Forms only, with `keepCounted`. The reviewers of completed sessions are asked for what this version adds.
+        excused:
+          type: array
+          maxItems: 2001
+          items:
+            type: string
+            format: uuid
+          description: The members who are not asked, because they could not extract when the policy was set.
     VersionStudy:
       type: object
       description: An included report.
@@ -56934,6 +56969,7 @@ components:
         - conflicts
         - fullTexts
         - unfinished
+        - additions
         - forms
         - comparisons
         - queries
@@ -57261,6 +57297,9 @@ components:
         needsUpdating:
           type: boolean
           description: A publication requires it to be updated.
+        needsAdditions:
+          type: boolean
+          description: It counts, and a publication asks for what was added to the form since.
   parameters:
     Analysis:
       name: analysis

@@ -12,7 +12,8 @@
     .takes = (optional) | (required) | EVD_CTL_TAKES(PROJECT), .needs = (required) | EVD_CTL_TAKES(PROJECT)
 
 #define EVD_CTL_POLICY_OPTIONS                                                                                         \
-    (EVD_CTL_TAKES(POLICY) | EVD_CTL_TAKES(UPDATE_INCOMPLETE) | EVD_CTL_TAKES(OVERRIDE_EARLIER))
+    (EVD_CTL_TAKES(POLICY) | EVD_CTL_TAKES(UPDATE_INCOMPLETE) | EVD_CTL_TAKES(OVERRIDE_EARLIER) |                      \
+     EVD_CTL_TAKES(ASK_ADDITIONS))
 
 static inline const char *evd_ctl_operand_id(struct evd_ctl *ctl) {
     return evd_ctl_canonical_id(ctl, ctl->operands[0]);

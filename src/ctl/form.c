@@ -128,7 +128,7 @@ const struct evd_ctl_verb evd_ctl_verb_form_publish = {
     .most = 1,
     .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(FORM) | EVD_CTL_TAKES(STAGE) |
              EVD_CTL_TAKES(BASE_VERSION) | EVD_CTL_POLICY_OPTIONS | EVD_CTL_TAKES(PREVIEW_DIGEST) |
-             EVD_CTL_TAKES(MAP_OPTION),
+             EVD_CTL_TAKES(MAP_OPTION) | EVD_CTL_TAKES(CORRECT_UNIT),
     .needs = EVD_CTL_TAKES(PROJECT),
     .summary = "Create a form from FILE, with its stages, and publish it; or publish an existing FORM.",
     .details = "A stage must bind the form. To publish a later version, use `form edit` and then give FORM. An "

@@ -86,10 +86,23 @@ enum evd_ctl_exit evd_ctl_follow(struct evd_ctl *ctl, enum evd_ctl_path path, co
 static json_t *policy_of(const struct evd_ctl *ctl) {
     const char *completed = evd_ctl_value(ctl, EVD_CTL_OPTION_POLICY);
     bool incomplete = evd_ctl_has(ctl, EVD_CTL_OPTION_UPDATE_INCOMPLETE),
-         overrides = evd_ctl_has(ctl, EVD_CTL_OPTION_OVERRIDE_EARLIER);
-    if (completed == NULL && !incomplete && !overrides) return NULL;
-    return json_pack("{s:s, s:s, s:b}", "completed", completed == NULL ? "keepCounted" : completed, "incomplete",
-                     incomplete ? "needsUpdating" : "keep", "overridesEarlier", overrides);
+         overrides = evd_ctl_has(ctl, EVD_CTL_OPTION_OVERRIDE_EARLIER),
+         asks = evd_ctl_has(ctl, EVD_CTL_OPTION_ASK_ADDITIONS);
+    if (completed == NULL && !incomplete && !overrides && !asks) return NULL;
+    return json_pack("{s:s, s:s, s:b, s:o*}", "completed", completed == NULL ? "keepCounted" : completed, "incomplete",
+                     incomplete ? "needsUpdating" : "keep", "overridesEarlier", overrides, "askAdditions",
+                     asks ? json_true() : NULL);
+}
+
+/* NULL when there is none. */
+static json_t *corrected_units_of(const struct evd_ctl *ctl) {
+    json_t *ids = NULL;
+    const char *id;
+    for (size_t i = 0; (id = evd_ctl_value_at(ctl, EVD_CTL_OPTION_CORRECT_UNIT, i)) != NULL; i++) {
+        if (i == 0) ids = json_array();
+        json_array_append_new(ids, json_string(id));
+    }
+    return ids;
 }
 
 static bool add_mappings(const struct evd_ctl *ctl, json_t *body) {
@@ -109,8 +122,9 @@ enum evd_ctl_exit evd_ctl_publish(struct evd_ctl *ctl, enum evd_ctl_path path, c
                                   const char *member) {
     struct evd_ctl_call call = evd_ctl_call_of(ctl, path, id, "publish");
     struct evd_ctl_answer response;
-    json_t *body = json_pack("{s:I, s:o*, s:s*}", "baseVersion", base_version, "policy", policy_of(ctl),
-                             "previewDigest", evd_ctl_id(ctl, EVD_CTL_OPTION_PREVIEW_DIGEST));
+    json_t *body =
+        json_pack("{s:I, s:o*, s:o*, s:s*}", "baseVersion", base_version, "policy", policy_of(ctl), "correctedUnits",
+                  corrected_units_of(ctl), "previewDigest", evd_ctl_id(ctl, EVD_CTL_OPTION_PREVIEW_DIGEST));
     if (!add_mappings(ctl, body)) {
         json_decref(body);
         return evd_ctl_misuse(ctl, "--map-option takes QUESTION/OLD=NEW.");

@@ -12,12 +12,14 @@ static uint64_t weigh(uint64_t sum, const int64_t *counts, size_t count) {
 }
 
 static uint64_t weigh_step(uint64_t sum, const struct evd_step_totals *step) {
-    const int64_t counts[] = {step->total, step->done, step->open, step->unsettled, step->frozen, step->unopened};
+    const int64_t counts[] = {step->total,  step->done,     step->open,     step->unsettled,
+                              step->frozen, step->unopened, step->additions};
     return weigh(sum, counts, sizeof counts / sizeof *counts);
 }
 
 static uint64_t weigh_own(uint64_t sum, const struct evd_own_totals *own) {
-    const int64_t counts[] = {own->votes, own->conflicts, own->forms, own->unfinished, own->comparisons, own->screened};
+    const int64_t counts[] = {own->votes,       own->conflicts, own->forms,    own->unfinished,
+                              own->comparisons, own->screened,  own->additions};
     return weigh(sum, counts, sizeof counts / sizeof *counts);
 }
 

@@ -22,8 +22,16 @@ static bool still_counts(int64_t seq, const struct evd_version_policy *policies,
     return true;
 }
 
+static bool is_asked_for_additions(int64_t seq, const struct evd_version_policy *policies, size_t count) {
+    while (count-- > 0 && policies[count].seq > seq) {
+        if (policies[count].asks_additions) return true;
+        if (policies[count].overrides_earlier) break;
+    }
+    return false;
+}
+
 struct sessions {
-    int64_t incomplete, completed, qualifying;
+    int64_t incomplete, completed, qualifying, asked;
 };
 
 static struct sessions count_sessions(struct sim *sim, uint64_t instant, evd_uuid study) {
@@ -37,7 +45,10 @@ static struct sessions count_sessions(struct sim *sim, uint64_t instant, evd_uui
         counts.incomplete += session->state.value == EVD_SESSION_SAVED_INCOMPLETE;
         if (session->state.value != EVD_SESSION_COMPLETED) continue;
         counts.completed++;
-        counts.qualifying += still_counts(session->pinned_form_version, form->policies.items, form->policies.count);
+        if (!still_counts(session->pinned_form_version, form->policies.items, form->policies.count)) continue;
+        counts.qualifying++;
+        counts.asked +=
+            is_asked_for_additions(session->pinned_form_version, form->policies.items, form->policies.count);
     }
     return counts;
 }
@@ -109,6 +120,9 @@ static void check_study(struct sim *sim, const struct evd_study *study, bool cur
     if (!current) return;
     if (entry->qualifying != sessions.qualifying || entry->ready != (sessions.qualifying >= form->capacity->target))
         sim_fail(sim, "a summary does not follow the current policy and target");
+    for (size_t i = 0; i < entry->members.count; i++)
+        sessions.asked -= entry->members.items[i].lacks_seq > 0;
+    if (sessions.asked != 0) sim_fail(sim, "a summary asks other sessions for additions than the policies do");
     if (screening != NULL && screening->outcome->final.value != votes.result)
         sim_fail(sim, "an outcome does not follow the current decisions");
 }

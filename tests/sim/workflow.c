@@ -19,6 +19,7 @@
     ",'value':'A','baseRevision':null},{'question':'q','value':'o$formSeq','baseRevision':$revision}]}"
 #define VOTE   "'decision':$verdict,'profileVersion':$profileSeq"
 #define POLICY "'policy':{'completed':$policy,'overridesEarlier':$flag}"
+#define ASKING "'policy':{'completed':'keepCounted','askAdditions':true,'overridesEarlier':$flag}"
 #define QUESTIONS                                                                                                      \
     "'questions':[{'id':'arm','label':'Arm','kind':'unit'},{'id':'q','label':'Q','kind':'choice','options':[{'id':'o$" \
     "nextSeq','label':'O'}]}]"
@@ -70,6 +71,8 @@ static const struct action {
     {&evd_command_preview_form, 1, ANY, NULL},
     {&evd_command_publish_form, 5, ANY,
      "{'baseVersion':$formHead," POLICY ",'optionMappings':[{'questionId':'q','from':'o$formSeq','to':'o$nextSeq'}]}"},
+    {&evd_command_publish_form, 2, ANY, "{'baseVersion':$formHead," ASKING "}"},
+    {&evd_command_revise_form_policy, 1, ANY, "{'publishedVersion':2,'baseGeneration':$formPolicy," ASKING "}"},
     {&evd_command_revise_form_policy, 1, ANY, "{'publishedVersion':2,'baseGeneration':$formPolicy," POLICY "}"},
     {&evd_command_edit_profile, 3, ANY, "{'baseVersion':$profileHead," DEFINITION "}"},
     {&evd_command_preview_profile, 1, ANY, NULL},

@@ -15,6 +15,7 @@ enum {
     /* 1 ignores claims and pools, 2 a study's position, 3 usageChange, 4 stored analyses, 5 strict blinding and the
      * newer settings of an analysis. */
     EVD_LEVEL_DUE_WORK = 7,         /* jobs store their checkpoints, a collection that level 6 does not know */
+    EVD_LEVEL_ADDITIONS = 7,        /* level 6 asks nobody for the additions to a form, and shows them to colleagues */
     EVD_LEVEL_PARALLEL_UPLOADS = 7, /* an upload near the limit conflicts with those that do not write the total */
     EVD_LEVEL_MEANINGS = 7,         /* level 6 misreads covariates, observational designs and an overall risk */
 

@@ -133,6 +133,7 @@ types:
       stageId: "The stage it was last worked on through."
       hasDraft: "It has unsaved answers."
       needsUpdating: "A publication requires it to be updated."
+      needsAdditions: "It counts, and a publication asks for what was added to the form since."
   work_page:
     description: "One page of the caller's work."
     members:

@@ -1,5 +1,6 @@
 /* Who works on what: a stage's claims, the caller's work list, and the pool ledger. */
 #include "commands/support.h"
+#include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/sessions/draft.h"
 #include "evidenced/domain/sessions/standing.h"
 #include "evidenced/domain/stages/summary.h"
@@ -165,13 +166,17 @@ static void work_read(struct evd_call *call) {
     for (size_t shown = 0; examined < state->page.count && shown < call->page.limit; examined++) {
         const struct evd_form_session *session = session_at(state, examined);
         struct work_row *row = &state->rows[examined];
-        row->view = (struct evd_work_view){.study = session->study,
-                                           .form = session->form,
-                                           .stage = session->route_stage,
-                                           .state = session->state,
-                                           .has_draft = row->draft != NULL && evd_draft_places(row->draft->content) > 0,
-                                           .needs_updating = needs_updating(session, row->form)};
-        if (!row->view.has_draft && !row->view.needs_updating && session->state.value != EVD_SESSION_SAVED_INCOMPLETE)
+        row->view = (struct evd_work_view){
+            .study = session->study,
+            .form = session->form,
+            .stage = session->route_stage,
+            .state = session->state,
+            .has_draft = row->draft != NULL && evd_draft_places(row->draft->content) > 0,
+            .needs_updating = needs_updating(session, row->form),
+            .needs_additions =
+                row->form != NULL && evd_additions_are_owed(evd_session_lacked_additions(row->form, session))};
+        if (!row->view.has_draft && !row->view.needs_updating && !row->view.needs_additions &&
+            session->state.value != EVD_SESSION_SAVED_INCOMPLETE)
             continue;
         EVD_WANT(call, STUDY, session->study, &row->study);
         shown++;

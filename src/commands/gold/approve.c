@@ -1,5 +1,6 @@
 /* Bulk approval: one pass over a form's open tasks that publishes those without a difference. */
 #include "commands/gold/gold.h"
+#include "evidenced/domain/sessions/additions.h"
 #include "evidenced/workflow/definition.h"
 
 enum { BATCH = 32, BATCH_ANSWERS = 1000 };
@@ -14,11 +15,13 @@ struct batch {
     struct evd_outcome outcome;
 };
 
-/* Approval never overrides a reconciler's work, an accepted query or a retraction. */
+/* Approval never overrides a reconciler's work, an accepted query or a retraction, and skips additions that nobody
+ * looked for. */
 static bool is_unattended(const struct evd_call *call, const struct evd_task_reads *read) {
     const struct evd_gold_task *task = read->task;
     return read->outcome.code == EVD_OK && read->study->bulk_lock == NULL &&
            evd_task_state_of(read->study, task->form) == EVD_TASK_OPEN &&
+           evd_additions_left_to_reconciler(evd_summary_find(read->study->summary, task->form)) == 0 &&
            !evd_editor_claim_excludes(task->claim, evd_uuid_nil(), call->now_ms) &&
            !evd_assignment_is_live(task->assignment, call->now_ms) && task->review == NULL &&
            task->queries.count == 0 && evd_uuid_is_nil(task->saved) && evd_uuid_is_nil(task->retraction) &&

@@ -175,6 +175,7 @@ types:
     members:
       baseVersion: "The form's `version` the publisher looked at."
       outcomeList: "Publishes the published version with these outcomes, instead of the draft. The draft gets the same change, and keeps its own."
+      correctedUnits: "The ids of the listed outcomes whose unit was mislabelled. Their numbers stay, and take the new label."
   outcome_list:
     description: The review's outcomes.
     members:
@@ -239,6 +240,7 @@ types:
       completed: "For completed sessions, or votes, on earlier versions."
       incomplete: "For incomplete sessions on earlier versions. Default: `keep`."
       overridesEarlier: "Replaces the policies of earlier publications. Otherwise the strictest applies."
+      askAdditions: "Forms only, with `keepCounted`. The reviewers of completed sessions are asked for what this version adds."
   version_policy:
     description: "The policy of one publication."
     members:
@@ -246,6 +248,8 @@ types:
       completed: "For completed sessions, or votes, on earlier versions."
       incomplete: "For incomplete sessions on earlier versions. Default: `keep`."
       overridesEarlier: "Replaces the policies of earlier publications. Otherwise the strictest applies."
+      askAdditions: "Forms only, with `keepCounted`. The reviewers of completed sessions are asked for what this version adds."
+      excused: "The members who are not asked, because they could not extract when the policy was set."
   option_mapping:
     description: "A replacement for a removed option."
     members:

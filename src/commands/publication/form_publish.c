@@ -28,7 +28,7 @@ struct evd_next_version *evd_next_version_read(struct evd_call *call, const stru
 }
 
 struct publish {
-    const struct evd_publication *publication;
+    struct evd_publication *publication;
     const struct evd_definition_guard *guard;
     const struct evd_form_draft *draft;
     struct evd_next_version *next;
@@ -92,6 +92,7 @@ static void publish_read(struct evd_call *call) {
     state->publication = evd_publication_read(call, request->preview_digest);
     state->list_refusal = evd_ok();
     if (state->publication->head == NULL) return;
+    evd_policy_read(call, state->publication, request->policy);
     const struct evd_form *form = state->publication->head->form;
     EVD_WANT(call, FORM_DRAFT, form->base.id, &state->draft);
     const struct evd_published_forms forms = evd_published_forms_read(call);
@@ -108,7 +109,8 @@ static struct evd_outcome validate(struct evd_call *call, const struct evd_next_
     struct evd_errors *errors = EVD_NEW(evd_call_arena(call), struct evd_errors);
     evd_errors_init(errors, evd_call_arena(call));
     evd_definition_check(next->version.questions.items, next->version.questions.count, errors);
-    evd_outcome_units_check(next->previous, next->version.questions.items, next->version.questions.count, errors);
+    evd_outcome_units_check(next->previous, next->version.questions.items, next->version.questions.count,
+                            request->corrected_units, errors);
     evd_option_mappings_check(mappings, next->previous, next->next, next->shared, next->shared_count, errors);
     return evd_errors_outcome(errors);
 }
@@ -118,6 +120,7 @@ static struct evd_outcome publish_refuse(struct evd_call *call) {
     const struct publish *state = call->state;
     const struct evd_next_version *next = state->next;
     struct evd_outcome outcome = evd_publication_refuse(call, state->publication, request->base_version);
+    if (outcome.code == EVD_OK) outcome = evd_policy_refuse_additions(call, state->publication, request->policy);
     if (outcome.code != EVD_OK) return outcome;
     if (state->list_refusal.code != EVD_OK) return state->list_refusal;
     if (next == NULL || (next->version.seq > 1 && next->previous == NULL)) return evd_outcome_of(EVD_STORE_IS_CORRUPT);

@@ -3,9 +3,11 @@
  * once; the revision's own sweep covers the studies behind it.
  */
 #include "commands/publication/publication.h"
+#include "evidenced/domain/people/authority.h"
 #include "evidenced/domain/sessions/standing.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/bulk_lock.h"
+#include "evidenced/runtime/level.h"
 
 static const struct evd_version_policy *find(const struct evd_version_policy *policies, size_t count, int64_t seq) {
     for (size_t i = 0; i < count; i++)
@@ -13,8 +15,31 @@ static const struct evd_version_policy *find(const struct evd_version_policy *po
     return NULL;
 }
 
-struct evd_version_policy *evd_policy_set(struct evd_call *call, struct evd_head *head, int64_t seq,
+void evd_policy_read(struct evd_call *call, struct evd_publication *publication,
+                     const struct evd_publication_policy *policy) {
+    if (policy == NULL || !policy->asks_additions) return;
+    const struct evd_scan scan = {.index = EVD_INDEX_memberships, .limit = EVD_LIMIT_PROJECT_MEMBERS + 1};
+    const struct evd_membership *const *members;
+    size_t count;
+    evd_reader_scan(call, &scan, &members, &count);
+    struct evd_uuids excused = {.items = EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, count)};
+    for (size_t i = 0; i < count; i++)
+        if (!evd_authority_has(members[i], EVD_CAN_EXTRACT) || members[i]->is_unlinked)
+            excused.items[excused.count++] = members[i]->investigator;
+    if (excused.count > 0) publication->excused = excused;
+}
+
+struct evd_outcome evd_policy_refuse_additions(struct evd_call *call, const struct evd_publication *publication,
+                                               const struct evd_publication_policy *policy) {
+    if (policy == NULL || !policy->asks_additions) return evd_ok();
+    if (publication->head->form == NULL || policy->completed.value != EVD_KEEP_COUNTED)
+        return evd_invalid(call, "/policy/askAdditions", EVD_ERROR_ADDITIONS_NOT_ASKABLE);
+    return evd_call_require_level(call, EVD_LEVEL_ADDITIONS);
+}
+
+struct evd_version_policy *evd_policy_set(struct evd_call *call, const struct evd_publication *publication, int64_t seq,
                                           const struct evd_publication_policy *policy) {
+    struct evd_head *head = publication->head;
     struct evd_arena *arena = evd_call_arena(call);
     struct evd_version_policy *set = EVD_NEW(arena, struct evd_version_policy);
     *set = (struct evd_version_policy){
@@ -22,6 +47,8 @@ struct evd_version_policy *evd_policy_set(struct evd_call *call, struct evd_head
     if (policy != NULL) {
         set->completed = policy->completed;
         set->overrides_earlier = policy->overrides_earlier;
+        set->asks_additions = policy->asks_additions;
+        set->excused = publication->excused;
         if (policy->incomplete.value != 0) set->incomplete = policy->incomplete;
     }
     if (head->form != NULL) {
@@ -42,7 +69,9 @@ static int64_t generation_of(const struct evd_head *head) {
 }
 
 static void revise_read(struct evd_call *call) {
-    call->state = evd_publication_read(call, evd_uuid_nil());
+    const struct evd_revise_policy_request *request = call->request;
+    struct evd_publication *publication = call->state = evd_publication_read(call, evd_uuid_nil());
+    evd_policy_read(call, publication, request->policy);
 }
 
 static struct evd_outcome revise_refuse(struct evd_call *call) {
@@ -54,17 +83,20 @@ static struct evd_outcome revise_refuse(struct evd_call *call) {
     if (request->seq >= publication->seq) return evd_invalid(call, "/publishedVersion", EVD_ERROR_UNKNOWN_FORM_VERSION);
     if (request->base_generation != generation_of(head))
         return evd_stale_number(call, "policy", request->base_generation, generation_of(head));
+    struct evd_outcome additions = evd_policy_refuse_additions(call, publication, request->policy);
+    if (additions.code != EVD_OK) return additions;
     struct evd_outcome locked = evd_bulk_lock_refuse_project(call);
     return locked.code != EVD_OK ? locked : evd_bound_stages_refuse(call, publication->workflow, head->record->id);
 }
 
 static void revise_derive(struct evd_call *call) {
     const struct evd_revise_policy_request *request = call->request;
-    struct evd_head *head = ((const struct evd_publication *)call->state)->head;
+    const struct evd_publication *publication = call->state;
+    struct evd_head *head = publication->head;
     const struct evd_operation *operation = evd_reevaluation_begin(call, head->record->id);
     struct evd_definition_event event = {.operation = operation->base.id,
                                          .seq = request->seq,
-                                         .policy = evd_policy_set(call, head, request->seq, request->policy)};
+                                         .policy = evd_policy_set(call, publication, request->seq, request->policy)};
     *head->fence = evd_fence_new(call, operation);
     evd_head_write(call, head);
     evd_definition_event_write(call, head->record, EVD_EVENT_POLICY_REVISED, event);

@@ -14,6 +14,7 @@ static struct evd_outcome publish_refuse(struct evd_call *call) {
     const struct evd_publish_profile_request *request = call->request;
     const struct evd_publication *publication = call->state;
     struct evd_outcome outcome = evd_publication_refuse(call, publication, request->base_version);
+    if (outcome.code == EVD_OK) outcome = evd_policy_refuse_additions(call, publication, request->policy);
     if (outcome.code != EVD_OK || publication->head->profile->draft != NULL) return outcome;
     return evd_invalid(call, "", EVD_ERROR_DRAFT_UNCHANGED);
 }

@@ -61,7 +61,7 @@ evd_uuid evd_publication_commit(struct evd_call *call, const struct evd_publicat
                                          .preview_digest = publication->preview_digest,
                                          .impact = publication->usage == NULL ? NULL : publication->usage->impact,
                                          .mappings = {change.mappings.items, change.mappings.count},
-                                         .policy = evd_policy_set(call, head, change.seq, policy)};
+                                         .policy = evd_policy_set(call, publication, change.seq, policy)};
     *head->fence = evd_fence_new(call, operation);
     if (head->form != NULL) head->form->paused_until = operation->stalls_at;
     evd_head_write(call, head);

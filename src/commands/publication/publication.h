@@ -20,7 +20,8 @@ struct evd_publication {
     evd_uuid preview_digest;
     const struct evd_preview_usage *usage; /* NULL without a finished preview */
     bool preview_is_stale;
-    bool hides_votes; /* which the impact on the form's sessions would give away */
+    bool hides_votes;         /* which the impact on the form's sessions would give away */
+    struct evd_uuids excused; /* set by evd_policy_read */
 };
 
 /** For the form or profile of the call's path; its cost does not depend on the sessions. preview_digest: nil for none.
@@ -38,8 +39,16 @@ struct evd_outcome evd_publication_refuse(struct evd_call *call, const struct ev
 evd_uuid evd_publication_commit(struct evd_call *call, const struct evd_publication *publication,
                                 const struct evd_publication_policy *policy, struct evd_definition_change change);
 
+/** Read what setting a form's policy (may be NULL) needs: the members whom it cannot ask for additions. */
+void evd_policy_read(struct evd_call *call, struct evd_publication *publication,
+                     const struct evd_publication_policy *policy);
+
+/** Refuses additions (policy may be NULL) for a profile, for sessions that stop counting, and before the activation. */
+struct evd_outcome evd_policy_refuse_additions(struct evd_call *call, const struct evd_publication *publication,
+                                               const struct evd_publication_policy *policy);
+
 /** Put the policy for version `seq` on the head, replacing an earlier one. Returns it with its defaults filled in. */
-struct evd_version_policy *evd_policy_set(struct evd_call *call, struct evd_head *head, int64_t seq,
+struct evd_version_policy *evd_policy_set(struct evd_call *call, const struct evd_publication *publication, int64_t seq,
                                           const struct evd_publication_policy *policy);
 
 /** Has the head changed since the preview with this digest, or has work on it changed its state or version? */

@@ -354,6 +354,7 @@ types:
     description: A session's current state.
     members:
       exposureClass: "What the reviewer knew of others' answers at the newest version; null before the first."
+      needsAdditions: "It counts, and a publication asks for what was added to the form since. Complete it on the published version."
       draftEtag: The draft's etag; null when there is no draft.
       formVersion: The version of the form the newest version was made with; null before the first.
       state: Null before the first version.

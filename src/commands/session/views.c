@@ -4,6 +4,7 @@
  */
 #include "commands/session/views.h"
 
+#include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/sessions/exposure.h"
 #include "evidenced/domain/sessions/session.h"
 #include "evidenced/records/keys.h"
@@ -68,6 +69,7 @@ static struct evd_name class_of(const struct evd_form_session_version *version, 
 struct get_session {
     const struct evd_form_session *session;
     const struct evd_session_draft *draft;
+    const struct evd_form *form;
     const struct evd_form_session_version *version; /* NULL: nothing was saved yet */
     struct evd_answers answers;
     int64_t first_exposed;
@@ -81,6 +83,7 @@ static void get_read(struct evd_call *call) {
     state->session = read_session(call, &state->outcome);
     if (state->session == NULL) return;
     EVD_WANT(call, SESSION_DRAFT, state->session->base.id, &state->draft); /* differs for a linked session */
+    EVD_WANT(call, FORM, state->session->form, &state->form);
     EVD_WANT(call, PIN_MAP, state->session->current_version, &state->answers.map);
     EVD_WANT(call, FORM_SESSION_VERSION, state->session->current_version, &state->version);
     evd_reader_fetch(call);
@@ -111,6 +114,8 @@ static void get_derive(struct evd_call *call) {
                                     .form_version = session->pinned_form_version,
                                     .stamp = session->base.stamp,
                                     .draft_etag = state->draft == NULL ? 0 : state->draft->etag};
+    view.needs_additions =
+        state->form != NULL && evd_additions_are_owed(evd_session_lacked_additions(state->form, session));
     if (state->version != NULL)
         view.exposure_class = class_of(state->version, state->first_exposed, state->untracked_from);
     view.answers.items = evd_answers_show(call, &state->answers);

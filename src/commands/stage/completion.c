@@ -4,6 +4,7 @@
 #include "commands/support.h"
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/sessions/draft.h"
 #include "evidenced/domain/stages/arrival.h"
 #include "evidenced/domain/stages/position.h"
@@ -143,7 +144,7 @@ static void check_study(struct evd_call *call, struct evd_phase_step *step, cons
     const struct evd_form_summary *entry = evd_summary_find(summary, rules->settings->form);
     for (size_t i = 0; entry != NULL && i < entry->members.count; i++) {
         const struct evd_summary_member *member = &entry->members.items[i];
-        if (member->standing.value == EVD_STANDING_NEEDS_UPDATING)
+        if (member->standing.value == EVD_STANDING_NEEDS_UPDATING || evd_member_owes_additions(member))
             block(call, step, EVD_BLOCKER_NEEDS_UPDATING, study->base.id, member->reviewer);
         else if (member->state.value == EVD_SESSION_SAVED_INCOMPLETE)
             block(call, step, EVD_BLOCKER_INCOMPLETE, study->base.id, member->reviewer);

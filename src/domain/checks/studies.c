@@ -3,11 +3,13 @@
 #include "evidenced/domain/checks/registrations.h"
 #include "evidenced/domain/imported/origin.h"
 #include "evidenced/domain/people/authority.h"
+#include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/references/retraction_list.h"
 #include "evidenced/domain/references/study_fields.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/sessions/standing.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/records/list.h"
@@ -102,16 +104,28 @@ static bool has_uncounted_session(const struct evd_form_summary *entry) {
     return false;
 }
 
+static bool lacks_additions(const struct evd_study *study, const struct evd_form_summary *entry) {
+    return evd_summary_owes_additions(entry) || (evd_additions_left_to_reconciler(entry) > 0 &&
+                                                 evd_task_state_of(study, entry->form) != EVD_TASK_RECONCILED);
+}
+
 static void check_standings(const struct evd_study_checks *studies, const struct evd_study *study,
                             const struct evd_position_facts *facts) {
     const struct evd_membership *viewer = studies->checks->viewer;
     for (size_t i = 0; i < studies->forms.count; i++) {
         const evd_uuid form = studies->forms.items[i];
-        if (has_uncounted_session(evd_summary_find(evd_summary_of(study), form)) &&
-            evd_position_counts(evd_position_for_form(studies->workflow, form, facts, studies->checks->scratch)) &&
-            evd_form_work_is_visible(viewer, studies->workflow, study, form))
+        const struct evd_form_summary *entry = evd_summary_find(evd_summary_of(study), form);
+        const bool is_uncounted = has_uncounted_session(entry), lacks = lacks_additions(study, entry);
+        if (!(is_uncounted || lacks) ||
+            !evd_position_counts(evd_position_for_form(studies->workflow, form, facts, studies->checks->scratch)) ||
+            !evd_form_work_is_visible(viewer, studies->workflow, study, form))
+            continue;
+        if (is_uncounted)
             note(studies, (struct evd_checklist_case){
                               .kind = EVD_CHECKLIST_UNCOUNTED_SESSIONS, .form = form, .study = study->base.id});
+        if (lacks)
+            note(studies,
+                 (struct evd_checklist_case){.kind = EVD_CHECKLIST_ADDITIONS, .form = form, .study = study->base.id});
     }
 }
 

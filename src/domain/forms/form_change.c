@@ -103,12 +103,18 @@ static bool changes_unit(const struct evd_question *before, const struct evd_que
     return false;
 }
 
+static bool is_corrected(struct evd_texts corrected, struct evd_text id) {
+    for (size_t i = 0; i < corrected.count; i++)
+        if (evd_text_equal(corrected.items[i], id)) return true;
+    return false;
+}
+
 void evd_outcome_units_check(const struct evd_definition *previous, const struct evd_question *questions, size_t count,
-                             struct evd_errors *errors) {
+                             struct evd_texts corrected, struct evd_errors *errors) {
     for (size_t i = 0; previous != NULL && i < count; i++) {
         const struct evd_question *before = evd_definition_question(previous, questions[i].id);
         for (size_t at = 0; before != NULL && at < questions[i].options.count; at++)
-            if (changes_unit(before, &questions[i], at))
+            if (changes_unit(before, &questions[i], at) && !is_corrected(corrected, questions[i].options.items[at].id))
                 (void)evd_errors_note(errors, evd_text_print(errors->arena, "/questions/%zu/options/%zu", i, at),
                                       EVD_ERROR_OUTCOME_UNIT_CHANGED);
     }

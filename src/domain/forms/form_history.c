@@ -10,14 +10,36 @@ int64_t evd_form_history_seq(struct evd_form_history history, evd_stamp stamp) {
     return seq;
 }
 
+/* The policies of the versions up to `seq`, at the index of their number. */
+static const struct evd_version_policy *policies_at(struct evd_form_history history, evd_stamp stamp, int64_t seq,
+                                                    struct evd_arena *arena) {
+    struct evd_version_policy *by_seq = EVD_NEW_ARRAY(arena, struct evd_version_policy, (size_t)seq + 1);
+    for (size_t i = 0; i < history.count && history.events[i]->order <= stamp; i++)
+        by_seq[history.events[i]->policy->seq] = *history.events[i]->policy;
+    return by_seq;
+}
+
+struct evd_lacked_additions evd_form_history_lacked(struct evd_form_history history, evd_stamp stamp,
+                                                    int64_t pinned_seq, evd_uuid author, struct evd_arena *arena) {
+    int64_t seq = evd_form_history_seq(history, stamp);
+    if (pinned_seq >= seq) return (struct evd_lacked_additions){0};
+    return evd_additions_lacked(policies_at(history, stamp, seq, arena), (size_t)seq + 1, pinned_seq, author);
+}
+
 bool evd_form_history_counts(struct evd_form_history history, evd_stamp stamp, int64_t pinned_seq,
                              struct evd_arena *arena) {
     int64_t seq = evd_form_history_seq(history, stamp);
     if (pinned_seq >= seq) return true;
-    struct evd_version_policy *by_seq = EVD_NEW_ARRAY(arena, struct evd_version_policy, (size_t)seq + 1);
-    for (size_t i = 0; i < history.count && history.events[i]->order <= stamp; i++)
-        by_seq[history.events[i]->policy->seq] = *history.events[i]->policy;
+    const struct evd_version_policy *by_seq = policies_at(history, stamp, seq, arena);
     return evd_standing_qualifies(evd_standing_of(EVD_SESSION_COMPLETED, pinned_seq, seq, by_seq, (size_t)seq + 1));
+}
+
+bool evd_form_history_asks_additions(struct evd_form_history history, int64_t from_seq, int64_t to_seq) {
+    for (size_t i = 0; i < history.count; i++) {
+        const struct evd_version_policy *policy = history.events[i]->policy;
+        if (policy->seq > from_seq && policy->seq <= to_seq && policy->asks_additions) return true;
+    }
+    return false;
 }
 
 bool evd_form_history_has_mappings(struct evd_form_history history, int64_t from_seq, int64_t to_seq) {

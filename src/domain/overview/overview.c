@@ -237,6 +237,7 @@ static void count_extraction(const struct builder *builder, const struct evd_ove
     if (step->is_blinded) return;
     if (!is_completed(stage)) {
         add_work(builder, step, EVD_WAITING_UNFINISHED, own.unfinished, own.unfinished);
+        add_work(builder, step, EVD_WAITING_ADDITIONS, totals->additions, own.additions);
         add_work(builder, step, EVD_WAITING_FORMS, totals->open + totals->unsettled - own.unfinished, own.forms);
     }
     if (stage->rules->profile == NULL)

@@ -75,6 +75,8 @@ bool evd_gold_amend(struct evd_revision_list gold, const struct evd_comparison *
     const struct evd_annotation_revision **amended =
         EVD_NEW_ARRAY(arena, const struct evd_annotation_revision *, gold.count + now->count);
     size_t count = 0;
+    const bool was_asked =
+        evd_form_history_asks_additions(compared->history, then->form_version_seq, now->form_version_seq);
     find_instances(&amending, gold);
     evd_uuid_map_init(&amending.replaced, arena, then->count + now->count + 1);
     for (size_t i = 0; i < now->count; i++) {
@@ -83,7 +85,10 @@ bool evd_gold_amend(struct evd_revision_list gold, const struct evd_comparison *
         const struct evd_question *question = evd_definition_question(compared->definition, own->question);
         if (old != NULL && evd_values_agree(question, &(*old)->value, &own->value, arena)) continue;
         amended[count] = replace(&amending, own);
-        if (amended[count++] == NULL) return false;
+        if (amended[count] != NULL)
+            count++;
+        else if (old != NULL || !was_asked)
+            return false;
     }
     for (size_t i = 0; i < then->count; i++)
         if (evd_uuid_map_get(&later, context_of(then->revisions[i])) == NULL)

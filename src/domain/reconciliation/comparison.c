@@ -63,8 +63,19 @@ static struct evd_text removed_option(const struct evd_comparison *comparison, c
     return no_text;
 }
 
+static bool are_all_excused(const struct evd_comparison *comparison, struct evd_arena *arena) {
+    for (size_t i = 0; i < comparison->candidate_count; i++) {
+        const struct evd_candidate *each = &comparison->candidates[i];
+        if (!evd_form_history_lacked(comparison->history, UINT64_MAX, each->form_version_seq, each->author, arena)
+                 .is_excused)
+            return false;
+    }
+    return true;
+}
+
 const struct evd_definition *evd_comparison_definition(const struct evd_comparison *comparison,
                                                        struct evd_arena *arena) {
+    if (comparison->published != NULL && are_all_excused(comparison, arena)) return comparison->published;
     for (size_t i = 0; comparison->published != NULL && i < comparison->candidate_count; i++) {
         const struct evd_candidate *candidate = &comparison->candidates[i];
         for (size_t at = 0; at < candidate->count; at++) {

@@ -2,6 +2,7 @@
 #include "evidenced/domain/studies/study.h"
 
 #include "evidenced/domain/people/authority.h"
+#include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/sessions/standing.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/records/keys.h"
@@ -71,14 +72,16 @@ evd_uuid evd_task_fingerprint(const struct evd_study *study, evd_uuid form) {
         fingerprint = evd_made_id("taskInputs", fingerprint, member->reviewer, (uint64_t)seq);
         if (link != NULL) fingerprint = evd_made_id("taskInputs", fingerprint, link->study, 0);
     }
-    return fingerprint;
+    const int64_t added_in = evd_additions_left_to_reconciler(sessions);
+    return added_in == 0 ? fingerprint : evd_made_id("taskInputs", fingerprint, form, (uint64_t)added_in);
 }
 
 enum evd_task_state evd_task_state_of(const struct evd_study *study, evd_uuid form) {
     evd_uuid settled_for = evd_task_find(study, form)->settled_for;
     if (!evd_uuid_is_nil(settled_for) && evd_uuid_equal(settled_for, evd_task_fingerprint(study, form)))
         return EVD_TASK_RECONCILED;
-    return sessions_of(study, form)->ready ? EVD_TASK_OPEN : EVD_TASK_WAITING;
+    const struct evd_form_summary *sessions = sessions_of(study, form);
+    return sessions->ready && !evd_summary_owes_additions(sessions) ? EVD_TASK_OPEN : EVD_TASK_WAITING;
 }
 
 bool evd_task_blocks_completion(const struct evd_study *study, evd_uuid form) {
@@ -171,6 +174,8 @@ struct evd_outcome evd_task_refuse_editor(const struct evd_study *study, const s
     if (reviewer.code != EVD_OK) return reviewer;
     if (!sessions_of(study, form->base.id)->ready)
         return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("This study does not have enough completed sessions."));
+    if (evd_additions_are_under_way(sessions_of(study, form->base.id)))
+        return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("A reviewer has yet to answer what was added to the form."));
     if (evd_assignment_is_live(task->assignment, now_ms) && !evd_uuid_equal(task->assignment->assignee, person))
         return evd_refused(EVD_REASON_NOT_ASSIGNED, EVD_TEXT("This task is assigned to another reconciler."));
     return evd_outcome_of(evd_editor_claim_excludes(task->claim, person, now_ms) ? EVD_TASK_HELD : EVD_OK);

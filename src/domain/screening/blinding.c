@@ -3,6 +3,7 @@
 #include "evidenced/domain/people/authority.h"
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/sessions/standing.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
@@ -128,8 +129,9 @@ bool evd_answers_are_visible(const struct evd_membership *viewer, const struct e
     if (viewer == NULL) return false;
     const struct evd_form_summary *entry = evd_summary_find(evd_summary_of(study), form);
     const struct evd_summary_member *own = evd_task_reviewer(study, form, viewer->investigator);
+    bool owes = evd_member_owes_additions(own);
     bool awaits_viewer =
-        own->state.value == EVD_SESSION_SAVED_INCOMPLETE || evd_task_admits(study, form, viewer->investigator);
+        owes || own->state.value == EVD_SESSION_SAVED_INCOMPLETE || evd_task_admits(study, form, viewer->investigator);
     bool counts =
         own->state.value == EVD_SESSION_COMPLETED && evd_standing_qualifies((enum evd_standing)own->standing.value);
     return evd_step_is_visible(viewer,
@@ -137,7 +139,7 @@ bool evd_answers_are_visible(const struct evd_membership *viewer, const struct e
                                                         .scope = form,
                                                         .study = study,
                                                         .is_open = entry == NULL || !entry->ready || awaits_viewer,
-                                                        .is_handed_in = counts});
+                                                        .is_handed_in = counts && !owes});
 }
 
 bool evd_form_blinds(const struct evd_membership *viewer, const struct evd_study *study, evd_uuid form) {

@@ -3,6 +3,7 @@
 #include "evidenced/domain/people/authority.h"
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/sessions/standing.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/stages/waiting.h"
@@ -38,7 +39,8 @@ static void add_form(struct evd_progress_entry *entry, const struct evd_study *s
         if (member->state.value == EVD_SESSION_SAVED_INCOMPLETE)
             add_fact(entry, form->form, member->reviewer, EVD_COUNTED_STARTED);
         if (member->state.value == EVD_SESSION_COMPLETED)
-            add_fact(entry, form->form, member->reviewer, qualifies ? EVD_COUNTED_DONE : EVD_COUNTED_OUTDATED);
+            add_fact(entry, form->form, member->reviewer, qualifies ? EVD_COUNTED_DONE : EVD_COUNTED_OUTDATED)
+                ->owes_additions = evd_member_owes_additions(member);
     }
 }
 
@@ -109,8 +111,8 @@ static bool facts_equal(const struct evd_progress_fact *a, const struct evd_prog
     return a->state.value == b->state.value && evd_uuid_equal(a->scope, b->scope) &&
            evd_uuid_equal(a->reviewer, b->reviewer) && a->needs_vote == b->needs_vote &&
            a->is_adjudicator == b->is_adjudicator && a->is_reconciled == b->is_reconciled &&
-           a->is_queried == b->is_queried && evd_uuid_equal(a->assignee, b->assignee) &&
-           evd_uuid_equal(a->requested, b->requested);
+           a->is_queried == b->is_queried && a->owes_additions == b->owes_additions &&
+           evd_uuid_equal(a->assignee, b->assignee) && evd_uuid_equal(a->requested, b->requested);
 }
 
 bool evd_progress_entries_equal(const struct evd_progress_entry *a, const struct evd_progress_entry *b) {
@@ -368,7 +370,7 @@ struct evd_own_totals evd_totals_for(const struct evd_stage_totals *totals, cons
     }
     if (member->archived || is_external || rules->stage->status.value == EVD_STAGE_STATUS_COMPLETED)
         return (struct evd_own_totals){.screened = own.screened};
-    if (!evd_authority_has(member, EVD_CAN_EXTRACT)) own.votes = own.forms = own.unfinished = 0;
+    if (!evd_authority_has(member, EVD_CAN_EXTRACT)) own.votes = own.forms = own.unfinished = own.additions = 0;
     if (!evd_authority_has(member, EVD_CAN_SEE_OTHERS)) own.conflicts = own.comparisons = 0;
     return own;
 }

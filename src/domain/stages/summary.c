@@ -1,6 +1,7 @@
 #include "evidenced/domain/stages/summary.h"
 
 #include "evidenced/base/arena.h"
+#include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/sessions/standing.h"
 #include "evidenced/domain/stages/capacity.h"
 
@@ -10,12 +11,15 @@ static struct evd_summary_member member_of(const struct evd_form *form, const st
     enum evd_session_state state = (enum evd_session_state)session->state.value;
     enum evd_standing standing = evd_standing_of(state, session->pinned_form_version, form->published_seq,
                                                  form->policies.items, form->policies.count);
+    const struct evd_lacked_additions lacked = evd_session_lacked_additions(form, session);
     return (struct evd_summary_member){.reviewer = session->author,
                                        .state = session->state,
                                        .standing = evd_name_of(standing),
                                        .version_seq = session->version_seq,
                                        .repeats_seq = session->repeats_seq,
                                        .is_imported = session->is_imported,
+                                       .lacks_seq = lacked.seq,
+                                       .is_excused = lacked.is_excused,
                                        .route_stage = session->route_stage,
                                        .admitted_under = session->admitted_under};
 }

@@ -60,6 +60,7 @@ struct evd_waiting_study evd_waiting_study_of(const struct evd_stage_rules *rule
         if (!evd_uuid_equal(fact->scope, rules->settings->form) || evd_uuid_is_nil(fact->reviewer)) continue;
         study.sessions += !is_in(fact, EVD_COUNTED_UNTOUCHED);
         study.incomplete_sessions += is_in(fact, EVD_COUNTED_STARTED);
+        study.awaits_additions |= fact->owes_additions;
     }
     return study;
 }
@@ -87,13 +88,14 @@ static enum part form_part(const struct evd_waiting_study *study) {
     const struct evd_progress_fact *fact = study->form.fact;
     if (fact == NULL) return OUTSIDE;
     if (study->incomplete_sessions > 0 || !evd_uuid_is_nil(fact->requested)) return UNSETTLED;
+    if (study->awaits_additions && is_in(fact, EVD_COUNTED_DONE)) return NOT_DUE;
     return part_by_batch(&study->form, is_in(fact, EVD_COUNTED_DONE));
 }
 
 static enum part task_part(const struct evd_waiting_study *study) {
     const struct evd_progress_fact *fact = study->form.fact;
     if (fact == NULL) return OUTSIDE;
-    if (is_in(fact, EVD_COUNTED_DONE) && !fact->is_reconciled) return OPEN;
+    if (is_in(fact, EVD_COUNTED_DONE) && !fact->is_reconciled && !study->awaits_additions) return OPEN;
     if (fact->is_queried) return UNSETTLED;
     if (!study->form.is_opened) return OUTSIDE;
     return fact->is_reconciled ? DONE : NOT_DUE;
@@ -124,6 +126,7 @@ void evd_waiting_count(const struct evd_waiting_study *study, int64_t sign, stru
     count_step(totals->votes, screening, study->screening.is_frozen, sign);
     totals->votes->open += sign * (screening == UNSETTLED && takes_vote(study));
     count_step(totals->forms, form, study->form.is_frozen, sign);
+    totals->forms->additions += sign * (form != OUTSIDE && study->awaits_additions && !study->form.is_frozen);
     count_step(totals->tasks, task_part(study), study->form.is_frozen, sign);
     totals->retrieved += sign * study->entry->is_retrieved;
     totals->need_text += sign * (!study->entry->is_retrieved && (waits(screening) || waits(form)));
@@ -167,6 +170,7 @@ static void add_form(const struct evd_waiting_study *study, evd_uuid person, str
     bool has_slot = study->sessions < (form->capacity->cap == 0 ? form->capacity->target : form->capacity->cap);
     own->unfinished = is_requested || is_in(session, EVD_COUNTED_STARTED) ||
                       (is_below_target && is_in(session, EVD_COUNTED_OUTDATED));
+    own->additions = session != NULL && session->owes_additions && !own->unfinished;
     own->forms = is_below_target && has_slot && session == NULL && !is_requested && may_begin(study, person);
     own->comparisons = task_part(study) == OPEN &&
                        (evd_uuid_is_nil(fact->assignee) || evd_uuid_equal(fact->assignee, person)) &&
@@ -185,6 +189,7 @@ void evd_own_totals_add(struct evd_own_totals *sum, const struct evd_own_totals 
     sum->conflicts += sign * term->conflicts;
     sum->forms += sign * term->forms;
     sum->unfinished += sign * term->unfinished;
+    sum->additions += sign * term->additions;
     sum->comparisons += sign * term->comparisons;
     sum->screened += sign * term->screened;
 }

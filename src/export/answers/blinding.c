@@ -39,13 +39,16 @@ static struct evd_review_step step_at_cut(struct evd_call *call, const struct ev
     EVD_WANT(call, FORM_SESSION, evd_study_session_id(study, form, call->caller), &head);
     evd_reader_fetch(call);
     const struct evd_session_at own = head == NULL ? ((struct evd_session_at){0}) : evd_session_at(call, head, cut);
+    const bool owes =
+        own.is_completed && evd_additions_are_owed(evd_form_history_lacked(*page->history, cut, own.form_version_seq,
+                                                                           call->caller, evd_call_arena(call)));
     /* A request for an extra review hides nothing: the step was readable before, so that review is `unknown`. */
     return (struct evd_review_step){
         .kind = EVD_SLOT_FORM,
         .scope = form,
         .study = study,
-        .is_open = own.is_unfinished || !evd_step_was_ready_at(study, form, cut),
-        .is_handed_in = own.is_completed &&
+        .is_open = own.is_unfinished || owes || !evd_step_was_ready_at(study, form, cut),
+        .is_handed_in = own.is_completed && !owes &&
                         evd_form_history_counts(*page->history, cut, own.form_version_seq, evd_call_arena(call))};
 }
 

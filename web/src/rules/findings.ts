@@ -52,6 +52,8 @@ export function remedyOf({ id, kind, studies, studyCount, analysisId }: Finding,
       return study && stage
         ? { label: 'Open the comparison', path: ['reconcile', stage, `${study}?finding=${id}`] }
         : ofStudy;
+    case 'additions':
+      return stage ? { label: 'Add what is new', path: ['additions', stage] } : ofStudy;
     case 'goldQueried':
       return { label: 'Open the queries', path: ['queries'] };
     case 'changeRequests':

@@ -32,8 +32,9 @@ bool evd_option_mappings_cover(struct evd_option_mappings mappings, struct evd_t
 bool evd_option_mappings_apply(struct evd_option_mappings mappings, struct evd_text question,
                                struct evd_answer_value *value, struct evd_arena *arena);
 
-/** Notes each listed outcome whose unit differs from the published one. previous: NULL before the first version. */
+/** Notes each listed outcome whose unit differs from the published one, unless its id is among `corrected`. previous:
+ * NULL before the first version. */
 void evd_outcome_units_check(const struct evd_definition *previous, const struct evd_question *questions, size_t count,
-                             struct evd_errors *errors);
+                             struct evd_texts corrected, struct evd_errors *errors);
 
 #endif

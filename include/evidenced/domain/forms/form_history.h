@@ -3,6 +3,7 @@
 #define EVIDENCED_DOMAIN_FORM_HISTORY_H
 
 #include "evidenced/base/arena.h"
+#include "evidenced/domain/sessions/additions.h"
 #include "evidenced/records/dictionary.h"
 
 /* The form's definition events that set a policy, oldest first. Empty for a form with one version. */
@@ -17,6 +18,13 @@ int64_t evd_form_history_seq(struct evd_form_history history, evd_stamp stamp);
 /** Did a completed session on form version `pinned_seq` qualify at the stamp? */
 bool evd_form_history_counts(struct evd_form_history history, evd_stamp stamp, int64_t pinned_seq,
                              struct evd_arena *arena);
+
+/** What `author`'s completed session on form version `pinned_seq` lacked at the stamp, if it qualified. */
+struct evd_lacked_additions evd_form_history_lacked(struct evd_form_history history, evd_stamp stamp,
+                                                    int64_t pinned_seq, evd_uuid author, struct evd_arena *arena);
+
+/** Has a version after `from_seq` up to `to_seq` ever asked for additions? */
+bool evd_form_history_asks_additions(struct evd_form_history history, int64_t from_seq, int64_t to_seq);
 
 /** Does a version after `from_seq` up to `to_seq` map any option? */
 bool evd_form_history_has_mappings(struct evd_form_history history, int64_t from_seq, int64_t to_seq);

@@ -16,7 +16,8 @@ struct evd_revision_list {
  * compared   the comparison that the gold was made from, after evd_compare
  *
  * False if the author was no candidate, or answered in an instance that the gold left out: the reconciler may have
- * entered that instance anew, so the effect of the change is unknown.
+ * entered that instance anew, so the effect of the change is unknown. A new answer there is left out instead if the
+ * author was asked for additions meanwhile.
  */
 bool evd_gold_amend(struct evd_revision_list gold, const struct evd_comparison *compared,
                     const struct evd_candidate *now, struct evd_arena *arena, struct evd_revision_list *ret_amended)

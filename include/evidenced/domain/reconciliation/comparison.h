@@ -74,7 +74,8 @@ struct evd_comparison {
 struct evd_answer evd_candidate_answer(const struct evd_comparison *comparison, const struct evd_candidate *candidate,
                                        size_t at, struct evd_arena *arena);
 
-/** The pinned definition, or the published one if a candidate chose an option that was since mapped or removed. */
+/** The pinned definition. It is the published one if a candidate chose an option that was since mapped or removed, or
+ * if all candidates are excused from its additions. */
 const struct evd_definition *evd_comparison_definition(const struct evd_comparison *comparison,
                                                        struct evd_arena *arena);
 

@@ -21,6 +21,7 @@ struct evd_waiting_study {
     const struct evd_progress_entry *entry;
     struct evd_slot_standing screening, form;
     int64_t sessions, incomplete_sessions;
+    bool awaits_additions;
 };
 
 /** The entry's fact about a reviewer, or NULL. With a nil reviewer, that about the study, which always has one. */

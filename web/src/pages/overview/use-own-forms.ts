@@ -18,7 +18,13 @@ export function useOwnForms() {
         study: work.studyId,
         stage: work.stageId ?? undefined,
         title: titleOf(work),
-        status: work.needsUpdating ? 'Needs updating' : work.hasDraft ? 'Draft' : 'Saved',
+        status: work.needsUpdating
+          ? 'Needs updating'
+          : work.needsAdditions
+            ? 'New questions'
+            : work.hasDraft
+              ? 'Draft'
+              : 'Saved',
       })),
       ...requested.map((request) => ({
         study: request.studyId,

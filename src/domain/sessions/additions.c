@@ -1,0 +1,61 @@
+#include "evidenced/domain/sessions/additions.h"
+
+#include "evidenced/domain/sessions/standing.h"
+#include "evidenced/records/list.h"
+
+struct evd_lacked_additions evd_additions_lacked(const struct evd_version_policy *policies, size_t count,
+                                                 int64_t pinned_seq, evd_uuid author) {
+    const struct evd_version_policy *asking = NULL;
+    for (size_t i = 0; i < count; i++) {
+        if (policies[i].seq <= pinned_seq) continue;
+        if (policies[i].overrides_earlier) asking = NULL;
+        if (policies[i].asks_additions) asking = &policies[i];
+    }
+    if (asking == NULL) return (struct evd_lacked_additions){0};
+    return (struct evd_lacked_additions){.seq = asking->seq, .is_excused = evd_uuids_contain(asking->excused, author)};
+}
+
+struct evd_lacked_additions evd_session_lacked_additions(const struct evd_form *form,
+                                                         const struct evd_form_session *session) {
+    const enum evd_standing standing =
+        evd_standing_of((enum evd_session_state)session->state.value, session->pinned_form_version, form->published_seq,
+                        form->policies.items, form->policies.count);
+    if (standing != EVD_STANDING_PINNED_OLDER_COUNTED) return (struct evd_lacked_additions){0};
+    return evd_additions_lacked(form->policies.items, form->policies.count, session->pinned_form_version,
+                                session->author);
+}
+
+bool evd_additions_are_owed(struct evd_lacked_additions lacked) {
+    return lacked.seq > 0 && !lacked.is_excused;
+}
+
+bool evd_member_owes_additions(const struct evd_summary_member *member) {
+    return evd_additions_are_owed(
+        (struct evd_lacked_additions){.seq = member->lacks_seq, .is_excused = member->is_excused});
+}
+
+bool evd_summary_owes_additions(const struct evd_form_summary *entry) {
+    for (size_t i = 0; entry != NULL && i < entry->members.count; i++)
+        if (evd_member_owes_additions(&entry->members.items[i])) return true;
+    return false;
+}
+
+static bool has_updated_session(const struct evd_form_summary *entry) {
+    for (size_t i = 0; i < entry->members.count; i++) {
+        const struct evd_summary_member *member = &entry->members.items[i];
+        if (member->lacks_seq == 0 && evd_standing_qualifies((enum evd_standing)member->standing.value)) return true;
+    }
+    return false;
+}
+
+bool evd_additions_are_under_way(const struct evd_form_summary *entry) {
+    return evd_summary_owes_additions(entry) && has_updated_session(entry);
+}
+
+int64_t evd_additions_left_to_reconciler(const struct evd_form_summary *entry) {
+    if (entry == NULL || evd_summary_owes_additions(entry) || has_updated_session(entry)) return 0;
+    int64_t seq = 0;
+    for (size_t i = 0; i < entry->members.count; i++)
+        if (entry->members.items[i].lacks_seq > seq) seq = entry->members.items[i].lacks_seq;
+    return seq;
+}

@@ -1,0 +1,213 @@
+// A publication that asks the reviewers of finished studies for what it adds.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import type { Caller, Schemas } from './support/caller.js';
+import { Daemon } from './support/daemon.js';
+import { approve, choose, reconcile, taskPath } from './support/gold.js';
+import { analyseAll } from './support/grade.js';
+import { operate } from './support/merging.js';
+import { QUESTIONS } from './support/outcome-form.js';
+import { means } from './support/pooling.js';
+import { edit, posted, read, republish, settled } from './support/publishing.js';
+import { complete, flatten, type Tree } from './support/results.js';
+import { Review } from './support/review.js';
+import { estimatesOf, importFile, revManFile } from './support/revman.js';
+import { body } from './support/screening.js';
+import { verified } from './support/upgrade.js';
+
+let daemon: Daemon;
+before(async () => (daemon = await Daemon.start()));
+after(() => daemon.done());
+
+const FUNDER: Schemas['QuestionInput'] = { id: 'funder', label: 'Funder', kind: 'text', required: true };
+const ASK = { completed: 'keepCounted', askAdditions: true };
+
+/** One study that Ada and Ben extracted alike, with final answers and a plot. */
+async function finished({ strict = false } = {}) {
+  const review = await Review.create(daemon);
+  if (strict) await body(review.admin.post(`${review.path}/blinding`, { blinding: 'strict' }));
+  const [ada, ben] = [await review.member('reviewer'), await review.member('reviewer', 'reconciler')];
+  await review.addForm({ target: 2 }, QUESTIONS);
+  await review.addStudies([{ title: 'A trial' }]);
+  for (const person of [ada, ben])
+    await complete(review, person, review.studies[0]!, means({ Drug: 30, Placebo: 40 }, { listed: 'pain' })());
+  await approve(review);
+  await analyseAll(review);
+  const [{ id }] = (await read(review, '/analyses')).items;
+  const estimate = async () => Number((await read(review, `/analyses/${id}/result`)).rows[0]?.estimate);
+  assert.equal(await estimate(), -10);
+  return { review, ada, ben, estimate };
+}
+
+const ask = (review: Review) => republish(review, [...QUESTIONS, FUNDER], { policy: ASK });
+
+async function answer(review: Review, person: Caller, tree: Tree, study?: string) {
+  const { versionId: baseVersion } = await body(person.get(review.session(study)));
+  const request = review.body({}, { answers: flatten(tree), formVersion: 2, baseVersion });
+  await body(person.post(`${review.session(study)}/complete`, request));
+}
+
+const owed = async (review: Review, person: Caller): Promise<boolean[]> =>
+  (await body(person.get(`${review.path}/work`))).items.map((item: Schemas['WorkView']) => item.needsAdditions);
+
+async function waiting(review: Review, person: Caller): Promise<string[]> {
+  const { steps }: Schemas['Overview'] = await body(person.get(`${review.path}/overview?complete=true`));
+  return steps
+    .filter(({ kind }) => kind === 'extraction' || kind === 'comparison')
+    .flatMap((step) => step.waiting.map(({ kind, forYou, forOthers }) => `${kind} ${forYou} ${forOthers}`));
+}
+
+const findings = async (review: Review): Promise<string[]> =>
+  (await read(review, '/checks')).findings.map(({ kind }: Schemas['ReviewFinding']) => kind);
+
+const stateOfTask = async (review: Review, study?: string) =>
+  (await body(review.admin.get(`${taskPath(review, study)}/task`))).task.state;
+
+const leave = (review: Review, person: Caller) =>
+  body(review.admin.post(`${review.path}/members`, { investigatorId: person.id, roles: [] }));
+
+test('each reviewer gets one task, the study is compared after the last, and its plot stays throughout', async () => {
+  const { review, ada, ben, estimate } = await finished();
+  const earlier = await findings(review);
+  await ask(review);
+  assert.deepEqual([await owed(review, ada), await owed(review, ben)], [[true], [true]]);
+  assert.equal((await body(ada.get(review.session()))).needsAdditions, true);
+  assert.deepEqual(await waiting(review, ada), ['additions 1 0']);
+  assert.ok((await findings(review)).includes('additions'));
+  assert.equal(await estimate(), -10);
+
+  await answer(review, ada, { funder: 'A charity' });
+  assert.deepEqual(await waiting(review, ada), ['additions 0 1']);
+  assert.equal(await stateOfTask(review), 'waiting');
+  assert.equal((await review.admin.post(`${taskPath(review)}/task/start`, {})).json.outcome, 'Refused');
+  assert.equal((await approve(review)).approved, 0);
+  assert.equal(await estimate(), -10);
+
+  await answer(review, ben, { funder: 'Industry' });
+  const { rows }: Schemas['ComparisonView'] = await body(review.admin.get(`${taskPath(review)}/task`));
+  assert.deepEqual(
+    rows.filter(({ agreed }) => !agreed).map(({ question }) => question),
+    ['funder'],
+  );
+  assert.equal(await estimate(), -10);
+
+  await reconcile(review.admin, taskPath(review), choose({ funder: 'Industry' }));
+  assert.deepEqual(await waiting(review, review.admin), []);
+  assert.deepEqual(await findings(review), earlier);
+  assert.equal(await estimate(), -10);
+  await verified(review);
+});
+
+test('without askAdditions, keepCounted asks nobody', async () => {
+  const { review, ada } = await finished();
+  await republish(review, [...QUESTIONS, FUNDER], { policy: { completed: 'keepCounted' } });
+  assert.deepEqual(await owed(review, ada), []);
+  assert.equal(await stateOfTask(review), 'reconciled');
+});
+
+test('sessions that stop counting cannot be asked for additions', async () => {
+  const { review } = await finished();
+  const baseVersion = await edit(review, [...QUESTIONS, FUNDER]);
+  const policy = { ...ASK, completed: 'needsUpdating' };
+  const { json } = await review.admin.post(`${review.path}/forms/${review.form}/publications`, { baseVersion, policy });
+  assert.equal(json.errors[0].code, 'additionsNotAskable');
+});
+
+test('strict blinding hides a colleague’s additions until one’s own are handed in', async () => {
+  const { review, ada, ben } = await finished({ strict: true });
+  const exports = `${review.path}/forms/${review.form}/exports`;
+  const paths = [`${taskPath(review)}/task`, `${taskPath(review)}/gold`, `${exports}/answers.csv`];
+  const shown = async () => {
+    const replies = await Promise.all(paths.map((path) => ben.get(path)));
+    return replies.map(({ text }) => text.includes('A charity'));
+  };
+  await ask(review);
+  await answer(review, ada, { funder: 'A charity' });
+  assert.deepEqual(await shown(), [false, false, false]);
+  await answer(review, ben, { funder: 'Industry' });
+  assert.deepEqual(await shown(), [true, false, true]);
+});
+
+test('owed additions block the completion of the stage', async () => {
+  const { review, ada, ben } = await finished();
+  const completion = async () => {
+    await review.admin.finish(`${review.path}/stages/${review.stage}/complete`, { body: {} });
+    return (await read(review, `/stages/${review.stage}`)).status;
+  };
+  await ask(review);
+  assert.notEqual(await completion(), 'Completed');
+  for (const person of [ada, ben]) await answer(review, person, { funder: 'None' });
+  assert.equal((await approve(review)).approved, 1);
+  await operate(review, `stages/${review.stage}/complete`);
+  assert.equal((await read(review, `/stages/${review.stage}`)).status, 'Completed');
+});
+
+test('a removed study asks for nothing, until it is restored', async () => {
+  const { review, ada } = await finished();
+  const study = `${review.path}/studies/${review.studies[0]}`;
+  await ask(review);
+  await body(review.admin.post(`${study}/remove`, { reason: 'A mistake' }));
+  assert.deepEqual([await owed(review, ada), await waiting(review, ada)], [[], []]);
+  await body(review.admin.post(`${study}/restore`, { reason: 'No mistake' }));
+  assert.deepEqual([await owed(review, ada), await waiting(review, ada)], [[true], ['additions 1 0']]);
+  await verified(review);
+});
+
+test('if the reviewers have left, a reconciler answers the additions', async () => {
+  const { review, ada, ben, estimate } = await finished();
+  await leave(review, ada);
+  await leave(review, ben);
+  await ask(review);
+  assert.equal(await stateOfTask(review), 'open');
+  assert.equal((await approve(review)).approved, 0);
+  assert.equal(await estimate(), -10);
+  const gold = await reconcile(review.admin, taskPath(review), choose({ funder: 'Industry' }));
+  assert.deepEqual([gold.formVersion, gold.state], [2, 'current']);
+  assert.equal(await stateOfTask(review), 'reconciled');
+  assert.ok(!(await findings(review)).includes('additions'));
+  await verified(review);
+});
+
+test('setting the policy again excuses a reviewer who left after the publication', async () => {
+  const { review, ada, ben } = await finished();
+  await ask(review);
+  await answer(review, ada, { funder: 'A charity' });
+  await leave(review, ben);
+  const { policyGeneration: baseGeneration } = await read(review, `/forms/${review.form}`);
+  const request = { publishedVersion: 2, baseGeneration, policy: ASK };
+  await posted(review.admin, `${review.path}/forms/${review.form}/policy`, request);
+  await settled(review);
+  assert.equal(await stateOfTask(review), 'open');
+  await verified(review);
+});
+
+test('an imported study is asked for additions, and keeps its numbers', async () => {
+  const file = revManFile([{ drug: 'Aspirin', rows: { Aas: [10, 20] } }]);
+  const { review, get, results } = await importFile(daemon, file);
+  const { publishedVersionId } = await get(`/forms/${review.form}`);
+  const { questions } = await get(`/forms/${review.form}/versions/${publishedVersionId}`);
+  await republish(review, [...questions, FUNDER], { policy: ASK });
+  const [{ studyId, needsAdditions }] = (await get('/work')).items;
+  assert.equal(needsAdditions, true);
+  await answer(review, review.admin, { funder: 'A charity' }, studyId);
+  assert.deepEqual(estimatesOf(await results()), [0.5]);
+  assert.equal((await approve(review)).approved, 1);
+  assert.deepEqual(await waiting(review, review.admin), []);
+  assert.deepEqual(estimatesOf(await results()), [0.5]);
+  await verified(review);
+});
+
+test('a unit changes only if the request says that its label was wrong', async () => {
+  const { review } = await finished();
+  const outcomes = [{ id: 'pain', label: 'Pain', outcome: { type: 'meanSd', unit: 'NRS', direction: 'lower' } }];
+  const publish = async (correctedUnits: string[]) =>
+    review.admin.post(`${review.path}/forms/${review.form}/publications`, {
+      baseVersion: (await read(review, `/forms/${review.form}`)).version,
+      outcomeList: { questionId: 'listed', outcomes },
+      correctedUnits,
+    });
+  assert.equal((await publish(['death'])).json.errors[0].code, 'outcomeUnitChanged');
+  assert.equal((await publish(['pain'])).status, 200);
+  await settled(review);
+  assert.match((await review.admin.get(`${review.path}/forms/${review.form}/exports/effects.csv`)).text, /,NRS,/);
+});
