@@ -2690,7 +2690,7 @@ paths:
       description: |-
         Stores what the preview shows: studies, exclusions, final answers and analyses. The caller becomes administrator and reviewer.
         Nobody sees the project until it is complete. After a failure, the same request with the same key goes on where it stopped.
-        `Malformed` while the preview is not `ready`.
+        `Malformed` while the preview is not `ready`. A doubt without an answer does not stop it, but leaves its analyses `unconfirmed`.
 
         The body has at most 32 MiB.
       parameters:
@@ -2813,6 +2813,97 @@ paths:
         - StoreFull
         - StoreCorrupt
         - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/import-report:
+    get:
+      operationId: getImportReport
+      tags:
+        - Projects
+      summary: Get the report on the import that made the project
+      description: |-
+        How the file was read, what was not taken, the totals at that time, and the doubts. Later work changes only the doubts.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OriginReportView"
+              example:
+                origin:
+                  kind: sheet
+                  fileName: walking.csv
+                  importedAt: 2026-03-01T09:30:00.000Z
+                  included: 1
+                  excluded: 0
+                  awaiting: 0
+                  ongoing: 0
+                details:
+                  counts:
+                    included: 1
+                    excluded: 0
+                    awaiting: 0
+                    ongoing: 0
+                    references: 0
+                    outcomes: 1
+                    results: 2
+                    judgements: 0
+                    analyses: 0
+                  readings:
+                    - id: direction:Pain
+                      text: Is lower or higher better for Pain?
+                      answer: Lower is better
+                      source: given
+                  readingCount: 1
+                  analyses: []
+                  totalsCompared: 0
+                  totalsDiffering: 0
+                  notTaken: []
+                  notTakenCount: 0
+                doubts: []
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/ListProjectsConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetImportReport
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
         - OutOfMemory
   /v1/projects/{project}/members/{investigator}/withdraw-work:
     post:
@@ -24723,6 +24814,83 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+  /v1/projects/{project}/import-doubts/confirm:
+    post:
+      operationId: confirmImportDoubts
+      tags:
+        - Analyses
+      summary: Confirm readings that the import of the project assumed
+      description: |-
+        Records that the caller has checked them, and has corrected the data or the analyses where one was wrong. It changes no number.
+        An analysis is `unconfirmed` while one of its `doubts` is open. `GetImportReport` lists them all. `NotFound` for an unknown id.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ConfirmImportDoubtsRequest"
+            example:
+              ids:
+                - doubt1
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/SetEnrolmentConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ConfirmImportDoubts
+      x-capability: export
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
   /v1/projects/{project}/grade-tables:
     get:
       operationId: listGradeTables
@@ -35038,7 +35206,16 @@ components:
           description: What the rows count, such as "death".
         unconfirmed:
           type: boolean
+          description: It has `lacksDirection` or `doubts`. No plot or sentence calls its result a benefit or a harm.
+        lacksDirection:
+          type: boolean
           description: Nobody has said which side is better. A hazard ratio needs an `event` for that.
+        doubts:
+          type: array
+          maxItems: 200
+          items:
+            $ref: "#/components/schemas/ImportDoubt"
+          description: The open doubts of the project's import that concern its outcomes.
     AnalysisRow:
       type: object
       description: A row of the forest plot.
@@ -37961,6 +38138,21 @@ components:
           maxLength: 2000
           x-max-bytes: 2000
           description: For the ledger.
+      additionalProperties: false
+    ConfirmImportDoubtsRequest:
+      type: object
+      description: Doubts to confirm.
+      required:
+        - ids
+      properties:
+        ids:
+          type: array
+          maxItems: 200
+          items:
+            type: string
+            maxLength: 100
+            x-max-bytes: 100
+          description: Their ids. One that is confirmed already keeps its first confirmation.
       additionalProperties: false
     ConfirmRatingRequest:
       type: object
@@ -41556,6 +41748,41 @@ components:
           format: int64
           minimum: 0
           description: Analyses.
+    FileDifference:
+      type: object
+      description: A column in which the rows of one outcome differ.
+      required:
+        - outcome
+        - heading
+        - values
+        - otherRowCount
+      properties:
+        outcome:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The outcome's name.
+        heading:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The column's heading.
+        values:
+          type: array
+          maxItems: 8
+          items:
+            $ref: "#/components/schemas/FileValue"
+          description: Up to 8 of its values in these rows.
+        otherRowCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: How many rows have further values.
+        questionId:
+          type: string
+          maxLength: 1048576
+          x-max-bytes: 1048576
+          description: The question that says what the column is.
     FileEstimate:
       type: object
       description: An estimate with its 95 % confidence interval.
@@ -41702,6 +41929,28 @@ components:
           maxLength: 1048576
           x-max-bytes: 1048576
           description: What to show.
+    FilePlot:
+      type: object
+      description: An analysis as the project will show it.
+      required:
+        - outcome
+        - sentence
+      properties:
+        outcome:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The name of its outcome, as `differences` and `questions` have it.
+        sentence:
+          type: string
+          maxLength: 1048576
+          x-max-bytes: 1048576
+          description: What it pools, and its total.
+        forestSvg:
+          type: string
+          maxLength: 67108864
+          x-max-bytes: 67108864
+          description: Its forest plot. A preview draws up to 30 plots with 1,000 rows in all, and leaves out the others.
     FileQuestion:
       type: object
       description: A question about a file.
@@ -41721,7 +41970,8 @@ components:
           type: string
           maxLength: 40
           x-max-bytes: 40
-          description: "`control`, `direction`, `spread` (SD or SE), `column` or `other`."
+          description: "`control`, `direction`, `spread` (SD or SE), `column`, `value` (what a value in a column means), `arm`
+            (its intervention) or `other`."
         text:
           type: string
           maxLength: 1048576
@@ -41740,7 +41990,49 @@ components:
           description: The answer in force, given or read from the file.
         open:
           type: boolean
-          description: It must be answered before the import.
+          description: Nobody has answered it, and the file does not settle it. Unless it is a doubt, it must be answered before
+            the import.
+        doubt:
+          type: boolean
+          description: It is open, but the file can be imported. It is then read by `answer`, and the analyses that it concerns
+            are `unconfirmed`.
+        proposal:
+          type: string
+          maxLength: 1048576
+          x-max-bytes: 1048576
+          description: The likeliest answer to a doubt. Absent if a person has to choose.
+        outcome:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The only outcome that a doubt concerns. Absent if it may concern any.
+    FileReading:
+      type: object
+      description: A question about an imported file, and the answer by which the file was read.
+      required:
+        - id
+        - text
+        - answer
+        - source
+      properties:
+        id:
+          type: string
+          maxLength: 600
+          x-max-bytes: 600
+          description: The question's id.
+        text:
+          type: string
+          maxLength: 600
+          x-max-bytes: 600
+          description: The question.
+        answer:
+          type: string
+          maxLength: 600
+          x-max-bytes: 600
+          description: The answer in words.
+        source:
+          $ref: "#/components/schemas/ReadingSource"
+          description: Where the answer came from.
     FileReceipt:
       type: object
       description: The attached file.
@@ -41872,6 +42164,22 @@ components:
           type: boolean
           description: The file states a total that is not computed here, or a number is off by more than 0.1 % of the interval's
             width.
+    FileValue:
+      type: object
+      description: A value in a column.
+      required:
+        - rowCount
+      properties:
+        text:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The value. Absent for empty cells.
+        rowCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: How many rows have it.
     FileView:
       type: object
       description: A report or supplement.
@@ -44078,6 +44386,111 @@ components:
           maxLength: 40
           x-max-bytes: 40
           description: The study field it became, or `label`; null when it was not read.
+    ImportDetails:
+      type: object
+      description: How a file was read when it became a project.
+      required:
+        - counts
+        - readings
+        - readingCount
+        - analyses
+        - totalsCompared
+        - totalsDiffering
+        - notTaken
+        - notTakenCount
+      properties:
+        counts:
+          $ref: "#/components/schemas/FileCounts"
+          description: How much was read.
+        readings:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/FileReading"
+          description: "The first 500 answers: those given or assumed, then those read from the file."
+        readingCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: How many there are in all.
+        analyses:
+          type: array
+          maxItems: 200
+          items:
+            $ref: "#/components/schemas/FileAnalysis"
+          description: The analyses that the import made, each with its total at that time and up to 20 subtotals that differed
+            from the file's.
+        totalsCompared:
+          type: integer
+          format: int64
+          minimum: 0
+          description: How many totals and subtotals the file states.
+        totalsDiffering:
+          type: integer
+          format: int64
+          minimum: 0
+          description: How many of those differed from the computed ones.
+        notTaken:
+          type: array
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/FileOmission"
+          description: The first 1000 things in the file that the project did not get.
+        notTakenCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: How many there are in all.
+    ImportDoubt:
+      type: object
+      description: A reading of an imported file that the import assumed, because nobody answered its question.
+      required:
+        - id
+        - text
+        - formId
+        - raisedAt
+      properties:
+        id:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: Its id within the project.
+        text:
+          type: string
+          maxLength: 600
+          x-max-bytes: 600
+          description: The question.
+        assumed:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The answer that was assumed, in words.
+        proposed:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The answer that the file suggests, if that is another.
+        formId:
+          type: string
+          format: uuid
+          description: The form that holds the imported results.
+        outcome:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The present name of the outcome that it concerns. Absent if it concerns all of the form's.
+        raisedAt:
+          type: string
+          format: date-time
+          description: When the file was imported.
+        confirmedBy:
+          type: string
+          format: uuid
+          description: Who confirmed it.
+        confirmedAt:
+          type: string
+          format: date-time
+          description: When. Absent while it is open.
     ImportReport:
       type: object
       description: How a file was read.
@@ -47492,6 +47905,24 @@ components:
         - sheet
         - revman5
         - revmanPackage
+    OriginReportView:
+      type: object
+      description: The report on the import that made a project.
+      required:
+        - doubts
+      properties:
+        origin:
+          $ref: "#/components/schemas/ProjectOrigin"
+          description: The file. Absent if the project was not made from one.
+        details:
+          $ref: "#/components/schemas/ImportDetails"
+          description: Absent also if it was imported by release 0.6.0 or before the upgrade from it was activated.
+        doubts:
+          type: array
+          maxItems: 200
+          items:
+            $ref: "#/components/schemas/ImportDoubt"
+          description: What the import assumed, whether confirmed since or not.
     OriginStatus:
       type: string
       description: How the imported file listed a study. `awaiting` means awaiting classification.
@@ -49157,7 +49588,7 @@ components:
           description: The project's id.
         report:
           $ref: "#/components/schemas/ProjectImportReport"
-          description: As in the preview, without questions and tables.
+          description: As in the preview, without questions, tables, plots and differences.
         versionId:
           type: string
           format: uuid
@@ -49200,7 +49631,7 @@ components:
           description: The review's DOI.
         ready:
           type: boolean
-          description: "It can be imported: no question is open, and there is no obstacle."
+          description: "It can be imported: no question other than a doubt is open, and there is no obstacle."
         obstacle:
           type: string
           maxLength: 2000
@@ -49254,6 +49685,24 @@ components:
           format: int64
           minimum: 0
           description: How many there are in all.
+        plots:
+          type: array
+          maxItems: 200
+          items:
+            $ref: "#/components/schemas/FilePlot"
+          description: One for each of `analyses`, in that order.
+        differences:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/FileDifference"
+          description: For each outcome of a sheet, the columns in which its rows differ. Those most likely to change a meaning
+            come first.
+        doubtCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: How many doubts have no answer.
     ProjectOrigin:
       type: object
       description: The file that a project was imported from.
@@ -50729,6 +51178,14 @@ components:
         outdated:
           type: boolean
           description: The later rating is of another result and awaits confirmation.
+    ReadingSource:
+      type: string
+      description: "`given`: a person answered. `assumed`: a doubt that nobody answered before the import. `read`: the file
+        says so."
+      enum:
+        - given
+        - assumed
+        - read
     ReasonRequest:
       type: object
       description: Why it is done.

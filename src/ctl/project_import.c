@@ -1,5 +1,6 @@
-/* Making a project from a sheet of results or a RevMan file. */
+/* Making a project from a sheet of results or a RevMan file, and reading the report on that later. */
 #include "body.h"
+#include "definition.h"
 #include "file.h"
 
 #include "evidenced/base/buffer.h"
@@ -108,10 +109,59 @@ static void show_totals(struct evd_ctl *ctl, const json_t *analyses) {
     json_decref(rows);
 }
 
+static bool is_set(const json_t *object, const char *name) {
+    return json_is_true(json_object_get(object, name));
+}
+
+/* "HADS (2), BDI (1)" */
+static json_t *values_text(struct evd_ctl *ctl, const json_t *difference) {
+    const json_t *values = json_object_get(difference, "values");
+    struct evd_buffer out;
+    evd_buffer_init(&out, &ctl->arena, 256);
+    for (size_t i = 0; i < json_array_size(values); i++) {
+        const char *text = evd_ctl_member(json_array_get(values, i), "text");
+        evd_buffer_print(&out, "%s%s (%lld)", i > 0 ? ", " : "", text[0] == '\0' ? "empty" : text,
+                         number(json_array_get(values, i), "rowCount"));
+    }
+    if (number(difference, "otherRowCount") > 0)
+        evd_buffer_print(&out, ", others (%lld)", number(difference, "otherRowCount"));
+    const struct evd_text text = evd_buffer_text(&out);
+    return json_stringn(text.bytes, text.size_bytes);
+}
+
+static void show_differences(struct evd_ctl *ctl, const json_t *differences) {
+    static const struct evd_ctl_column columns[] = {{"OUTCOME", "outcome"},
+                                                    {"ITS ROWS DIFFER IN", "heading"},
+                                                    {"TO CHANGE, ANSWER", "questionId"},
+                                                    {"VALUES (ROWS)", "valuesText"}};
+    for (size_t i = 0; i < json_array_size(differences); i++) {
+        json_t *difference = json_array_get(differences, i);
+        (void)json_object_set_new(difference, "valuesText", values_text(ctl, difference));
+    }
+    show_table(ctl, differences, columns, sizeof columns / sizeof *columns);
+}
+
+static void show_sentences(struct evd_ctl *ctl, const json_t *plots, const json_t *analyses) {
+    if (json_array_size(plots) > 0) evd_ctl_print_line("");
+    for (size_t i = 0; i < json_array_size(plots); i++)
+        print(evd_text_print(&ctl->arena, "%s: %s", evd_ctl_member(json_array_get(analyses, i), "name"),
+                             evd_ctl_member(json_array_get(plots, i), "sentence")));
+}
+
+static void show_arms(struct evd_ctl *ctl, const json_t *questions) {
+    static const struct evd_ctl_column columns[] = {{"TO GROUP ARMS, ANSWER", "id"}, {"NOW", "answer"}};
+    json_t *rows = json_array();
+    for (size_t i = 0; i < json_array_size(questions); i++)
+        if (strcmp(evd_ctl_member(json_array_get(questions, i), "topic"), "arm") == 0)
+            (void)json_array_append(rows, json_array_get(questions, i));
+    show_table(ctl, rows, columns, sizeof columns / sizeof *columns);
+    json_decref(rows);
+}
+
+/* Of a preview, or of the details that a project keeps. */
 static void show_report(struct evd_ctl *ctl, const json_t *report) {
     static const struct evd_ctl_column columns[] = {{"NOT TAKEN", "where"}, {"WHY", "reason"}};
     const json_t *counts = json_object_get(report, "counts"), *omissions = json_object_get(report, "notTaken");
-    print(evd_text_from(evd_ctl_member(report, "name")));
     print(evd_text_print(
         &ctl->arena, "Studies: %lld included, %lld excluded, %lld awaiting classification, %lld ongoing.",
         number(counts, "included"), number(counts, "excluded"), number(counts, "awaiting"), number(counts, "ongoing")));
@@ -121,38 +171,81 @@ static void show_report(struct evd_ctl *ctl, const json_t *report) {
         print(evd_text_print(&ctl->arena, "Totals: %lld compared with the file's, %lld differ.",
                              number(report, "totalsCompared"), number(report, "totalsDiffering")));
     show_sheets(ctl, json_object_get(report, "tables"));
+    show_arms(ctl, json_object_get(report, "questions"));
     show_totals(ctl, json_object_get(report, "analyses"));
+    show_sentences(ctl, json_object_get(report, "plots"), json_object_get(report, "analyses"));
+    show_differences(ctl, json_object_get(report, "differences"));
     show_table(ctl, omissions, columns, sizeof columns / sizeof *columns);
     const long long unlisted = number(report, "notTakenCount") - (long long)json_array_size(omissions);
     if (unlisted > 0) print(evd_text_print(&ctl->arena, "%lld more are not taken.", unlisted));
 }
 
+/* Quoted for a shell, because a file's words are in it. */
+static const char *answer_option(struct evd_ctl *ctl, const json_t *question, const char *value) {
+    struct evd_buffer out;
+    evd_buffer_init(&out, &ctl->arena, 128);
+    for (const char *at = evd_text_print(&ctl->arena, "%s=%s", evd_ctl_member(question, "id"), value).bytes;
+         *at != '\0'; at++)
+        evd_buffer_add_text(&out, *at == '\'' ? EVD_TEXT("'\\''") : (struct evd_text){at, 1});
+    return evd_text_print(&ctl->arena, "--answer '" EVD_TEXT_FMT "'", EVD_TEXT_ARG(evd_buffer_text(&out))).bytes;
+}
+
 static void explain_question(struct evd_ctl *ctl, const json_t *question) {
     const json_t *options = json_object_get(question, "options");
-    const char *id = evd_ctl_member(question, "id");
+    const char *proposal = evd_ctl_member(question, "proposal"),
+               *assumed = is_set(question, "doubt") ? evd_ctl_member(question, "answer") : "";
     evd_ctl_complain(ctl, "%s", evd_ctl_member(question, "text"));
-    if (json_array_size(options) == 0) evd_ctl_add(ctl, "--answer '%s=TEXT'", id);
-    for (size_t i = 0; i < json_array_size(options) && i < SHOWN_OPTIONS; i++) {
+    if (json_array_size(options) == 0) evd_ctl_add(ctl, "%s", answer_option(ctl, question, "TEXT"));
+    for (size_t i = 0; i < json_array_size(options); i++) {
         const char *value = evd_ctl_member(json_array_get(options, i), "value"),
                    *label = evd_ctl_member(json_array_get(options, i), "label");
-        evd_ctl_add(ctl, "--answer '%s=%s'%s%s", id, value, strcmp(value, label) == 0 ? "" : "  ",
-                    strcmp(value, label) == 0 ? "" : label);
+        const bool is_proposed = strcmp(value, proposal) == 0, is_assumed = strcmp(value, assumed) == 0;
+        if (i >= SHOWN_OPTIONS && !is_proposed && !is_assumed) continue;
+        evd_ctl_add(ctl, "%s%s%s%s%s", answer_option(ctl, question, value), strcmp(value, label) == 0 ? "" : "  ",
+                    strcmp(value, label) == 0 ? "" : label, is_proposed ? " (proposed)" : "",
+                    is_assumed ? " (assumed without an answer)" : "");
     }
     if (json_array_size(options) > SHOWN_OPTIONS) evd_ctl_add(ctl, "--dry-run --json lists the other choices.");
 }
 
-static enum evd_ctl_exit explain_unready(struct evd_ctl *ctl, const json_t *report) {
-    const json_t *questions = json_object_get(report, "questions");
-    bool has_questions = false;
+static void offer_proposals(struct evd_ctl *ctl, const json_t *questions) {
+    struct evd_buffer out;
+    evd_buffer_init(&out, &ctl->arena, 256);
+    for (size_t i = 0; i < json_array_size(questions); i++) {
+        const char *proposal = evd_ctl_member(json_array_get(questions, i), "proposal");
+        if (proposal[0] != '\0')
+            evd_buffer_print(&out, " %s", answer_option(ctl, json_array_get(questions, i), proposal));
+    }
+    if (out.size_bytes > 0)
+        evd_ctl_complain(ctl, "To confirm the proposals, add" EVD_TEXT_FMT, EVD_TEXT_ARG(evd_buffer_text(&out)));
+}
+
+/* Returns whether one of them stops the import. */
+static bool explain_questions(struct evd_ctl *ctl, const json_t *questions) {
+    bool stops = false;
     (void)evd_ctl_flush(ctl);
     for (size_t i = 0; i < json_array_size(questions); i++) {
-        if (!json_is_true(json_object_get(json_array_get(questions, i), "open"))) continue;
-        explain_question(ctl, json_array_get(questions, i));
-        has_questions = true;
+        const json_t *question = json_array_get(questions, i);
+        if (!is_set(question, "open")) continue;
+        explain_question(ctl, question);
+        stops |= !is_set(question, "doubt");
     }
-    evd_ctl_complain(ctl, "Nothing was imported. %s",
-                     has_questions ? "Run it again with the answers." : evd_ctl_member(report, "obstacle"));
-    return EVD_CTL_REFUSED;
+    offer_proposals(ctl, questions);
+    return stops;
+}
+
+/* Refused unless the file is ready. */
+static enum evd_ctl_exit explain_preview(struct evd_ctl *ctl, const json_t *report) {
+    const bool stops = explain_questions(ctl, json_object_get(report, "questions"));
+    if (!is_set(report, "ready")) {
+        evd_ctl_complain(ctl, "Nothing was imported. %s",
+                         stops ? "Run it again with the answers." : evd_ctl_member(report, "obstacle"));
+        return EVD_CTL_REFUSED;
+    }
+    if (number(report, "doubtCount") > 0)
+        evd_ctl_complain(ctl, "Without these answers the analyses are unconfirmed. `project report` lists the doubts "
+                              "later, and `project confirm` settles them.");
+    return EVD_CTL_DONE;
 }
 
 static enum evd_ctl_exit send_file(struct evd_ctl *ctl, enum evd_ctl_path path, struct evd_text query,
@@ -185,9 +278,12 @@ static enum evd_ctl_exit preview_and_import(struct evd_ctl *ctl, struct evd_text
     if (status != EVD_CTL_DONE) return status;
     bool is_ready = json_is_true(json_object_get(response.json, "ready"));
     bool is_last = !is_ready || evd_ctl_has(ctl, EVD_CTL_OPTION_DRY_RUN);
-    if (!evd_ctl_has(ctl, EVD_CTL_OPTION_JSON)) show_report(ctl, response.json);
+    if (!evd_ctl_has(ctl, EVD_CTL_OPTION_JSON)) {
+        print(evd_text_from(evd_ctl_member(response.json, "name")));
+        show_report(ctl, response.json);
+    }
     if (is_last) (void)evd_ctl_print_json(ctl, &response);
-    if (!is_ready) status = explain_unready(ctl, response.json);
+    status = explain_preview(ctl, response.json);
     const long long omission_count = number(response.json, "notTakenCount");
     evd_ctl_answer_done(&response);
     if (is_last) return status;
@@ -226,8 +322,65 @@ const struct evd_ctl_verb evd_ctl_verb_project_import = {
         "Reads CSV, TSV, XLSX, RevMan 5 files and RevMan data packages. Prints how the file was read, the totals "
         "of its analyses, and what is not taken. If the file does not say something, such as which arm is the "
         "control, nothing is imported: the exit status is 3, and the questions are listed with the --answer for "
-        "each choice. --answer kind=KIND and --answer subjects=SUBJECTS state the review's kind of question and who "
+        "each choice. A doubt, such as whether the studies share a scale, is listed likewise. It does not stop the "
+        "import, but leaves its analyses unconfirmed. --answer kind=KIND and --answer subjects=SUBJECTS state the "
+        "review's kind of question and who "
         "was studied.",
     .example = "evidencectl project import results.xlsx --answer control=Placebo --answer direction=lower",
     .run = import_project,
+};
+
+static void show_stored(struct evd_ctl *ctl, const json_t *view) {
+    static const struct evd_ctl_column readings[] = {{"QUESTION", "text"}, {"ANSWER", "answer"}, {"SOURCE", "source"}};
+    static const struct evd_ctl_column doubts[] = {
+        {"DOUBT", "id"},        {"OUTCOME", "outcome"},   {"CONFIRMED", "confirmedAt"},
+        {"ASSUMED", "assumed"}, {"PROPOSED", "proposed"}, {"QUESTION", "text"}};
+    const json_t *origin = json_object_get(view, "origin"), *details = json_object_get(view, "details");
+    const char *name = evd_ctl_member(origin, "fileName");
+    if (origin == NULL) {
+        evd_ctl_print_line("This project was not made from a file.");
+        return;
+    }
+    print(evd_text_print(&ctl->arena, "Imported from %s at %s.", name[0] == '\0' ? "a file" : name,
+                         evd_ctl_member(origin, "importedAt")));
+    if (details == NULL)
+        evd_ctl_print_line("Its report was not kept, because it was imported before 0.7.0 was activated.");
+    else
+        show_report(ctl, details);
+    show_table(ctl, json_object_get(details, "readings"), readings, sizeof readings / sizeof *readings);
+    show_table(ctl, json_object_get(view, "doubts"), doubts, sizeof doubts / sizeof *doubts);
+}
+
+static enum evd_ctl_exit show_import_report(struct evd_ctl *ctl) {
+    const struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_GET_IMPORT_REPORT, NULL, NULL);
+    struct evd_ctl_answer response;
+    const enum evd_ctl_exit status = evd_ctl_ask(ctl, &call, &response);
+    if (status != EVD_CTL_DONE) return status;
+    if (!evd_ctl_print_json(ctl, &response)) show_stored(ctl, response.json);
+    evd_ctl_answer_done(&response);
+    return EVD_CTL_DONE;
+}
+
+const struct evd_ctl_verb evd_ctl_verb_project_report = {
+    EVD_CTL_PROJECT_VERB("project report", "", TEXT, 0, EVD_CTL_READING, 0),
+    .summary = "Show how the project's file was read: the answers, the doubts, and what was not taken.",
+    .run = show_import_report,
+};
+
+static enum evd_ctl_exit confirm_doubt(struct evd_ctl *ctl) {
+    const struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_CONFIRM_IMPORT_DOUBTS, NULL, NULL);
+    struct evd_ctl_answer response;
+    const enum evd_ctl_exit status = evd_ctl_send(ctl, &call, json_pack("{s:[s]}", "ids", ctl->operands[0]), &response);
+    if (status != EVD_CTL_DONE) return status;
+    (void)evd_ctl_print_json(ctl, &response);
+    evd_ctl_answer_done(&response);
+    return EVD_CTL_DONE;
+}
+
+const struct evd_ctl_verb evd_ctl_verb_project_confirm = {
+    EVD_CTL_PROJECT_VERB("project confirm", "DOUBT", TEXT, 1, EVD_CTL_CHANGING, 0),
+    .summary = "Confirm a reading that the import of the project assumed.",
+    .details = "DOUBT is an id that `project report` prints, such as doubt1. No number changes. If the reading was "
+               "wrong, correct the data or the analysis first, or import the file again with the answer.",
+    .run = confirm_doubt,
 };

@@ -263,10 +263,9 @@ test('evidencectl lists the open questions, and prints the id last', async () =>
   const answered = ['project', 'import', path, '--answer', 'control=Rest', '--answer', 'direction=lower'];
   assert.match(run([...answered, '--dry-run'], 0), /Death +2 +RR +0\.5 /);
   assert.doesNotMatch(run(['project', 'list'], 0), /Walking again/);
-  const id = run([...answered, '--name', 'Walking again'], 0)
-    .trim()
-    .split('\n')
-    .at(-1)!;
+  const [printed, doubt] = run([...answered, '--name', 'Walking again'], 0).split('evidencectl: ');
+  assert.match(doubt!, /Setting/);
+  const id = printed!.trim().split('\n').at(-1)!;
   assert.match(run(['project', 'show', '--project', id], 0), /Walking again/);
 });
 

@@ -319,7 +319,8 @@ static const struct {
     {"project show -x", 2, "There is no option -x."},
     {"project show more", 2, "takes no arguments"},
     {"project", 2,
-     "There is no such verb. Try: project create, project import, project list, project show, project rename, project "
+     "There is no such verb. Try: project create, project import, project report, project confirm, project list, "
+     "project show, project rename, project "
      "archive, "
      "project unarchive, project dump, project load, project delete."},
     {"project show --project=" NOBODY " --", 4, "NotFound"},

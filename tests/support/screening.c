@@ -137,6 +137,8 @@ static void run_grade(struct run *run) {
 static void run_analyses(struct run *run) {
     step(run, &evd_command_sort_arms, 0, 6, json_of("{'sorting':{'version':0,'interventions':[],'arms':[]}}"));
     step(run, &evd_command_sort_outcomes, 0, 7, json_of("{'outcomeSorting':{'version':0,'outcomes':[],'times':[]}}"));
+    step(run, &evd_command_confirm_import_doubts, 0, 7, json_of("{'ids':[]}"));
+    step(run, &evd_command_get_import_report, 0, 5, NULL);
     step(run, &evd_command_create_analysis, 0, 8, json_of("{" ANALYSIS "}", quote(run->ids.form).text));
     run->ids.analysis = imports_id(&run->last, "id");
     step(run, &evd_command_update_analysis, 0, 8, json_of("{'baseVersion':1," ANALYSIS "}", quote(run->ids.form).text));

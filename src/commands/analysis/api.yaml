@@ -48,6 +48,14 @@ operations:
     request:
       outcomeSorting: &outcomeSorting {version: 0, outcomes: [{name: Death, sortedAs: Mortality}, {name: Cost}], times: [{name: Week 6, sortedAs: 6 weeks}]}
     response: *stored
+  ConfirmImportDoubts:
+    tag: Analyses
+    summary: Confirm readings that the import of the project assumed
+    description: |
+      Records that the caller has checked them, and has corrected the data or the analyses where one was wrong. It changes no number.
+      An analysis is `unconfirmed` while one of its `doubts` is open. `GetImportReport` lists them all. `NotFound` for an unknown id.
+    request: {ids: [doubt1]}
+    response: *stored
   ListAnalyses:
     tag: Analyses
     summary: List the stored analyses
@@ -143,6 +151,21 @@ types:
   sort_arms_request:
     description: The next sorting.
     members: {sorting: All interventions and arms.}
+  confirm_import_doubts_request:
+    description: Doubts to confirm.
+    members: {ids: Their ids. One that is confirmed already keeps its first confirmation.}
+  import_doubt:
+    description: A reading of an imported file that the import assumed, because nobody answered its question.
+    members:
+      id: Its id within the project.
+      text: The question.
+      assumed: "The answer that was assumed, in words."
+      proposed: "The answer that the file suggests, if that is another."
+      formId: The form that holds the imported results.
+      outcome: The present name of the outcome that it concerns. Absent if it concerns all of the form's.
+      raisedAt: When the file was imported.
+      confirmedBy: Who confirmed it.
+      confirmedAt: When. Absent while it is open.
   sort_outcomes_request:
     description: The next sorting of outcomes and times.
     members: {outcomeSorting: All sorted names.}
@@ -393,7 +416,9 @@ types:
       analysis: The version that was used, with the present names of its outcomes.
       better: Whether a lower or a higher effect favours the intervention. Absent if that is not known, or differs between rows.
       event: What the rows count, such as "death".
-      unconfirmed: Nobody has said which side is better. A hazard ratio needs an `event` for that.
+      unconfirmed: It has `lacksDirection` or `doubts`. No plot or sentence calls its result a benefit or a harm.
+      lacksDirection: Nobody has said which side is better. A hazard ratio needs an `event` for that.
+      doubts: The open doubts of the project's import that concern its outcomes.
       intervention: The intervention's name.
       comparator: The comparator's name.
       studies: Every included study of the form. Each has either rows or a reason.

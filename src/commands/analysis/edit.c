@@ -1,5 +1,6 @@
 /* Listing and editing stored analyses. Each edit writes the next version of the project's plan. */
 #include "commands/support.h"
+#include "evidenced/domain/analysis/doubts.h"
 #include "evidenced/domain/analysis/views.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
@@ -16,6 +17,7 @@ struct edit {
     struct evd_analysis_definition *definition;        /* NULL with a base version: delete */
     const struct evd_arm_sorting *sorting;             /* NULL: unchanged */
     const struct evd_outcome_sorting *outcome_sorting; /* likewise */
+    struct evd_texts confirmed;                        /* the ids of doubts */
     bool resets_omitted;
     /* The reads. */
     const struct evd_analysis_head *head;
@@ -43,7 +45,7 @@ static evd_uuid analysis_id(const struct evd_call *call, const struct edit *edit
                                   : evd_made_id("analysis", call->ids.project, call->command_id, 0);
 }
 
-static bool is_only_sorting(const struct edit *edit) {
+static bool changes_no_analysis(const struct edit *edit) {
     return edit->base_version == 0 && edit->definition == NULL;
 }
 
@@ -67,7 +69,8 @@ static struct evd_analysis_plan next_plan(struct evd_call *call, const struct ed
     }
     if (next.outcome_sorting != NULL)
         next.outcomes_sorted_at = edit->outcome_sorting != NULL ? call->now_ms : evd_outcomes_sorted_ms(edit->plan);
-    if (!is_only_sorting(edit))
+    evd_import_doubts_confirm(&next, edit->confirmed, call->caller, call->now_ms, arena);
+    if (!changes_no_analysis(edit))
         EVD_LIST_PUT(arena, next.analyses, evd_analysis_find(edit->plan, analysis.id),
                      edit->definition == NULL ? NULL : &analysis);
     return next;
@@ -103,6 +106,9 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
     const struct evd_analysis *stored = evd_analysis_find(edit->plan, analysis_id(call, edit));
     if (edit->base_version > 0 && stored == NULL)
         return (struct evd_outcome){.code = EVD_NOT_FOUND, .detail = EVD_TEXT("This project has no such analysis.")};
+    for (size_t i = 0; i < edit->confirmed.count; i++)
+        if (evd_import_doubt_find(edit->plan, edit->confirmed.items[i]) == NULL)
+            return (struct evd_outcome){.code = EVD_NOT_FOUND, .detail = EVD_TEXT("This project has no such doubt.")};
     if (stored != NULL && stored->version != edit->base_version)
         return evd_stale_number(call, "analysis", edit->base_version, stored->version);
     if (edit->sorting != NULL && edit->sorting->version != edit->plan->sorting->version)
@@ -127,8 +133,8 @@ static void edit_derive(struct evd_call *call) {
     const struct evd_record_receipt receipt = {
         .command_id = call->command_id,
         .stamp = call->stamp,
-        .id = is_only_sorting(edit) ? call->ids.project : analysis_id(call, edit),
-        .version = is_only_sorting(edit) ? sorting_version : edit->base_version + 1};
+        .id = changes_no_analysis(edit) ? call->ids.project : analysis_id(call, edit),
+        .version = changes_no_analysis(edit) ? sorting_version : edit->base_version + 1};
     evd_call_receipt(call, &evd_type_record_receipt, &receipt);
 }
 
@@ -160,6 +166,11 @@ static void sort_outcomes_read(struct evd_call *call) {
     edit_read(call, (struct edit){.outcome_sorting = request->sorting});
 }
 
+static void confirm_import_doubts_read(struct evd_call *call) {
+    const struct evd_confirm_import_doubts_request *request = call->request;
+    edit_read(call, (struct edit){.confirmed = request->ids});
+}
+
 #define EDIT(id, command_name, command_path, ...)                                                                      \
     const struct evd_command evd_command_##id = {.name = (command_name),                                               \
                                                  .method = EVD_COMMAND_POST,                                           \
@@ -181,6 +192,8 @@ EDIT(update_analysis, "UpdateAnalysis", ANALYSES_PATH "/{analysis}", REFUSALS);
 EDIT(delete_analysis, "DeleteAnalysis", ANALYSES_PATH "/{analysis}/delete", EVD_STALE_BASE);
 EDIT(sort_arms, "SortArms", "/v1/projects/{project}/interventions", REFUSALS);
 EDIT(sort_outcomes, "SortOutcomes", "/v1/projects/{project}/outcome-sorting", REFUSALS);
+EDIT(confirm_import_doubts, "ConfirmImportDoubts", "/v1/projects/{project}/import-doubts/confirm",
+     EVD_SIZE_LIMIT_EXCEEDED);
 
 static void list_read(struct evd_call *call) {
     struct evd_outcome_history history;

@@ -29,19 +29,36 @@ operations:
     description: |
       Stores what the preview shows: studies, exclusions, final answers and analyses. The caller becomes administrator and reviewer.
       Nobody sees the project until it is complete. After a failure, the same request with the same key goes on where it stopped.
-      `Malformed` while the preview is not `ready`.
+      `Malformed` while the preview is not `ready`. A doubt without an answer does not stop it, but leaves its analyses `unconfirmed`.
     query: *query
     request: *file
     response: {commandId: 7d0c5d10-2f7e-4a51-9a51-0a8d6ff0a2c1, stamp: "117203451199488000", id: 3f0c31f1-94c5-8d5e-9b8f-5a0b9a6e7c11, report: *report}
+  GetImportReport:
+    tag: Projects
+    summary: Get the report on the import that made the project
+    description: How the file was read, what was not taken, the totals at that time, and the doubts. Later work changes only the doubts.
+    response:
+      origin: {kind: sheet, fileName: walking.csv, importedAt: "2026-03-01T09:30:00.000Z", included: 1, excluded: 0, awaiting: 0, ongoing: 0}
+      details:
+        counts: {included: 1, excluded: 0, awaiting: 0, ongoing: 0, references: 0, outcomes: 1, results: 2, judgements: 0, analyses: 0}
+        readings: [{id: "direction:Pain", text: "Is lower or higher better for Pain?", answer: Lower is better, source: given}]
+        readingCount: 1
+        analyses: []
+        totalsCompared: 0
+        totalsDiffering: 0
+        notTaken: []
+        notTakenCount: 0
+      doubts: []
 
 enums:
+  reading_source: "`given`: a person answered. `assumed`: a doubt that nobody answered before the import. `read`: the file says so."
   origin_kind: "`sheet`: CSV, TSV or XLSX. `revman5`: a RevMan 5 file. `revmanPackage`: a RevMan data package."
   origin_status: How the imported file listed a study. `awaiting` means awaiting classification.
 
 types:
   project_import_receipt:
     description: An imported project.
-    members: {id: The project's id., report: "As in the preview, without questions and tables.", versionId: "Of a RevMan file: the version that holds the review as imported. Absent if it is too large to be saved or needs too much memory; `notTaken` then says so."}
+    members: {id: The project's id., report: "As in the preview, without questions, tables, plots and differences.", versionId: "Of a RevMan file: the version that holds the review as imported. Absent if it is too large to be saved or needs too much memory; `notTaken` then says so."}
   project_import_report:
     description: How a file was read, and what its project has.
     members:
@@ -49,7 +66,7 @@ types:
       name: The project's name.
       title: "The review's title, if the file has one."
       doi: The review's DOI.
-      ready: "It can be imported: no question is open, and there is no obstacle."
+      ready: "It can be imported: no question other than a doubt is open, and there is no obstacle."
       obstacle: "Why it cannot be imported, such as a limit that it exceeds."
       counts: How much was read.
       questions: "What the file does not say, and the readings that can be corrected."
@@ -60,6 +77,46 @@ types:
       totalsDiffering: How many of those differ from the computed ones.
       notTaken: The first 1000 things in the file that the project does not have.
       notTakenCount: How many there are in all.
+      plots: "One for each of `analyses`, in that order."
+      differences: "For each outcome of a sheet, the columns in which its rows differ. Those most likely to change a meaning come first."
+      doubtCount: How many doubts have no answer.
+  file_plot:
+    description: An analysis as the project will show it.
+    members:
+      outcome: "The name of its outcome, as `differences` and `questions` have it."
+      sentence: "What it pools, and its total."
+      forestSvg: "Its forest plot. A preview draws up to 30 plots with 1,000 rows in all, and leaves out the others."
+  file_difference:
+    description: A column in which the rows of one outcome differ.
+    members:
+      outcome: The outcome's name.
+      heading: The column's heading.
+      values: Up to 8 of its values in these rows.
+      otherRowCount: How many rows have further values.
+      questionId: The question that says what the column is.
+  file_value:
+    description: A value in a column.
+    members: {text: The value. Absent for empty cells., rowCount: How many rows have it.}
+  file_reading:
+    description: "A question about an imported file, and the answer by which the file was read."
+    members: {id: The question's id., text: The question., answer: The answer in words., source: Where the answer came from.}
+  import_details:
+    description: How a file was read when it became a project.
+    members:
+      counts: How much was read.
+      readings: "The first 500 answers: those given or assumed, then those read from the file."
+      readingCount: How many there are in all.
+      analyses: "The analyses that the import made, each with its total at that time and up to 20 subtotals that differed from the file's."
+      totalsCompared: How many totals and subtotals the file states.
+      totalsDiffering: How many of those differed from the computed ones.
+      notTaken: The first 1000 things in the file that the project did not get.
+      notTakenCount: How many there are in all.
+  origin_report_view:
+    description: The report on the import that made a project.
+    members:
+      origin: The file. Absent if the project was not made from one.
+      details: Absent also if it was imported by release 0.6.0 or before the upgrade from it was activated.
+      doubts: "What the import assumed, whether confirmed since or not."
   file_counts:
     description: How much was read from a file.
     members:
@@ -76,11 +133,14 @@ types:
     description: A question about a file.
     members:
       id: Its id in `answers`. The id `direction` also answers every `direction:…` that has no answer of its own.
-      topic: "`control`, `direction`, `spread` (SD or SE), `column` or `other`."
+      topic: "`control`, `direction`, `spread` (SD or SE), `column`, `value` (what a value in a column means), `arm` (its intervention) or `other`."
       text: The question.
       options: The possible answers. Any text if there are none.
       answer: "The answer in force, given or read from the file."
-      open: It must be answered before the import.
+      open: "Nobody has answered it, and the file does not settle it. Unless it is a doubt, it must be answered before the import."
+      doubt: "It is open, but the file can be imported. It is then read by `answer`, and the analyses that it concerns are `unconfirmed`."
+      proposal: The likeliest answer to a doubt. Absent if a person has to choose.
+      outcome: The only outcome that a doubt concerns. Absent if it may concern any.
   file_option:
     description: A possible answer to a question about a file.
     members: {value: What to send., label: What to show.}

@@ -17,6 +17,7 @@
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/copy.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/runtime/optional_part.h"
 #include "evidenced/runtime/pacing.h"
 #include "evidenced/workflow/protocol_write.h"
@@ -180,6 +181,11 @@ static void write_analyses(struct evd_call *call, const struct evd_imported_proj
         plan.analyses.items[i].actor = call->caller;
         plan.analyses.items[i].at = call->now_ms;
     }
+    if (plan.doubts.count > 0)
+        plan.doubts.items =
+            evd_arena_copy(evd_call_arena(call), plan.doubts.items, plan.doubts.count * sizeof *plan.doubts.items);
+    for (size_t i = 0; i < plan.doubts.count; i++)
+        plan.doubts.items[i].raised_at = call->now_ms;
     EVD_INSERT_RECORD(call, analysis_plan, &plan);
     EVD_INSERT_RECORD(call, analysis_head, &head);
 }
@@ -190,6 +196,12 @@ static void write_scope(struct evd_call *call, const struct evd_imported_review 
     const struct evd_protocol_entry entry = {
         .subject = call->ids.project, .seq = 1, .statements = &statements, .at = call->now_ms};
     if (review->question_type != 0 || review->subjects != 0) evd_protocol_entry_write(call, NULL, entry);
+}
+
+static void write_report(struct evd_call *call, const struct evd_review_source *source) {
+    struct evd_origin_report report = {.base.id = call->ids.project,
+                                       .details = evd_review_source_details(source, evd_call_arena(call))};
+    EVD_INSERT_RECORD(call, origin_report, &report);
 }
 
 static void respond(struct evd_call *call, struct evd_project_import_report *report, evd_uuid version) {
@@ -208,6 +220,7 @@ static void finish(struct evd_call *call, const struct importing *state) {
     origin.imported_at = evd_stamp_ms(call->stamp); /* the published version is cut there */
     write_analyses(call, source->project);
     write_scope(call, source->project->review);
+    if (evd_call_level(call) >= EVD_LEVEL_ORIGIN_REPORT) write_report(call, source);
     evd_project_insert(call, &(struct evd_project){.name = source->name, .is_strict = true, .origin = &origin},
                        (struct evd_texts){roles, sizeof roles / sizeof *roles});
     EVD_DELETE_RECORD(call, project_deletion, state->deletion);

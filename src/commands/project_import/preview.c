@@ -2,10 +2,17 @@
 #include "commands/project/create.h"
 
 #include "commands/project_import/source.h"
+#include "evidenced/domain/imported/questions.h"
 #include "evidenced/domain/wording/numbers.h"
+#include "evidenced/export/analyses/outline.h"
 
 static struct evd_text as_name(struct evd_text text) {
     return evd_text_cut(text, EVD_LIMIT_NAME_BYTES);
+}
+
+/* As an analysis names it. */
+static struct evd_text outcome_name(struct evd_text text, struct evd_arena *arena) {
+    return text.size_bytes == 0 ? text : evd_term_of(text, arena).name;
 }
 
 static struct evd_file_question question_view(const struct evd_imported_question *question, struct evd_arena *arena) {
@@ -20,7 +27,10 @@ static struct evd_file_question question_view(const struct evd_imported_question
         .text = question->text,
         .options = {EVD_NEW_ARRAY(arena, struct evd_file_option, question->option_count), question->option_count},
         .answer = question->answer,
-        .is_open = question->is_open};
+        .is_open = question->is_open || question->is_doubt,
+        .is_doubt = evd_imported_question_is_doubt(question),
+        .proposal = question->is_doubt ? question->proposal : (struct evd_text){0},
+        .outcome = outcome_name(question->outcome, arena)};
     for (size_t i = 0; i < question->option_count; i++)
         view.options.items[i] =
             (struct evd_file_option){.value = question->options[i].value, .label = question->options[i].label};
@@ -39,12 +49,29 @@ static struct evd_file_column column_view(const struct evd_imported_column *colu
     return view;
 }
 
+static struct evd_file_difference difference_view(const struct evd_imported_difference *difference,
+                                                  struct evd_arena *arena) {
+    struct evd_file_value *values = EVD_NEW_ARRAY(arena, struct evd_file_value, difference->value_count);
+    for (size_t i = 0; i < difference->value_count; i++) {
+        if (difference->values[i].text.size_bytes > 0) values[i].text = as_name(difference->values[i].text);
+        values[i].row_count = (int64_t)difference->values[i].row_count;
+    }
+    return (struct evd_file_difference){.outcome = outcome_name(difference->outcome, arena),
+                                        .heading = as_name(difference->heading),
+                                        .values = {values, difference->value_count},
+                                        .other_row_count = (int64_t)difference->other_row_count,
+                                        .question = difference->question};
+}
+
 static void add_reading(struct evd_project_import_report *report, const struct evd_imported_review *review,
                         struct evd_arena *arena) {
     report->questions.items = EVD_NEW_ARRAY(arena, struct evd_file_question, review->question_count);
     report->tables.items = EVD_NEW_ARRAY(arena, struct evd_file_table, review->table_count);
     for (size_t i = 0; i < review->question_count; i++)
         report->questions.items[report->questions.count++] = question_view(&review->questions[i], arena);
+    report->differences.items = EVD_NEW_ARRAY(arena, struct evd_file_difference, review->difference_count);
+    for (size_t i = 0; i < review->difference_count; i++)
+        report->differences.items[report->differences.count++] = difference_view(&review->differences[i], arena);
     for (size_t at = 0; at < review->table_count; at++) {
         const struct evd_imported_table *table = &review->tables[at];
         struct evd_file_column *columns = EVD_NEW_ARRAY(arena, struct evd_file_column, table->column_count);
@@ -144,10 +171,57 @@ struct evd_project_import_report *evd_review_source_report(const struct evd_revi
     for (size_t i = 0; i < project->omission_count && i < EVD_IMPORTED_LISTED_OMISSIONS; i++)
         report->omissions.items[report->omissions.count++] =
             (struct evd_file_omission){.where = project->omissions[i].where, .reason = project->omissions[i].reason};
+    for (size_t i = 0; i < project->review->question_count; i++)
+        report->doubt_count += evd_imported_question_is_doubt(&project->review->questions[i]);
     if (is_preview) add_reading(report, project->review, arena);
     add_studies(report, project->review, arena);
     add_analyses(report, project, !is_preview, arena);
     return report;
+}
+
+static void keep_notable_totals(struct evd_file_analysis *analysis) {
+    enum { MOST_TOTALS = 21 };
+    size_t kept = 0;
+    for (size_t i = 0; i < analysis->totals.count && kept < MOST_TOTALS; i++)
+        if (analysis->totals.items[i].subgroup.size_bytes == 0 || analysis->totals.items[i].differs)
+            analysis->totals.items[kept++] = analysis->totals.items[i];
+    analysis->totals.count = kept;
+}
+
+struct evd_import_details *evd_review_source_details(const struct evd_review_source *source, struct evd_arena *arena) {
+    const struct evd_project_import_report *report = evd_review_source_report(source, false, arena);
+    struct evd_import_details details = {.counts = report->counts,
+                                         .analyses = {report->analyses.items, report->analyses.count},
+                                         .totals_compared = report->totals_compared,
+                                         .totals_differing = report->totals_differing,
+                                         .omissions = {report->omissions.items, report->omissions.count},
+                                         .omission_count = report->omission_count};
+    for (size_t i = 0; i < details.analyses.count; i++)
+        keep_notable_totals(&details.analyses.items[i]);
+    evd_imported_readings_list(source->project->review, source->choices, source->choice_count, arena, &details);
+    return evd_arena_copy(arena, &details, sizeof details);
+}
+
+static void add_plots(struct evd_project_import_report *report, const struct evd_imported_project *project,
+                      struct evd_arena *arena, struct evd_arena *scratch) {
+    size_t plots_left = 30, rows_left = EVD_LIMIT_ANALYSIS_ROWS;
+    report->plots.items = EVD_NEW_ARRAY(arena, struct evd_file_plot, project->plan.analyses.count);
+    for (size_t i = 0; i < project->plan.analyses.count; i++) {
+        const struct evd_analysis *analysis = &project->plan.analyses.items[i];
+        const size_t rows = project->analyses[i].row_count;
+        const bool draws = plots_left > 0 && rows > 0 && rows <= rows_left;
+        const struct evd_analysis_outline outline = evd_analysis_outline_of(
+            evd_analysis_pool_totals(analysis, &project->plan, project->data, scratch), draws, scratch);
+        struct evd_file_plot *plot = &report->plots.items[report->plots.count++];
+        plot->outcome = analysis->definition->outcomes.items[0];
+        plot->sentence = evd_text_copy(arena, outline.sentence);
+        if (draws) {
+            plot->forest = evd_text_copy(arena, outline.forest);
+            plots_left--;
+            rows_left -= rows;
+        }
+        evd_arena_reset(scratch);
+    }
 }
 
 static void preview_read(struct evd_call *call) {
@@ -161,8 +235,10 @@ static struct evd_outcome preview_refuse(struct evd_call *call) {
 }
 
 static void preview_derive(struct evd_call *call) {
-    evd_call_receipt(call, &evd_type_project_import_report,
-                     evd_review_source_report(call->parts.state, true, evd_call_arena(call)));
+    const struct evd_review_source *source = call->parts.state;
+    struct evd_project_import_report *report = evd_review_source_report(source, true, evd_call_arena(call));
+    add_plots(report, source->project, evd_call_arena(call), &call->parts.arenas[EVD_IMPORTED_SCRATCH_ARENA]);
+    evd_call_receipt(call, &evd_type_project_import_report, report);
 }
 
 const struct evd_command evd_command_preview_project_import = {

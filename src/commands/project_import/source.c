@@ -11,7 +11,7 @@
 
 #include <assert.h>
 
-enum { MODEL_ARENA, SCRATCH_ARENA, NAMED_QUESTIONS = 5, QUESTION_BYTES = 300 };
+enum { NAMED_QUESTIONS = 5, QUESTION_BYTES = 300 };
 #define MODEL_ARENA_BYTES (256 * EVD_MIB)
 
 const struct evd_parameter evd_parameter_imported_name = {
@@ -25,18 +25,30 @@ static struct evd_text argument(const struct evd_call *call, const struct evd_pa
     return given.count == 0 ? EVD_TEXT("") : evd_text_trim(given.texts[0]);
 }
 
+static void take_choices(struct evd_review_source *source, const struct evd_file_answers *given,
+                         struct evd_arena *arena) {
+    struct evd_imported_choice *choices = EVD_NEW_ARRAY(arena, struct evd_imported_choice, given->items.count);
+    for (size_t i = 0; i < given->items.count; i++)
+        choices[i] = (struct evd_imported_choice){.id = given->items.items[i].id, .value = given->items.items[i].value};
+    source->choices = choices;
+    source->choice_count = given->items.count;
+}
+
 struct evd_outcome evd_review_source_parse(struct evd_call *call) {
     struct evd_review_source *source = call->parts.state = EVD_NEW(call->arena, struct evd_review_source);
     const struct evd_text answers = argument(call, &evd_parameter_imported_answers);
     struct evd_json_fault fault;
+    struct evd_file_answers given = {0};
     call->ids.project = evd_project_id(call->caller, call->command_id);
     source->name = argument(call, &evd_parameter_imported_name);
     source->file_name = argument(call, &evd_parameter_imported_file_name);
     if (answers.size_bytes == 0) return evd_ok();
     const struct json_t *json = evd_json_parse(
         evd_text_print(call->arena, "{\"answers\":" EVD_TEXT_FMT "}", EVD_TEXT_ARG(answers)), call->arena, &fault);
-    if (json != NULL && evd_json_read(&evd_type_file_answers, json, call->arena, &source->answers, &fault))
+    if (json != NULL && evd_json_read(&evd_type_file_answers, json, call->arena, &given, &fault)) {
+        take_choices(source, &given, call->arena);
         return evd_ok();
+    }
     return (struct evd_outcome){
         .code = EVD_MALFORMED,
         .detail = EVD_TEXT("`answers` is a JSON list such as [{\"id\": \"control\", \"value\": \"Placebo\"}]."),
@@ -46,24 +58,20 @@ struct evd_outcome evd_review_source_parse(struct evd_call *call) {
 static struct evd_outcome read_review(const struct evd_call *call, const struct evd_review_source *source,
                                       struct evd_arena *arena, struct evd_arena *scratch,
                                       struct evd_imported_review *ret_review) {
-    struct evd_imported_choice *choices = EVD_NEW_ARRAY(arena, struct evd_imported_choice, source->answers.items.count);
     const bool has_meanings = evd_call_level(call) >= EVD_LEVEL_MEANINGS;
     const struct evd_review_file file = {.content = call->body,
                                          .name = source->file_name,
-                                         .choices = choices,
-                                         .choice_count = source->answers.items.count,
+                                         .choices = source->choices,
+                                         .choice_count = source->choice_count,
                                          .states_events = has_meanings,
                                          .takes_observational_designs = has_meanings,
                                          .takes_covariates = has_meanings};
     struct evd_table_refusal refusal;
-    for (size_t i = 0; i < file.choice_count; i++)
-        choices[i] = (struct evd_imported_choice){.id = source->answers.items.items[i].id,
-                                                  .value = source->answers.items.items[i].value};
     bool is_read = evd_revman_detect(file.content, scratch)
                        ? evd_revman_read(&file, arena, ret_review, &refusal)
                        : evd_result_sheets_read(&file, arena, ret_review, &refusal);
     if (!is_read) return (struct evd_outcome){.code = EVD_MALFORMED, .detail = refusal.message};
-    evd_imported_scope_ask(ret_review, choices, file.choice_count, arena);
+    evd_imported_scope_ask(ret_review, file.choices, file.choice_count, arena);
     return evd_ok();
 }
 
@@ -78,7 +86,8 @@ static struct evd_text default_name(const struct evd_review_source *source) {
 
 void evd_review_source_read(struct evd_call *call) {
     struct evd_review_source *source = call->parts.state;
-    struct evd_arena *arena = &call->parts.arenas[MODEL_ARENA], *scratch = &call->parts.arenas[SCRATCH_ARENA];
+    struct evd_arena *arena = &call->parts.arenas[EVD_IMPORTED_MODEL_ARENA],
+                     *scratch = &call->parts.arenas[EVD_IMPORTED_SCRATCH_ARENA];
     if (source->is_read) return;
     evd_reader_begin_long(call);
     evd_arena_reset(arena);

@@ -18,10 +18,13 @@ extern const struct evd_parameter evd_parameter_imported_name, evd_parameter_imp
         EVD_QUERY(&evd_parameter_imported_name, &evd_parameter_imported_file_name, &evd_parameter_imported_answers),   \
     .references = true, .body_limit_bytes = EVD_IMPORTED_FILE_BYTES, .parse = evd_review_source_parse
 
+enum { EVD_IMPORTED_MODEL_ARENA, EVD_IMPORTED_SCRATCH_ARENA }; /* of call->parts.arenas */
+
 /* call->parts.state. */
 struct evd_review_source {
     struct evd_text name, file_name;
-    struct evd_file_answers answers;
+    const struct evd_imported_choice *choices;
+    size_t choice_count;
     bool is_read;
     struct evd_outcome refusal; /* of a file that cannot be read; the rest is then unset */
     const struct evd_form_templates *templates;
@@ -48,5 +51,8 @@ struct evd_name evd_origin_status_of(const struct evd_imported_study *study);
 /** The report of a preview has the questions and tables. That of an import has the ids of the analyses. */
 struct evd_project_import_report *evd_review_source_report(const struct evd_review_source *source, bool is_preview,
                                                            struct evd_arena *arena);
+
+/** What the project keeps of the report. Borrows from the source. */
+struct evd_import_details *evd_review_source_details(const struct evd_review_source *source, struct evd_arena *arena);
 
 #endif

@@ -222,6 +222,13 @@ const struct evd_analysis_plan *evd_plan_renamed(const struct evd_analysis_plan 
         naming.written_ms = each->at;
         each->definition = definition_renamed(each->definition, naming, arena);
     }
+    COPY_LIST(arena, to->doubts);
+    for (size_t i = 0; i < to->doubts.count; i++) {
+        struct evd_import_doubt *each = &to->doubts.items[i];
+        naming.form = each->form;
+        naming.written_ms = each->raised_at;
+        if (each->outcome.size_bytes > 0) each->outcome = evd_outcome_name(naming, each->outcome, arena);
+    }
     if (plan->outcome_sorting == NULL) return to;
     naming.form = evd_uuid_nil();
     naming.written_ms = evd_outcomes_sorted_ms(plan);

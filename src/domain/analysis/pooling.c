@@ -1,6 +1,7 @@
 #include "evidenced/domain/analysis/pooling.h"
 
 #include "domain/analysis/rows.h"
+#include "evidenced/domain/analysis/doubts.h"
 #include "evidenced/domain/analysis/method.h"
 
 #include <assert.h>
@@ -187,12 +188,28 @@ static void take_direction(const struct run *run) {
     const struct evd_analysis_rules *rules = &run->rules;
     struct evd_pooling *pooling = run->pooling;
     const int favoured = evd_analysis_favoured_side(rules);
-    pooling->better = shown_direction(run, favoured);
+    pooling->better = pooling->view.doubts.count > 0 ? 0 : shown_direction(run, favoured);
     pooling->rated_better = shown_direction(run, favoured != 0 ? favoured : rules->better);
     pooling->view.better = evd_name_of(pooling->better);
     if (rules->event.name.size_bytes > 0) pooling->view.event = pooling->event = rules->event.name;
-    pooling->view.is_unconfirmed = favoured == 0 && run->rows.count > 0 && rules->measure->has_comparator &&
-                                   evd_review_words_of(pooling->scope).may_favour;
+    pooling->view.lacks_direction = favoured == 0 && run->rows.count > 0 && rules->measure->has_comparator &&
+                                    evd_review_words_of(pooling->scope).may_favour;
+    pooling->view.is_unconfirmed = pooling->view.lacks_direction || pooling->view.doubts.count > 0;
+}
+
+static void take_doubts(const struct run *run, const struct evd_analysis_plan *plan) {
+    const struct evd_analysis_rules *rules = &run->rules;
+    struct evd_analysis_result *view = &run->pooling->view;
+    for (size_t i = 0; i < plan->doubts.count; i++) {
+        const struct evd_import_doubt *doubt = &plan->doubts.items[i];
+        if (!evd_import_doubt_is_open(doubt) || !evd_uuid_equal(doubt->form, rules->definition->form)) continue;
+        if (doubt->outcome.size_bytes > 0 &&
+            !evd_analysis_has_outcome(rules, evd_uuid_nil(), evd_term_of(doubt->outcome, rules->arena)))
+            continue;
+        if (view->doubts.count == 0)
+            view->doubts.items = EVD_NEW_ARRAY(rules->arena, struct evd_import_doubt, plan->doubts.count - i);
+        view->doubts.items[view->doubts.count++] = *doubt;
+    }
 }
 
 static void take_rows(const struct run *run) {
@@ -350,6 +367,7 @@ static struct evd_pooling *pool(const struct evd_analysis *analysis, const struc
     find_rows(&run);
     if (run.rows.count > EVD_LIMIT_ANALYSIS_ROWS) drop_rows(&run);
     evd_analysis_rows_mark_unstated_doses(&run.rows);
+    take_doubts(&run, plan);
     take_rows(&run);
     struct evd_meta_settings settings = settings_of(&run);
     settings.omits_leave_one_out = omits_leave_one_out;

@@ -1,5 +1,6 @@
 #include "evidenced/domain/checks/analyses.h"
 
+#include "evidenced/domain/analysis/doubts.h"
 #include "evidenced/domain/analysis/method.h"
 #include "evidenced/domain/analysis/pooling.h"
 #include "evidenced/domain/checks/other_forms.h"
@@ -28,7 +29,7 @@ static void ask_direction(struct evd_checks *checks, const struct evd_analysis *
 }
 
 static void check_result(struct evd_checks *checks, size_t at, const struct evd_analysis_result *result) {
-    if (result->is_unconfirmed) ask_direction(checks, result->analysis);
+    if (result->lacks_direction) ask_direction(checks, result->analysis);
     if (result->warning.size_bytes > 0) note(checks, result->analysis, evd_uuid_nil(), result->warning);
     for (size_t i = 0; i < result->studies.count; i++) {
         const struct evd_analysis_study *study = &result->studies.items[i];
@@ -39,9 +40,21 @@ static void check_result(struct evd_checks *checks, size_t at, const struct evd_
     evd_other_forms_check(checks, at, result);
 }
 
+static void check_doubts(struct evd_checks *checks, const struct evd_analysis_plan *plan) {
+    for (size_t i = 0; i < plan->doubts.count; i++) {
+        const struct evd_import_doubt *doubt = &plan->doubts.items[i];
+        if (evd_import_doubt_is_open(doubt))
+            evd_checklist_add(checks->checklist,
+                              (struct evd_checklist_case){.kind = EVD_CHECKLIST_IMPORT_DOUBT,
+                                                          .form = doubt->form,
+                                                          .detail = evd_import_doubt_text(doubt, checks->scratch)});
+    }
+}
+
 void evd_check_analyses(struct evd_checks *checks, const struct evd_analysis_plan *plan,
                         const struct evd_review_data *data) {
     const struct evd_outcome refusal = evd_review_data_refuse(data, checks->scratch);
+    check_doubts(checks, plan);
     for (size_t i = 0; i < plan->analyses.count; i++) {
         const struct evd_analysis *analysis = &plan->analyses.items[i];
         struct evd_arena_mark mark = evd_arena_mark(checks->scratch);

@@ -2,6 +2,7 @@
 #include "domain/imported/parts.h"
 #include "evidenced/domain/analysis/pooling.h"
 #include "evidenced/domain/analysis/proposals.h"
+#include "evidenced/domain/imported/questions.h"
 #include "evidenced/records/keys.h"
 
 #include <assert.h>
@@ -255,6 +256,30 @@ static void prefer_score(struct evd_imported_project *project, struct evd_analys
     evd_imported_project_omit(project, omission, arena);
 }
 
+/* Are most of the outcome's results changes from baseline? */
+static bool has_mostly_changes(const struct evd_imported_review *review, struct evd_text outcome) {
+    int64_t lead = 0;
+    for (const struct evd_imported_study *study = review->studies; study < review->studies + review->study_count;
+         study++)
+        for (size_t i = 0; study->status == EVD_IMPORTED_INCLUDED && i < study->result_count; i++) {
+            const struct evd_imported_outcome *each = &review->outcomes[study->results[i].outcome];
+            if (evd_text_equal_ignoring_case(each->name, outcome)) lead += each->score == EVD_SCORE_CHANGE ? 1 : -1;
+        }
+    return lead > 0;
+}
+
+/* A measure that a person chose replaces the proposed one, if the same numbers give both. */
+static void choose_measure(const struct evd_imported_review *review, const struct evd_imported_outcome *outcome,
+                           struct evd_analysis_definition *definition) {
+    const struct evd_meta_measure_info *chosen = evd_effect_measure_info((int)outcome->measure),
+                                       *proposed = evd_effect_measure_info(definition->measure.value);
+    assert(proposed != NULL);
+    if (chosen == NULL || chosen == proposed || chosen->source != proposed->source) return;
+    const bool takes_changes = chosen->change_scores == EVD_CHANGES_APART && has_mostly_changes(review, outcome->name);
+    definition->measure = evd_name_of((int)outcome->measure);
+    definition->score = evd_name_of(takes_changes ? EVD_SCORE_CHANGE : EVD_NONE_OF_score_type);
+}
+
 /* One line for each reason. */
 static void list_unpooled(struct evd_imported_project *project, struct evd_text name, const struct evd_pooling *pooling,
                           struct evd_arena *arena, struct evd_arena *scratch) {
@@ -282,13 +307,14 @@ static void list_unpooled(struct evd_imported_project *project, struct evd_text 
 static void add_proposed(struct evd_imported_project *project, struct evd_analysis_definition *definition,
                          const struct evd_review_data *data, struct evd_arena *arena, struct evd_arena *scratch) {
     static const struct evd_imported_analysis nothing_given;
-    prefer_score(project, definition, arena);
     for (size_t i = 0; i < project->review->outcome_count; i++) {
         const struct evd_imported_outcome *each = &project->review->outcomes[i];
-        if (each->event != 0 && (int)each->estimate_type == definition->measure.value &&
-            evd_text_equal_ignoring_case(each->name, definition->outcomes.items[0]))
+        if (!evd_text_equal_ignoring_case(each->name, definition->outcomes.items[0])) continue;
+        if (each->event != 0 && (int)each->estimate_type == definition->measure.value)
             definition->event = unlisted_event(project, each, arena);
+        choose_measure(project->review, each, definition);
     }
+    prefer_score(project, definition, arena);
     const struct evd_pooling *pooling = add_analysis(project, definition, &nothing_given, data, arena, scratch);
     list_unpooled(project, definition->name, pooling, arena, scratch);
 }
@@ -329,6 +355,7 @@ void evd_imported_analyses_plan(struct evd_imported_project *project, const stru
                                    .analyses.items = EVD_NEW_ARRAY(arena, struct evd_analysis, EVD_LIMIT_ANALYSES),
                                    .outcome_sorting = sort_outcomes(project, data, arena)};
     project->analyses = EVD_NEW_ARRAY(arena, struct evd_planned_analysis, EVD_LIMIT_ANALYSES);
+    evd_imported_doubts_plan(review, project->form, arena, &project->plan);
     if (review->analysis_count == 0) {
         proposals = evd_analyses_propose(&project->plan, data, arena);
         project->plan.sorting = proposals.sorting;

@@ -240,23 +240,29 @@ struct evd_imported_project *evd_imported_project_plan(const struct evd_imported
                                                        evd_uuid form, struct evd_arena *arena,
                                                        struct evd_arena *scratch) {
     struct evd_imported_project *project = EVD_NEW(arena, struct evd_imported_project);
-    struct planning planning = {
-        .project = project, .form.id = form, .data.arena = arena, .arena = arena, .scratch = scratch};
+    struct planning *planning = EVD_NEW(arena, struct planning); /* the project keeps its data */
+    *planning =
+        (struct planning){.project = project,
+                          .form.id = form,
+                          .data = {.arena = arena, .scope = {(int)review->question_type, (int)review->subjects}},
+                          .arena = arena,
+                          .scratch = scratch};
+    project->data = &planning->data;
     project->review = review;
     project->form = form;
     project->version = evd_imported_form(review, tables, table_count, arena);
     project->answer_counts = EVD_NEW_ARRAY(arena, size_t, review->study_count);
     for (size_t i = 0; i < review->omission_count; i++)
         evd_imported_project_omit(project, review->omissions[i], arena);
-    define_form(&planning);
-    project->mapping = evd_imported_mapping_new(review, planning.form.definition, arena);
-    if (review->study_count == 0) obstruct(&planning, EVD_TEXT(""), EVD_TEXT("No study was read from this file."));
+    define_form(planning);
+    project->mapping = evd_imported_mapping_new(review, planning->form.definition, arena);
+    if (review->study_count == 0) obstruct(planning, EVD_TEXT(""), EVD_TEXT("No study was read from this file."));
     for (size_t i = 0; i < review->study_count && project->obstacle.size_bytes == 0; i++)
-        add_study(&planning, i);
+        add_study(planning, i);
     if (project->obstacle.size_bytes == 0) {
-        evd_imported_analyses_plan(project, &planning.data, arena, scratch);
-        check_plan(&planning);
-        plan_version(&planning);
+        evd_imported_analyses_plan(project, project->data, arena, scratch);
+        check_plan(planning);
+        plan_version(planning);
     }
     evd_arena_reset(scratch);
     return project;

@@ -131,6 +131,30 @@ static const char *effect_text(const struct evd_meta_format *format, struct evd_
                           evd_meta_value_text(format, shown.lower), evd_meta_value_text(format, shown.upper));
 }
 
+void evd_meta_write_outline(const struct evd_meta_report *report, struct evd_buffer *out) {
+    const struct evd_meta_result *result = report->result;
+    const struct evd_meta_fit *total = &result->overall;
+    const struct evd_meta_format format = evd_meta_format_of(result, out->arena);
+    if (report->intervention.size_bytes > 0 && report->comparator.size_bytes > 0)
+        evd_buffer_print(out, EVD_TEXT_FMT " is compared with " EVD_TEXT_FMT ".", EVD_TEXT_ARG(report->intervention),
+                         EVD_TEXT_ARG(report->comparator));
+    if (report->excess_row_count > 0)
+        evd_meta_add(evd_meta_excess(report, out->arena), out);
+    else if (total->status == EVD_META_FITTED)
+        evd_meta_add(EVD_META_PRINT(out->arena, "%s: %s, from %s.", evd_meta_axis_title(report, out->arena),
+                                    effect_text(&format, total->shown),
+                                    evd_meta_count(result, total->row_count, total->study_count, out->arena)),
+                     out);
+    else
+        evd_meta_add(result->row_count == 0 ? "No result can be pooled." : "There is no overall total.", out);
+    if (!evd_review_words_of(report->scope).may_favour || report->intervention.size_bytes == 0) return;
+    if (report->direction != EVD_META_DIRECTION_UNKNOWN)
+        evd_meta_add(EVD_META_PRINT(out->arena, "A %s value favours " EVD_TEXT_FMT ".",
+                                    report->direction == EVD_META_LOWER_IS_BETTER ? "lower" : "higher",
+                                    EVD_TEXT_ARG(report->intervention)),
+                     out);
+}
+
 static void add_fragility(const struct evd_meta_format *format, const struct evd_meta_fit *fit, const char *subject,
                           struct evd_buffer *out) {
     const struct evd_meta_fragility *fragility = &fit->fragility;

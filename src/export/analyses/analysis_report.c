@@ -2,6 +2,7 @@
 
 #include "evidenced/domain/manuscript/meta_sentences.h"
 #include "evidenced/domain/manuscript/methods/synthesis.h"
+#include "evidenced/export/analyses/outline.h"
 #include "evidenced/formats/figures/meta_plots.h"
 
 static void add_studies(struct evd_meta_report *report, const struct evd_analysis_result *view,
@@ -64,7 +65,8 @@ struct evd_meta_report evd_analysis_report(const struct evd_pooling *pooling, st
                                      .unit = pooling->unit,
                                      .subgroup_by = pooling->subgroup_by,
                                      .direction = directions[pooling->better],
-                                     .is_unconfirmed = view->is_unconfirmed,
+                                     .is_unconfirmed = view->lacks_direction,
+                                     .has_doubts = view->doubts.count > 0,
                                      .event = pooling->event,
                                      .scope = pooling->scope,
                                      .omits_high_risk = definition->without_high_risk,
@@ -110,4 +112,12 @@ struct evd_analysis_result *evd_analysis_result_of(struct evd_pooling *pooling, 
     if (pooling->meta.has_funnel) view->funnel = evd_meta_written(evd_meta_write_funnel, &report, arena);
     if (evd_meta_has_bubble(&report)) view->bubble = evd_meta_written(evd_meta_write_bubble, &report, arena);
     return view;
+}
+
+struct evd_analysis_outline evd_analysis_outline_of(const struct evd_pooling *pooling, bool draws,
+                                                    struct evd_arena *arena) {
+    const struct evd_meta_report report = evd_analysis_report(pooling, arena);
+    return (struct evd_analysis_outline){.sentence = evd_meta_written(evd_meta_write_outline, &report, arena),
+                                         .forest = draws ? evd_meta_written(evd_meta_write_forest, &report, arena)
+                                                         : (struct evd_text){0}};
 }

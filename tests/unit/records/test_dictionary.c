@@ -101,6 +101,7 @@ static const struct {
     {75, "headPage"},
     {124, "importedFile"},
     {125, "missingFiles"},
+    {126, "originReport"},
     {37, "analysisPlan"},
     {38, "analysisHead"},
     {50, "gradeSet"},

@@ -6,6 +6,7 @@
 #ifndef EVIDENCED_DOMAIN_IMPORTED_PROJECT_H
 #define EVIDENCED_DOMAIN_IMPORTED_PROJECT_H
 
+#include "evidenced/domain/analysis/form_data.h"
 #include "evidenced/domain/imported/answers.h"
 
 enum { EVD_IMPORTED_LISTED_OMISSIONS = 1000 };
@@ -30,9 +31,10 @@ struct evd_imported_project {
     evd_uuid form;
     struct evd_form_version version; /* only its questions and seq */
     const struct evd_imported_mapping *mapping;
-    size_t *answer_counts;                 /* by study */
-    struct evd_analysis_plan plan;         /* without its key, and its analyses without actor and time */
-    struct evd_planned_analysis *analyses; /* parallel to the plan's */
+    const struct evd_review_data *data;                                    /* what the analyses pool */
+    size_t *answer_counts;                                                 /* by study */
+    struct evd_analysis_plan plan;                                         /* without its key, actors and times */
+    struct evd_planned_analysis *analyses;                                 /* parallel to the plan's */
     struct evd_imported_omission omissions[EVD_IMPORTED_LISTED_OMISSIONS]; /* its size, then the reader's */
     size_t omission_count;                                                 /* also those that are not listed */
     bool has_version;         /* the published review is to be saved as a version */

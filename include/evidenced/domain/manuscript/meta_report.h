@@ -50,6 +50,7 @@ struct evd_meta_report {
     struct evd_text title, intervention, comparator, outcome, unit, subgroup_by;
     enum evd_meta_direction direction;
     bool is_unconfirmed;   /* nobody has said which side is better */
+    bool has_doubts;       /* it rests on a reading of an imported file that nobody has confirmed */
     struct evd_text event; /* what the rows count, such as "death" */
     struct evd_review_scope scope;
     bool omits_high_risk, omits_by_choice;

@@ -251,7 +251,10 @@ static struct evd_text conclude(struct evd_grade_cells *cells, const struct evd_
     struct evd_grade_row_view *row = cells->row;
     const int certainty = row->certainty.value, size = row->rating->judgement->size.value;
     if (evidence == NULL) return certainty == EVD_CERTAINTY_VERY_LOW ? uncertain_narrative : EVD_TEXT("");
-    if (certainty != EVD_CERTAINTY_VERY_LOW && evidence->pooling->view.is_unconfirmed)
+    if (certainty != EVD_CERTAINTY_VERY_LOW && evidence->pooling->view.doubts.count > 0)
+        row->request = evd_names_join(
+            row->request, " ", EVD_TEXT("Confirm in the analysis how the imported file was read."), cells->arena);
+    if (certainty != EVD_CERTAINTY_VERY_LOW && evidence->pooling->view.lacks_direction)
         row->request =
             evd_names_join(row->request, " ", EVD_TEXT("State in the analysis which side is better."), cells->arena);
     if (certainty != EVD_CERTAINTY_VERY_LOW && evd_conclusion_of(evidence, size).kind == EVD_CONCLUSION_UNSIZED)

@@ -51,7 +51,11 @@ const char *evd_meta_time_note(const struct evd_meta_report *report, bool shows_
 
 const char *evd_meta_direction_note(const struct evd_meta_report *report) {
     const bool has_sides = evd_review_words_of(report->scope).may_favour;
-    return report->is_unconfirmed && has_sides ? "Which side is better has not been confirmed." : "";
+    if (report->is_unconfirmed && has_sides)
+        return report->has_doubts
+                   ? "Unconfirmed: nobody has confirmed how the imported file was read, or which side is better."
+                   : "Which side is better has not been confirmed.";
+    return report->has_doubts ? "Unconfirmed: nobody has confirmed how the imported file was read." : "";
 }
 
 const char *evd_meta_model_note(const struct evd_meta_result *result, struct evd_arena *arena) {
