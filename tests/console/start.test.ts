@@ -49,7 +49,8 @@ story('a sheet leads to its plot in five clicks, and a double click makes one pr
   await page.getByRole('radio', { name: 'Usual care' }).check();
   await page.getByRole('radio', { name: /lower/i }).check();
   // Both risk ratios are 0.5, and their logarithms have the variances 0.28 and 0.13.
-  await sees(card(page, 'Analyses'), '0.5 (0.279 to 0.897)');
+  await sees(card(page, 'Analyses'), 'Risk ratio: 0.50 (0.28 to 0.90), from 2 studies.');
+  await sees(page.getByRole('group', { name: 'Forest plot of Death' }), 'Berg 2019');
   await audit(page, 'start-sheet');
   await picture(page, 'start', 1140);
   await create.dblclick();
@@ -64,10 +65,10 @@ story('a column’s meaning is corrected with the keyboard', async () => {
   await attach(page, 'pain.csv', 'Study,n.e,mean.e,sd.e,n.c,mean.c,sd.c\nLund 2020,25,30,2,25,38,2\n');
   await card(page, 'Questions about the file').getByRole('textbox').fill('Back pain');
   await question(page, 'Back pain: is lower or higher better?').getByLabel('Lower is better').press('Space');
-  await sees(card(page, 'Analyses'), '−8 (−9.11 to −6.89)');
+  await sees(card(page, 'Analyses'), '−8.00 (−9.11 to −6.89)');
   await page.getByLabel('Meaning of sd.e').pressSequentially('SE of the i');
   await page.getByLabel('Meaning of sd.c').pressSequentially('SE of the c');
-  await sees(card(page, 'Analyses'), '−8 (−13.5 to −2.46)');
+  await sees(card(page, 'Analyses'), '−8.00 (−13.54 to −2.46)');
   await page.getByLabel('Title of the review').press('Enter');
   await pooled(page, '−8.0');
 });
@@ -96,6 +97,9 @@ story('a RevMan file shows what differs and what is not taken, and a reload make
   await pooled(page, '0.54 (95% CI 0.32 to 0.89)');
   assert.deepEqual(await projects(), ['Zinc, updated']);
   await audit(page, 'start-plots');
+  await click(page, 'Import report');
+  await sees(card(page, 'Not taken from the file'), 'The row of Ito 2017 is left out.');
+  await audit(page, 'import-report');
   await visit(page, 'Screening');
   await sees(card(page, 'Title and abstract'), 'Imported with the review. Nothing was screened here');
   assert.equal(await page.getByRole('link', { name: /votes/ }).count(), 0);

@@ -42,6 +42,7 @@ export const POST_LABELS = {
   '/members/{investigator}/withdraw-work': 'Withdraw a member’s work',
   '/missing-files': 'Record a file that could not be read',
   '/missing-files/dismiss': 'Dismiss files that were not imported',
+  '/import-doubts/confirm': 'Confirm how the imported file was read',
   '/name': 'Rename the project',
   '/operations/{operation}/cancel': 'Cancel a file',
   '/outcome-sorting': 'Group the outcomes and times',

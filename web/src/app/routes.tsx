@@ -13,6 +13,7 @@ import { ProtocolPage } from '../pages/protocol/protocol-page';
 import { ChecksPage } from '../pages/checks/checks-page';
 import { RetractionsPage } from '../pages/checks/retractions-page';
 import { PrismaPage } from '../pages/prisma/reports';
+import { ImportReportPage } from '../pages/start/import-report-page';
 import { StagesPage } from '../pages/stages/stages';
 import { TeamPage } from '../pages/team/team';
 import { BulkUpdatePage, ImportPage } from '../pages/import/upload';
@@ -184,6 +185,7 @@ export const MENU: MenuEntry[] = [
           { path: 'analyses/:id', page: AnalysesPage, hasTabs: true },
           { path: 'analyses/:id/edit', page: AnalysisEditorPage },
           { path: 'sources/:id/:study', page: SourcesPage },
+          { path: 'import-report', page: ImportReportPage },
           { path: 'arms', page: ArmSortingPage },
           { path: 'outcomes', page: OutcomeSortingPage },
           { path: 'times', page: TimeSortingPage },

@@ -45,6 +45,8 @@ export function remedyOf({ id, kind, studies, studyCount, analysisId }: Finding,
     case 'unclearDirection':
       if (analysisId) return { label: 'Say which way is better', path: ['analyses', analysisId] };
       return { label: 'Define an analysis', path: ['analyses', 'proposals'] };
+    case 'importDoubt':
+      return { label: 'Open the import report', path: ['import-report'] };
     case 'goldDiffers':
     case 'goldOutdated':
     case 'notInQuote':

@@ -6,6 +6,7 @@ export const TOPICS: Record<string, string[]> = {
   'starting-a-review#invite-your-team': ['team', 'join'],
   'starting-a-review#sign-in-again': ['account'],
   'starting-from-data': ['start'],
+  'starting-from-data#the-import-report': ['import-report'],
   protocol: ['protocol'],
   importing: ['import'],
   'importing#duplicates': ['duplicates'],

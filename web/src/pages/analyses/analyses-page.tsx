@@ -10,6 +10,7 @@ import { comparisonText, nameText } from './wording';
 export function AnalysesPage({ id }: { id?: string }) {
   const { link, archived } = useProject();
   const list = useGet('/analyses', {});
+  const origin = useGet('', {}).value?.origin;
   const shown = list.value?.items.find((each) => !id || each.id === id);
   const actions = !archived && list.value?.items[0] && (
     <div class="row">
@@ -47,6 +48,12 @@ export function AnalysesPage({ id }: { id?: string }) {
             )}
             {shown && <ResultView key={shown.id} analysis={shown} sorting={sorting} />}
             <NotPooled />
+            {origin && (
+              <p>
+                <a href={link('import-report')}>Import report</a>: how {origin.fileName || 'the file'} was read, and
+                what was not taken.
+              </p>
+            )}
           </>
         )}
       </Loaded>

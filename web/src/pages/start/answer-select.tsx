@@ -1,4 +1,4 @@
-import type { OnAnswer, Question } from './report';
+import { labelOf, type OnAnswer, type Question } from './report';
 
 type Props = { question: Question; answer?: string; label?: string; onAnswer: OnAnswer };
 
@@ -12,7 +12,7 @@ export function AnswerSelect({ question, answer, label, onAnswer }: Props) {
     >
       {!isListed && (
         <option value="" disabled>
-          Choose…
+          {question.proposal ? `Proposed: ${labelOf(question, question.proposal)}` : 'Choose…'}
         </option>
       )}
       {question.options.map((option) => (

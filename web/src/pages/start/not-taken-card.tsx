@@ -3,7 +3,11 @@ import type { Report } from './report';
 
 const MOST_SHOWN = 8;
 
-export function NotTakenCard({ report: { notTaken, notTakenCount } }: { report: Report }) {
+export function NotTakenCard({
+  report: { notTaken, notTakenCount },
+}: {
+  report: Pick<Report, 'notTaken' | 'notTakenCount'>;
+}) {
   if (notTakenCount === 0) return null;
   const items = notTaken.map(({ where, reason }) => (
     <li>

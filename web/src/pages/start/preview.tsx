@@ -1,14 +1,16 @@
 import { useRef, useState } from 'preact/hooks';
 import { isBadInput, ok } from '../../api/project-api';
 import { NameField, type User } from '../../components/account/user';
+import { count } from '../../rules/format';
 import { Field } from '../../ui/controls';
 import { useLoad, type Action } from '../../ui/hooks';
 import { Card, ErrorNote, Totals } from '../../ui/layout';
+import { AnalysesCard } from './analyses-card';
+import { ArmsCard } from './arms-card';
 import { NotTakenCard } from './not-taken-card';
 import { QuestionsCard } from './questions-card';
-import { answerList, countsOf, obstacleOf, type Answers, type Report } from './report';
+import { answerList, countsOf, proposalsOf, statusOf, type Answers, type Report } from './report';
 import { TableCard } from './table-card';
-import { TotalsCard } from './totals-card';
 
 type Props = User & { file: File; creation: Action; onConfirm: (answers: Answers, form: FormData) => unknown };
 
@@ -50,34 +52,47 @@ export function Preview({ client, me, file, creation, onConfirm }: Props) {
     const form = new FormData(event.currentTarget as HTMLFormElement);
     if (isCurrent && report?.ready) void creation.run(() => onConfirm(answers, form));
   }
-  const status = reading.error ? '' : !isCurrent ? 'Reading the file again…' : report.ready ? '' : obstacleOf(report);
+  const status = reading.error ? '' : isCurrent ? statusOf(report) : 'Reading the file again…';
+  const proposals = proposalsOf(report, answers);
+  const proposalCount = Object.keys(proposals).length;
+  const asking = { report, answers, onAnswer };
   return (
     <fieldset class="stack" disabled={creation.busy}>
-      {Object.keys(countsOf(report)).length > 0 && (
-        <Card title="What the file has">
-          <Totals values={countsOf(report)} />
-        </Card>
-      )}
-      <QuestionsCard report={report} answers={answers} onAnswer={onAnswer} />
-      {report.tables.map((table) => (
-        <TableCard key={table.name} table={table} report={report} answers={answers} onAnswer={onAnswer} />
-      ))}
-      <TotalsCard report={report} />
-      <NotTakenCard report={report} />
-      {failure}
-      <form class="card stack" onSubmit={confirm}>
+      <div class="file-preview">
+        <div class="stack">
+          <QuestionsCard {...asking} />
+          {Object.keys(countsOf(report)).length > 0 && (
+            <Card title="What the file has">
+              <Totals values={countsOf(report)} />
+            </Card>
+          )}
+        </div>
+        <div class="stack">
+          <AnalysesCard {...asking} />
+          <ArmsCard {...asking} />
+          {report.tables.map((table) => (
+            <TableCard key={table.name} table={table} {...asking} />
+          ))}
+          <NotTakenCard report={report} />
+        </div>
+      </div>
+      <form class="card toolbar row file-confirmation" onSubmit={confirm}>
+        {failure}
         <Field label="Title of the review">
           <input name="name" required defaultValue={report.name} />
         </Field>
         {!me.name && <NameField me={me} />}
-        <div class="row">
-          <button class="primary" disabled={!isCurrent || !report.ready}>
-            Create project
+        <span class="muted grow" role="status">
+          {status}
+        </span>
+        {proposalCount > 0 && (
+          <button type="button" class="primary" onClick={() => onAnswer(proposals)}>
+            Confirm {count(proposalCount, 'proposal')}
           </button>
-          <span class="muted" role="status">
-            {status}
-          </span>
-        </div>
+        )}
+        <button class={proposalCount > 0 ? undefined : 'primary'} disabled={!isCurrent || !report.ready}>
+          Create project
+        </button>
       </form>
     </fieldset>
   );

@@ -1,5 +1,5 @@
 import { Choice, Field } from '../../ui/controls';
-import { Note } from '../../ui/layout';
+import { Badge, Note } from '../../ui/layout';
 import { AnswerSelect } from './answer-select';
 import type { OnAnswer, Question } from './report';
 
@@ -8,13 +8,17 @@ const MOST_BUTTONS = 8;
 type Props = { question: Question; answer?: string; onAnswer: OnAnswer };
 
 export function QuestionField({ question, answer, onAnswer }: Props) {
-  const { id, text, options } = question;
+  const { id, text, options, proposal } = question;
   // No answer closes this one: only corrected columns do.
   if (id.split(':')[0] === 'columns') return <Note tone="warn">{text}</Note>;
   if (options.length === 0)
     return (
       <Field label={text}>
-        <input defaultValue={answer} onInput={({ currentTarget }) => onAnswer({ [id]: currentTarget.value.trim() })} />
+        <input
+          value={answer}
+          placeholder={proposal && `Proposed: ${proposal}`}
+          onInput={({ currentTarget }) => onAnswer({ [id]: currentTarget.value })}
+        />
       </Field>
     );
   if (options.length > MOST_BUTTONS)
@@ -35,7 +39,7 @@ export function QuestionField({ question, answer, onAnswer }: Props) {
             checked={value === answer}
             onChange={() => onAnswer({ [id]: value })}
           >
-            {label}
+            {label} {value === proposal && answer === undefined && <Badge tone="warn">proposed</Badge>}
           </Choice>
         ))}
       </div>

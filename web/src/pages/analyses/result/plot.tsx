@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef } from 'preact/hooks';
+import { svgElements } from '../../../components/figures/svg';
 import { useQueryState } from '../../../ui/location';
-import { svgElements } from './svg';
 import { useSourceLink, type Result, type Row } from './use-result';
 
 /** The plot is one tab stop, however many studies it has. */

@@ -9,6 +9,7 @@ import { explainStale } from '../../../api/failure';
 import { MeaningQuestion } from '../meaning/meaning-question';
 import { StudyLists } from '../studies/study-lists';
 import { comparisonText } from '../wording';
+import { DoubtsNote } from './doubts-note';
 import { Figures } from './figures';
 import { PaperCard } from './paper-card';
 import { Summary } from './summary';
@@ -51,7 +52,8 @@ export function ResultView({ analysis, sorting }: { analysis: Analysis; sorting:
           {(value) => (
             <>
               <Summary result={value} />
-              {value.unconfirmed && !archived && <MeaningQuestion result={value} sorting={sorting} />}
+              <DoubtsNote result={value} />
+              {value.lacksDirection && !archived && <MeaningQuestion result={value} sorting={sorting} />}
               {value.rows.length > 0 && <Figures result={value} />}
             </>
           )}
