@@ -14,9 +14,9 @@ interface Case {
 
 const FILES: Record<string, Case> = {
   'placeholder-labels.zip': {},
-  'plain.csv': {},
+  'plain.csv': { answers: { scales: 'MD' } },
   'risk-difference-of-zeros.rm5': {},
-  'three-arms.csv': {},
+  'three-arms.csv': { answers: { 'column:2': 'characteristic' } },
 };
 
 let daemon: Daemon;
