@@ -85,6 +85,26 @@ test('the analysis holds the event of an outcome that is not listed, and a clien
   assert.equal((await pooled(made.review, id)).unconfirmed, true);
 });
 
+test('an update that would reverse the better side by omitting the event is refused', async () => {
+  const made = await Meanings.of(daemon, [cure], [trial(counts({ outcome: 'Survival' }, 20, 30))]);
+  const { review } = made;
+  await made.sortArms(['Drug'], ['Placebo']);
+  const id = await made.analyse('Survival', 'RR', { better: 'higher', event: DEATH });
+  const { analysis, better } = await pooled(review, id);
+  assert.equal(better, 'lower');
+  const definition = { ...analysis.definition, event: undefined, outcomes: ['Survival', 'Overall survival'] };
+  const { json } = await review.admin.post(`${review.path}/analyses/${id}`, { baseVersion: 1, definition });
+  assert.deepEqual([json.outcome, json.errors[0].pointer], ['ValidationFailed', '/definition/event']);
+  await made.post(`analyses/${id}`, { baseVersion: 1, definition: { ...definition, event: DEATH } });
+  assert.equal((await pooled(review, id)).better, 'lower');
+  await made.post(`analyses/${id}`, { baseVersion: 2, definition, resetsOmitted: true });
+  assert.equal((await pooled(review, id)).better, 'higher');
+
+  const agreeing = await made.analyse('Survival', 'RR', { better: 'lower', event: DEATH });
+  await made.post(`analyses/${agreeing}`, { baseVersion: 1, definition: { ...definition, better: 'lower' } });
+  assert.equal((await pooled(review, agreeing)).better, 'lower');
+});
+
 test('two outcomes with one kind of event are pooled, and wanted events never join unwanted ones', async () => {
   const outcomes: Listed[] = [
     { id: 'os', label: 'Survival', outcome: { type: 'estimate', direction: 'higher', event: DEATH } },

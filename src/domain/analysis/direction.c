@@ -13,10 +13,6 @@ static bool needs_event(const struct evd_meta_measure_info *measure) {
     return measure->assumption == EVD_ASSUMES_RISK_AT_TIME;
 }
 
-static int direction_of_event(int value) {
-    return value == EVD_EVENT_WANTED ? EVD_BENEFIT_HIGHER : EVD_BENEFIT_LOWER;
-}
-
 static struct evd_term own_name(const struct evd_analysis_rules *rules, struct evd_term outcome) {
     return evd_sorted_name_find(&rules->names.outcomes, evd_uuid_nil(), outcome).term;
 }
@@ -72,8 +68,8 @@ int evd_analysis_direction(const struct evd_analysis_rules *rules, const struct 
                : result->states_better                   ? stated
                                                          : rules->better;
     if (event == 0 && (stated == 0 || needs_event(rules->measure))) return stated;
-    const int side = event != 0 ? direction_of_event(event) : stated;
-    return side == direction_of_event(rules->event.value) ? rules->better : evd_direction_reversed(rules->better);
+    const int side = event != 0 ? evd_direction_of_event(event) : stated;
+    return side == evd_direction_of_event(rules->event.value) ? rules->better : evd_direction_reversed(rules->better);
 }
 
 static bool has_own_directions(const struct evd_analysis_rules *rules) {
@@ -107,7 +103,7 @@ static int first_direction(const struct evd_analysis_rules *rules, const struct 
                 !evd_analysis_has_outcome(rules, study->id, result->outcome))
                 continue;
             if (rules->event.value != 0 && result->states_better) {
-                if (of_reviewer != direction_of_event(rules->event.value)) of_reviewer = result->better;
+                if (of_reviewer != evd_direction_of_event(rules->event.value)) of_reviewer = result->better;
                 continue;
             }
             bool is_own = !has_scales || evd_analysis_has_same_scale(rules, result->unit);
@@ -139,7 +135,7 @@ static void index_directions(struct evd_analysis_rules *rules, const struct evd_
 void evd_analysis_rules_add_directions(struct evd_analysis_rules *rules) {
     if (counts_events(rules->measure)) find_event(rules);
     if (rules->better == 0) rules->better = first_direction(rules, rules->form);
-    if (rules->better == 0 && rules->event.value != 0) rules->better = direction_of_event(rules->event.value);
+    if (rules->better == 0 && rules->event.value != 0) rules->better = evd_direction_of_event(rules->event.value);
     if (has_own_directions(rules)) index_directions(rules, rules->form);
 }
 
@@ -147,5 +143,5 @@ int evd_analysis_favoured_side(const struct evd_analysis_rules *rules) {
     const struct evd_texts outcomes = rules->definition->outcomes;
     for (size_t i = 0; needs_event(rules->measure) && i < outcomes.count; i++)
         if (event_of(rules, evd_term_of(outcomes.items[i], rules->arena)).value == 0) return 0;
-    return rules->event.value != 0 ? direction_of_event(rules->event.value) : rules->better;
+    return rules->event.value != 0 ? evd_direction_of_event(rules->event.value) : rules->better;
 }

@@ -8,6 +8,11 @@ static inline int evd_direction_reversed(int better) {
     return better == EVD_BENEFIT_LOWER ? EVD_BENEFIT_HIGHER : EVD_BENEFIT_LOWER;
 }
 
+/** The benefit_direction of a count of events that are wanted or unwanted. */
+static inline int evd_direction_of_event(int value) {
+    return value == EVD_EVENT_WANTED ? EVD_BENEFIT_HIGHER : EVD_BENEFIT_LOWER;
+}
+
 /** Completes the rules with the direction to which results are aligned, and with what they count. */
 void evd_analysis_rules_add_directions(struct evd_analysis_rules *rules);
 

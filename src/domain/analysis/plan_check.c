@@ -1,4 +1,5 @@
 /* What the commands refuse in a definition or a sorting. */
+#include "domain/analysis/direction.h"
 #include "domain/forms/answer_bound.h"
 #include "evidenced/domain/analysis/follow_up.h"
 #include "evidenced/domain/analysis/method.h"
@@ -284,8 +285,19 @@ static struct evd_text newer_settings(const struct evd_analysis_definition *defi
     return members;
 }
 
+/* The stored event overrules `better`. Without the event, the same `better` would favour the other side. */
+static bool turns_by_omission(const struct evd_analysis_definition *stored,
+                              const struct evd_analysis_definition *next) {
+    return stored->event != NULL && next->event == NULL && next->better.value == stored->better.value &&
+           next->better.value == evd_direction_reversed(evd_direction_of_event(stored->event->is.value));
+}
+
 void evd_analysis_update_check(const struct evd_analysis_definition *stored, const struct evd_analysis_definition *next,
                                struct evd_errors *errors) {
+    if (turns_by_omission(stored, next))
+        note(errors, EVD_TEXT("/definition/event"),
+             "This would drop the stored event, and with it reverse which side is better. Send the event too, or "
+             "confirm with resetsOmitted.");
     const struct evd_text dropped = newer_settings(stored, errors->arena);
     if (dropped.size_bytes == 0 || newer_settings(next, errors->arena).size_bytes > 0) return;
     const struct evd_text message = evd_text_print(
