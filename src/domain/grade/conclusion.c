@@ -3,6 +3,9 @@
 #include <assert.h>
 #include <math.h>
 
+/* A ratio that is nearer to 1 is printed as 1.000. A difference has a unit, so any size may matter. */
+static const double LEAST_RATIO_DISTANCE = 5e-4, LEAST_DIFFERENCE = 1e-12;
+
 static bool is_eventless(const struct evd_evidence *evidence) {
     for (size_t i = 0; i < evidence->row_count; i++) {
         const struct evd_meta_data *data = &evidence->rows[i].row->data;
@@ -47,7 +50,8 @@ struct evd_conclusion evd_conclusion_of(const struct evd_evidence *evidence, int
     if (!evd_meta_measure_info(evidence->measure)->has_comparator)
         return (struct evd_conclusion){.kind = EVD_CONCLUSION_ONE_GROUP};
     const double distance = evidence->fit->shown.estimate - evd_meta_to_natural(evidence->measure, 0);
-    const bool has_direction = fabs(distance) > 1e-12;
+    const bool is_ratio = evd_meta_measure_info(evidence->measure)->is_ratio;
+    const bool has_direction = fabs(distance) > (is_ratio ? LEAST_RATIO_DISTANCE : LEAST_DIFFERENCE);
     const int better = evidence->pooling->better;
     struct evd_conclusion conclusion = {
         .kind = kind_of(evidence, size, has_direction), .size = size, .is_lower = distance < 0};

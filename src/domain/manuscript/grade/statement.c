@@ -139,12 +139,20 @@ static const char *observation(const struct sentence *sentence) {
                  sentence->outcome);
 }
 
+/* " (smoking)". Empty for the name that an import gives a group which its sheet only calls exposed. */
+static const char *exposure_name(const struct sentence *sentence) {
+    const struct evd_text name = evd_text_from(sentence->intervention);
+    const bool repeats = evd_text_equal_ignoring_case(name, EVD_TEXT("exposed")) ||
+                         evd_text_equal_ignoring_case(name, EVD_TEXT("exposure"));
+    return repeats ? "" : PRINT(sentence, " (%s)", sentence->intervention);
+}
+
 static const char *claim_of(const struct sentence *sentence) {
     const struct evd_review_words *words = &sentence->format.words.review;
     if (words->is_causal)
         return PRINT(sentence, "The use of %s %s", sentence->intervention, causal_predicate(sentence));
     if (words->is_association)
-        return PRINT(sentence, "The exposure (%s) %s associated with %s", sentence->intervention, hedged_be(sentence),
+        return PRINT(sentence, "The exposure%s %s associated with %s", exposure_name(sentence), hedged_be(sentence),
                      observation(sentence));
     return PRINT(sentence, "The %s group %s %s", sentence->intervention, hedged(sentence, "show", "shows"),
                  observation(sentence));
@@ -182,7 +190,7 @@ static const char *of_no_size(const struct sentence *sentence) {
     const char *measured = sentence->evidence->is_event_free ? "the event" : sentence->outcome;
     if (knows_event(sentence)) measured = sentence->event;
     const char *group = sentence->format.words.review.is_association
-                            ? PRINT(sentence, "the exposure (%s)", sentence->intervention)
+                            ? PRINT(sentence, "the exposure%s", exposure_name(sentence))
                             : sentence->intervention;
     return PRINT(sentence, "With %s, the %s for %s %s about %s%s.", group, sentence->measure->name, measured,
                  hedged_be(sentence), with_unit(sentence, estimate), favoured(sentence, estimate));
@@ -213,7 +221,8 @@ static const char *of_very_low_certainty(const struct sentence *sentence) {
     if (!sentence->measure->has_comparator) return PRINT(sentence, "The evidence about %s is very uncertain.", outcome);
     const char *topic = PRINT(sentence, "any difference in %s with %s", outcome, name);
     if (words->is_causal) topic = PRINT(sentence, "the effect of %s on %s", name, outcome);
-    if (words->is_association) topic = PRINT(sentence, "the association of the exposure (%s) with %s", name, outcome);
+    if (words->is_association)
+        topic = PRINT(sentence, "the association of the exposure%s with %s", exposure_name(sentence), outcome);
     return PRINT(sentence, "The evidence is very uncertain about %s.", topic);
 }
 

@@ -49,6 +49,7 @@ START_TEST(a_ratio_of_one_is_neither_a_reduction_nor_a_harm) {
                              *tiny = result_of(EVD_META_RR, 1.0001, LOWER, "death");
     ck_assert_str_eq(said(&pain, tiny, HIGH, 0), "With exercise, the risk ratio for death is about 1.00.");
     ck_assert_str_eq(said(&pain, tiny, MODERATE, 0), "With exercise, the risk ratio for death is probably about 1.00.");
+    ck_assert_str_eq(said(&pain, tiny, HIGH, SMALL), "With exercise, the risk ratio for death is about 1.00.");
     ck_assert_str_eq(said(&pain, none, LOW, LARGE), "With exercise, the risk ratio for death may be about 1.00.");
     ck_assert_str_eq(said(&pain, none, LOW, TRIVIAL), "The use of exercise may make little or no difference to pain.");
 }
@@ -144,6 +145,16 @@ START_TEST(only_a_review_of_an_intervention_claims_a_cause) {
 }
 END_TEST
 
+START_TEST(an_exposure_without_a_name_of_its_own_is_not_named_twice) {
+    struct evd_pooling *pooling = result_of(EVD_META_OR, 1.5, LOWER, "stroke");
+    pooling->view.intervention = EVD_TEXT("Exposed");
+    pooling->scope.kind = EVD_REVIEW_OF_ASSOCIATION;
+    ck_assert_str_eq(said(&pain, pooling, LOW, MEDIUM), "The exposure may be associated with a higher risk of stroke.");
+    ck_assert_ptr_nonnull(strstr(said(&pain, pooling, HIGH, 0), "With the exposure, the odds ratio"));
+    ck_assert_ptr_nonnull(strstr(said(&pain, pooling, VERY_LOW, 0), "of the exposure with pain."));
+}
+END_TEST
+
 START_TEST(a_turned_change_a_missing_estimate_and_one_group_claim_no_direction) {
     const struct evd_meta_data change = {.kind = EVD_META_ESTIMATE, .estimate = 5, .se = 1, .is_change = true};
     const struct evd_meta_data empty = counts(0, 9, 0, 9), full = counts(9, 9, 9, 9);
@@ -166,5 +177,5 @@ EVD_TEST_MAIN("domain: the sentence of a finding", size_and_certainty_choose_the
               a_ratio_of_one_is_neither_a_reduction_nor_a_harm, without_a_size_the_smallest_important_effect_decides,
               the_event_and_its_direction_choose_the_verb, an_unconfirmed_direction_is_never_a_benefit_or_a_harm,
               a_row_of_those_without_the_event_agrees_with_its_absolute_effect,
-              only_a_review_of_an_intervention_claims_a_cause,
+              only_a_review_of_an_intervention_claims_a_cause, an_exposure_without_a_name_of_its_own_is_not_named_twice,
               a_turned_change_a_missing_estimate_and_one_group_claim_no_direction)
