@@ -75,6 +75,20 @@ test('a draft keeps its edits to an outcome whose other members change', async (
   assert.deepEqual(listOf(draft).options![0], { ...drafted, outcome: { ...drafted.outcome, ...meaning } });
 });
 
+test('an outcome stays while a question of the draft depends on it', async () => {
+  const review = await reviewOf(daemon, [], FORM);
+  const parent = { questionId: LIST.id, anyOf: [DEATH.id] };
+  await edit(review, [...FORM, { id: 'cause', label: 'Cause', kind: 'text', unit: 'outcome', parent }]);
+  const earlier = await read(review, `/forms/${review.form}`);
+  const [error] = (await publish(review, [])).json.errors;
+  assert.equal(error.pointer, '/outcomeList/outcomes');
+  assert.match(error.message, /^The form asks “Cause” for an outcome that this would remove/);
+  assert.deepEqual(await read(review, `/forms/${review.form}`), earlier);
+
+  await edit(review, FORM);
+  assert.equal((await publish(review, [])).status, 200);
+});
+
 test('the outcomes of a completed stage change only after it is reopened', async () => {
   const review = await reviewOf(daemon, [deaths(20, 30)], FORM);
   const stage = `/stages/${review.stage}`;

@@ -54,6 +54,16 @@ static struct evd_outcome list_refuse(struct evd_call *call, const struct evd_ou
     return evd_ok();
 }
 
+static struct evd_outcome orphan_refusal(const struct evd_question *orphan, struct evd_arena *arena) {
+    struct evd_errors *errors = EVD_NEW(arena, struct evd_errors);
+    const struct evd_text message = evd_text_print(
+        arena, "The form asks “" EVD_TEXT_FMT "” for an outcome that this would remove. Change its condition first.",
+        EVD_TEXT_ARG(orphan->label));
+    evd_errors_init(errors, arena);
+    evd_errors_add(errors, EVD_TEXT("/outcomeList/outcomes"), evd_error_code_name(EVD_ERROR_UNKNOWN_ANY_OF), message);
+    return evd_errors_outcome(errors);
+}
+
 /* Sets `next` to the published version with the request's outcomes, and `changed_draft` likewise. */
 static struct evd_outcome change_outcomes(struct evd_call *call, struct publish *state,
                                           struct evd_published_forms forms) {
@@ -76,6 +86,9 @@ static struct evd_outcome change_outcomes(struct evd_call *call, struct publish 
     published.questions.count = version->questions.count;
     if (exceeds_options(draft) || exceeds_options(&published))
         return evd_invalid(call, "/outcomeList/outcomes", EVD_ERROR_OUT_OF_RANGE);
+    const struct evd_question *orphan =
+        evd_outcome_list_find_orphan(list->question, draft->questions.items, draft->questions.count);
+    if (orphan != NULL) return orphan_refusal(orphan, arena);
     /* Namespaces are assigned only to a valid definition. */
     const struct evd_outcome checked =
         evd_form_refuse(call, NULL, published.questions.items, published.questions.count);

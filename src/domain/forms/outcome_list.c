@@ -73,3 +73,18 @@ struct evd_question *evd_outcome_list_apply(struct evd_outcome_list_change chang
             change_list(change, &changed[i], arena);
     return changed;
 }
+
+const struct evd_question *evd_outcome_list_find_orphan(struct evd_text list_id, const struct evd_question *questions,
+                                                        size_t count) {
+    const struct evd_question *list = NULL;
+    for (size_t i = 0; i < count; i++)
+        if (evd_text_equal(questions[i].id, list_id)) list = &questions[i];
+    if (list == NULL || evd_question_measure(list) != EVD_MEASURE_LISTED_OUTCOME) return NULL;
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_question_parent *parent = questions[i].parent;
+        if (parent == NULL || !evd_text_equal(parent->question, list_id)) continue;
+        for (size_t at = 0; at < parent->any_of.count; at++)
+            if (evd_question_find_option(list, parent->any_of.items[at]) == NULL) return &questions[i];
+    }
+    return NULL;
+}

@@ -23,4 +23,8 @@ struct evd_outcome_list_change {
 struct evd_question *evd_outcome_list_apply(struct evd_outcome_list_change change, const struct evd_question *questions,
                                             size_t count, struct evd_arena *arena);
 
+/** The first of `questions` that is asked only for an outcome which the list `list_id` lacks. NULL if there is none. */
+const struct evd_question *evd_outcome_list_find_orphan(struct evd_text list_id, const struct evd_question *questions,
+                                                        size_t count);
+
 #endif
