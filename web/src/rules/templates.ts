@@ -59,11 +59,24 @@ export type Plan = {
   criteria?: string;
   /** The review's outcomes, each with its `outcome` member. No id may be `other`. */
   outcomes?: NonNullable<QuestionInput['options']>;
+  /** What the protocol of an existing project says. */
+  stated?: Scope;
 };
 
-export function scopeOf({ templates, kind, scope }: Plan): Scope {
+/** The id of the kind of review that is nearest to what a protocol states. */
+export function reviewKindFor({ reviewKinds }: Templates, { kind, subjects }: Scope = {}): string {
+  const ofKind = reviewKinds.filter((each) => !kind || each.kind === kind);
+  return (ofKind.find((each) => subjects && each.subjects === subjects) ?? ofKind[0] ?? reviewKinds[0]!).id;
+}
+
+/** What the protocol states stays, unless the lead chooses something else. */
+export function scopeOf({ templates, kind, scope, stated }: Plan): Scope {
   const fixed = templates.reviewKinds.find(({ id }) => id === kind)!;
-  return { kind: fixed.kind ?? scope?.kind, subjects: fixed.subjects ?? scope?.subjects };
+  const kept = kind === reviewKindFor(templates, stated) ? stated : undefined;
+  return {
+    kind: fixed.kind ? (kept?.kind ?? fixed.kind) : scope?.kind,
+    subjects: fixed.subjects ? (kept?.subjects ?? fixed.subjects) : scope?.subjects,
+  };
 }
 
 const REASON_LABELS: Record<string, Record<string, string | null>> = {

@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { QUESTION_KINDS, SUBJECTS } from '../../rules/protocol';
 import { TEAM_SIZES, type TeamSize } from '../../rules/team-size';
-import type { Plan, Scope, Templates } from '../../rules/templates';
+import { reviewKindFor, type Plan, type Scope, type Templates } from '../../rules/templates';
 import { Field, Form, textOf } from '../../ui/controls';
 import { firstOutcomes, type ListedOutcome } from '../outcome-list/listed-outcome';
 import { OutcomeList } from '../outcome-list/outcome-list';
@@ -12,6 +12,7 @@ import { ScopeSelect } from './scope-select';
 
 type Props = {
   templates: Templates;
+  stated?: Scope;
   submit: string;
   onSubmit: (plan: Plan, data: FormData) => unknown;
   /** The caller's own fields: at the top, for a team of three or more, and at the end. */
@@ -32,8 +33,8 @@ const WHO: Record<TeamSize, { label: string; about: string }> = {
   },
 };
 
-export function ReviewForm({ templates, submit, onSubmit, first, forLargeTeam, children }: Props) {
-  const [kind, setKind] = useState('trials');
+export function ReviewForm({ templates, stated, submit, onSubmit, first, forLargeTeam, children }: Props) {
+  const [kind, setKind] = useState(() => reviewKindFor(templates, stated));
   const [size, setSize] = useState<TeamSize>('pair');
   const [rows, setRows] = useState<ListedOutcome[]>();
   const chosen = templates.reviewKinds.find(({ id }) => id === kind)!;
@@ -45,6 +46,7 @@ export function ReviewForm({ templates, submit, onSubmit, first, forLargeTeam, c
     templates,
     kind,
     scope: { kind: textOf(data, 'kind') || undefined, subjects: textOf(data, 'subjects') || undefined } as Scope,
+    stated,
     team: TEAM_SIZES[size],
     criteria: textOf(data, 'criteria'),
     outcomes: usualFormat && rows && firstOutcomes(rows),
@@ -59,8 +61,12 @@ export function ReviewForm({ templates, submit, onSubmit, first, forLargeTeam, c
         </div>
         <div class="stack tight">
           <Picker legend="What kind of review is it?" options={kinds} chosen={kind} onChange={setKind} />
-          {!chosen.kind && <ScopeSelect name="kind" label="What does it ask about?" options={QUESTION_KINDS} />}
-          {!chosen.subjects && <ScopeSelect name="subjects" label="Who was studied?" options={SUBJECTS} />}
+          {!chosen.kind && (
+            <ScopeSelect name="kind" label="What does it ask about?" options={QUESTION_KINDS} stated={stated?.kind} />
+          )}
+          {!chosen.subjects && (
+            <ScopeSelect name="subjects" label="Who was studied?" options={SUBJECTS} stated={stated?.subjects} />
+          )}
         </div>
       </div>
       <Field label="Eligibility criteria" hint="Shown beside every study during screening.">

@@ -13,9 +13,7 @@ import { AbandonedWork, hasLeft } from './abandoned-work';
 import { ReviewerProgress } from './reviewer-progress';
 import { ChainRepair } from '../../components/stages/chain-repair';
 import { OperationProgress } from '../../ui/operation';
-import { useTemplates } from '../../api/templates';
-import { ReviewForm } from '../../components/stages/review-form';
-import { reviewSetup, scopeOf, type Plan } from '../../rules/templates';
+import { FirstStages } from './first-stages';
 
 type Props = { stage: Schemas['StageView']; members: Schemas['MemberView'][] };
 
@@ -155,14 +153,8 @@ function StageCard({ stage, members }: Props) {
 }
 
 export function StagesPage() {
-  const { api, link, stages } = useProject();
-  const templates = useTemplates(api.client);
+  const { link, stages } = useProject();
   const members = useAll('/members', {});
-  async function setUp(plan: Plan) {
-    const { version, statements } = await api.get('/protocol', {});
-    await api.post('/protocol', {}, { baseVersion: version, statements: { ...statements, ...scopeOf(plan) } });
-    await api.post('/setup', {}, reviewSetup(plan));
-  }
   return (
     <Page
       title="Stages"
@@ -177,9 +169,7 @@ export function StagesPage() {
       {stages.length === 0 && (
         <Card>
           <Empty>This project has no stages yet.</Empty>
-          <Loaded from={templates}>
-            {(loaded) => <ReviewForm templates={loaded} submit="Add screening and extraction" onSubmit={setUp} />}
-          </Loaded>
+          <FirstStages />
         </Card>
       )}
       <Loaded from={members}>
