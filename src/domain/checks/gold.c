@@ -276,7 +276,7 @@ void evd_form_checks_add(struct evd_form_checks *results, const struct evd_resul
                                   &study->effects.effects[i]);
         check_overlap(results, study, &study->effects.effects[i]);
     }
-    evd_slip_checks_add(&results->slips, results->checks, &results->analysed, study);
+    evd_slip_checks_add(&results->slips, results->checks, &results->analysed, results->form->id, study);
     evd_other_forms_add(results->checks, &results->analysed, results->form, study);
     evd_check_answered_registrations(results->checks, study->labelled->id, &study->elements);
     if (is_doubt(study->reason)) note_doubt(results, study);

@@ -117,6 +117,7 @@ struct addition {
     struct evd_slip_checks *slips;
     struct evd_checks *checks;
     const struct evd_analysed *analysed;
+    evd_uuid form;
     const struct evd_result_study *study;
     const struct evd_study_origin *origin; /* NULL unless the study was imported */
 };
@@ -129,12 +130,28 @@ static evd_uuid kind_of(const struct addition *to, struct evd_text arm) {
                                  : evd_result_name_id(EVD_MEASURE_ARM, evd_arm_without_dose(arm, scratch), scratch);
 }
 
+/* A proportion is compared with no other study, because groups differ widely. */
+static void add_proportion(const struct addition *to, const struct evd_effect *effect) {
+    struct evd_arena *scratch = to->checks->scratch;
+    const enum evd_hint hint = evd_hint_of_result(effect->treatment, scratch);
+    if (hint == EVD_NO_HINT) return;
+    const struct evd_text subject = subject_of(&effect->treatment->subject, to->origin != NULL, scratch),
+                          results = results_of(effect, scratch);
+    const struct evd_text detail = evd_text_print(scratch, EVD_TEXT_FMT ":" EVD_TEXT_FMT ". %s", EVD_TEXT_ARG(subject),
+                                                  EVD_TEXT_ARG(results), evd_hint_sentence(hint));
+    evd_checklist_add(to->checks->checklist, (struct evd_checklist_case){.kind = EVD_CHECKLIST_LIKELY_SLIP,
+                                                                         .form = to->form,
+                                                                         .study = to->study->labelled->id,
+                                                                         .detail = detail});
+}
+
 /* `is_reversed`: an estimate of the control against the treatment. */
 static void add_row(const struct addition *to, const struct evd_effect *effect, bool is_reversed) {
     struct evd_slip_checks *slips = to->slips;
     struct evd_checks *checks = to->checks;
     const struct evd_labelled_study *study = to->study->labelled;
     const struct evd_meta_measure_info *scale = scale_of(effect->treatment);
+    if (effect->treatment->type == EVD_RESULT_PROPORTION) add_proportion(to, effect);
     if (scale == NULL) return;
     if (slips->count == MOST_ROWS) {
         slips->unchecked_count++;
@@ -191,10 +208,11 @@ static void add_unpaired(const struct addition *to, struct evd_usable_result *gr
 }
 
 void evd_slip_checks_add(struct evd_slip_checks *slips, struct evd_checks *checks, const struct evd_analysed *analysed,
-                         const struct evd_result_study *study) {
+                         evd_uuid form, const struct evd_result_study *study) {
     const struct addition to = {.slips = slips,
                                 .checks = checks,
                                 .analysed = analysed,
+                                .form = form,
                                 .study = study,
                                 .origin = study->study == NULL ? NULL : study->study->origin};
     const struct evd_effect_table *table = &study->effects;

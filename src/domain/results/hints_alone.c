@@ -1,4 +1,5 @@
 /* The hints that need no other study. */
+#include "domain/results/printed_share.h"
 #include "evidenced/base/arena.h"
 #include "evidenced/base/ascii.h"
 #include "evidenced/domain/results/dataset.h"
@@ -118,8 +119,24 @@ static bool may_be_percent(const struct evd_result *result, struct evd_arena *sc
            LARGE_RISK_DIFFERENCE;
 }
 
+/* The count and its n may have been entered at different times, or by different people. */
+static bool has_other_share(const struct evd_result *result, struct evd_arena *scratch) {
+    if (result->type != EVD_RESULT_DICHOTOMOUS && result->type != EVD_RESULT_PROPORTION) return false;
+    const double count = evd_result_number(result->value, scratch),
+                 size = evd_result_number(evd_result_reported(result, EVD_MEASURE_PARTICIPANTS), scratch);
+    if (result->answer == NULL || !(size > 0)) return false;
+    const struct evd_annotation_revision *revision = result->answer->revision;
+    enum evd_share_fit best = evd_printed_share_fit(revision->notes, count, size);
+    for (size_t i = 0; i < revision->quotes.count; i++) {
+        const enum evd_share_fit fit = evd_printed_share_fit(revision->quotes.items[i].text, count, size);
+        if (fit > best) best = fit;
+    }
+    return best == EVD_SHARE_DIFFERS;
+}
+
 enum evd_hint evd_hint_of_result(const struct evd_result *result, struct evd_arena *scratch) {
     assert(result->reported != NULL);
     if (is_off_centre(result, scratch)) return EVD_HINT_OFF_CENTRE;
+    if (has_other_share(result, scratch)) return EVD_HINT_OTHER_SHARE;
     return may_be_percent(result, scratch) ? EVD_HINT_PERCENT : hint_of_quotes(result, scratch);
 }

@@ -14,7 +14,7 @@ struct evd_slip_checks {
 /** Add the study's rows of the effect table, and the results that only a stored analysis compares. Copies what it
  * keeps. */
 void evd_slip_checks_add(struct evd_slip_checks *slips, struct evd_checks *checks, const struct evd_analysed *analysed,
-                         const struct evd_result_study *study);
+                         evd_uuid form, const struct evd_result_study *study);
 
 /** A finding rests on its row's own numbers, so an acceptance outlasts changes to other studies. */
 void evd_slip_checks_finish(const struct evd_slip_checks *slips, struct evd_checks *checks, evd_uuid form);

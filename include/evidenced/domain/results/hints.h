@@ -19,7 +19,8 @@ enum evd_hint {
 /** The likely slip, and what to look for in the paper. Static. */
 const char *evd_hint_sentence(enum evd_hint hint);
 
-/** What one usable result shows by itself: against its quotes, and against its own interval. */
+/** What one usable result shows by itself: against its quotes and its printed percentage, and against its own interval.
+ */
 enum evd_hint evd_hint_of_result(const struct evd_result *result, struct evd_arena *scratch);
 
 struct evd_hint_arm {

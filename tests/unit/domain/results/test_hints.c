@@ -124,6 +124,45 @@ START_TEST(a_quote_that_names_only_the_other_spread_is_a_hint) {
 }
 END_TEST
 
+START_TEST(a_printed_percentage_is_compared_with_n) {
+    begin();
+    static const struct {
+        const char *printed, *count, *size;
+        bool differs;
+    } cases[] = {{"5 (20)", "5", "60", true},
+                 {"5 (20)", "5", "25", false},
+                 {"5 (20)", "5", "20", false},
+                 {"5 (20)", "6", "60", false},
+                 {"5 (8)", "5", "60", false},
+                 {"5 (8.3)", "5", "60", false},
+                 {"5 (8·5)", "5", "60", true},
+                 {"2 (66,6 %)", "2", "3", false},
+                 {"20% (5)", "5", "60", true},
+                 {"1,200 [12.0%]", "1200", "10000", false},
+                 {"1,200 [12.0%]", "1200", "9000", true},
+                 {"Printed as 5 (20%)", "5", "60", true},
+                 {"15 (20%) and 2.5 (20%)", "5", "60", false},
+                 {"5 (20%) and 5 (8%) died", "5", "60", false},
+                 {"as in trial 5 (20)", "5", "60", false},
+                 {"5 (", "5", "60", false}};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct evd_quote quote = {.text = evd_text_from(cases[i].printed)};
+        const struct evd_annotation_revision revisions[] = {{.quotes = {&quote, 1}}, {.notes = quote.text}};
+        const struct evd_reported reported = {.values = {[EVD_MEASURE_PARTICIPANTS] = evd_text_from(cases[i].size)}};
+        for (size_t at = 0; at < 2; at++) {
+            const struct evd_dataset_answer answer = {.revision = &revisions[at]};
+            const struct evd_result result = {.type = EVD_RESULT_DICHOTOMOUS,
+                                              .reported = &reported,
+                                              .answer = &answer,
+                                              .value = evd_text_from(cases[i].count)};
+            const enum evd_hint expected = cases[i].differs ? EVD_HINT_OTHER_SHARE : EVD_NO_HINT;
+            ck_assert_msg(evd_hint_of_result(&result, &arena) == expected, "case %zu", i);
+        }
+    }
+    end();
+}
+END_TEST
+
 START_TEST(an_arm_loses_its_dose_and_nothing_else) {
     begin();
     FILE *file = fopen("tests/fixtures/arm-names.tsv", "r");
@@ -142,4 +181,5 @@ END_TEST
 
 EVD_TEST_MAIN("domain: hints", a_row_gets_the_hint_that_names_its_slip,
               an_estimate_is_compared_with_its_interval_beyond_rounding,
-              a_quote_that_names_only_the_other_spread_is_a_hint, an_arm_loses_its_dose_and_nothing_else)
+              a_quote_that_names_only_the_other_spread_is_a_hint, a_printed_percentage_is_compared_with_n,
+              an_arm_loses_its_dose_and_nothing_else)

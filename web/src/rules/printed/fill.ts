@@ -14,8 +14,11 @@ export type { RowNames } from './placement';
 
 /** A row from the cursor down, and then one from above it. `at` is its column under the cursor, or -1. */
 export type TargetRow = NamedRow & { columns: Column[]; at: number };
-/** `sum` says how a number that is not printed came about. `doubts` stay with the cell until somebody settles them. */
-export type Filled = { row: number; column: number; text: string; sum?: string; doubts?: string[] };
+/**
+ * `sum` says how a number that is not printed came about. `doubts` stay with the cell until somebody settles them.
+ * `percent` is printed beside a count.
+ */
+export type Filled = { row: number; column: number; text: string; sum?: string; doubts?: string[]; percent?: string };
 /** `warnings` has the cells' doubts, and what was left out. */
 export type Fill = { cells: Filled[]; warnings: string[]; quote: string };
 
@@ -125,7 +128,10 @@ function place(job: Job, statement: Statement, row: number, at?: number): number
   const assignments: Assignment[] = isBare(statement)
     ? [assignNumber(context, statement.value!)]
     : assignStatement(context, statement);
-  for (const { column, item, sum } of assignments) put(job, row, column, item, sum);
+  for (const { column, item, sum, percent } of assignments) {
+    put(job, row, column, item, sum);
+    if (percent) job.fill.cells.at(-1)!.percent = percent;
+  }
   addDoubts(job, job.fill.cells.slice(-assignments.length), doubts);
   return Math.max(...assignments.map(({ column }) => column)) + 1;
 }

@@ -18,7 +18,7 @@ export type Column = {
   level?: string;
 };
 /** `sum` says how a number that is not printed came about. */
-export type Assignment = { column: number; item: Item; sum?: string };
+export type Assignment = { column: number; item: Item; sum?: string; percent?: string };
 
 export type Context = {
   columns: Column[];
@@ -253,7 +253,8 @@ function assignCount(context: Context, statement: Statement, column: number): As
     context.doubt(
       `${count.text} of ${size} is ${((100 * amountOf(count)) / size).toFixed(1)}%, and the text has ${percent.text}%. Check n.`,
     );
-  return [{ column, item: count }, ...(total ? [{ column: sizeColumn, item: total, sum }] : [])];
+  const kept = countsPeople && !total ? percent?.text : undefined;
+  return [{ column, item: count, percent: kept }, ...(total ? [{ column: sizeColumn, item: total, sum }] : [])];
 }
 
 function checkEstimateType(context: Context, item: Item, { estimateType }: Column): void {

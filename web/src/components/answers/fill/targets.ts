@@ -2,6 +2,7 @@
 import type { Schemas } from '@evidenced/client';
 import { doubtsIn, withDoubts } from '../../../rules/doubts';
 import { readNumber } from '../../../rules/numbers';
+import { withPercentage } from '../../../rules/percentage-note';
 import { Refusal } from '../../../rules/printed/doubt';
 import { saysNotReported, type Fill, type RowNames, type TargetRow } from '../../../rules/printed/fill';
 import { amountOf } from '../../../rules/printed/statements';
@@ -47,11 +48,15 @@ export function tableTarget(tree: FormTree, table: (Row & RowNames)[], start: No
   const rows = fromCursor(table, first);
   const allArms = [...new Set(table.flatMap(({ arm }) => arm ?? []))];
   const numbers = rows.map(({ nodes }) => nodes.filter(({ question }) => isNumeric(question)));
-  function entryOf({ row, column, text, sum, doubts }: Fill['cells'][number], quotes: Quote[] | undefined): Entry {
+  function entryOf(
+    { row, column, text, sum, doubts, percent }: Fill['cells'][number],
+    quotes: Quote[] | undefined,
+  ): Entry {
     const node = numbers[row]![column]!;
     if (saysNotReported(text) && !unreportedList(rows[row]!, node.question)) throw cannotBeUnreported();
     const [old, value] = [answerIn(tree, rows[row]!, node), numericValue(node.question, text)];
-    const note = withoutCopyNote(withDoubts(old?.notes));
+    const isQuoted = percent && quotes?.some((quote) => quote.text.includes(percent));
+    const note = withPercentage(withoutCopyNote(withDoubts(old?.notes)), text, isQuoted ? undefined : percent);
     if (sum) return { node, value, notes: withDoubts(note ?? `Sum of ${sum}`, doubts), quotes: [] };
     const keepsQuotes = !isCopy(old) && (!quotes || (quotes.length === 0 && old?.value === value));
     return { node, value, notes: withDoubts(note, doubts), quotes: keepsQuotes ? old?.quotes : quotes };
