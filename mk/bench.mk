@@ -178,7 +178,7 @@ bench-search: $(CLIENT)/compiled $(PROGRAMS) $(if $(filter mongodb,$(STORE)),mon
 bench-dump: $(CLIENT)/compiled $(PROGRAMS) $(if $(filter mongodb,$(STORE)),mongodb-tool)
 	@EVIDENCED_BIN=$(abspath $(O)) $(if $(filter mongodb,$(STORE)),$(ON_MONGODB)) $(NODE) $(CLIENT)/dump_bench.js 200 2000
 
-.PHONY: bench-locks bench-form bench-screening
+.PHONY: bench-locks bench-form bench-grid bench-screening
 
 # bench-locks: locks over HTTP beside Redis and etcd, then on three daemons; adds to the results of make bench
 bench-locks: $(CLIENT)/compiled $(PROGRAMS) mongodb-tool
@@ -187,12 +187,15 @@ bench-locks: $(CLIENT)/compiled $(PROGRAMS) mongodb-tool
 	@EVIDENCED_BIN=$(abspath $(O)) $(ON_MONGODB) $(NODE) $(CLIENT)/locks/bench.js $(BUILD)/bench/results.json $(BENCH_SECONDS) cluster
 
 FORM_QUESTIONS  ?= 2000
+GRID_RESULTS    ?= 64
 SCREENING_VOTES ?= 60
 
 # Milliseconds for a key press in a form of 20 questions, and in a large one.
 bench-form: SIZE = $(FORM_QUESTIONS)
+# Milliseconds from Fill in to the filled form, for a pasted table.
+bench-grid: SIZE = $(GRID_RESULTS)
 # Key press to next abstract in Chromium, without and with 100 ms of latency.
 bench-screening: SIZE = $(SCREENING_VOTES)
-bench-form bench-screening: bench-%: console $(PROGRAMS)
+bench-form bench-grid bench-screening: bench-%: console $(PROGRAMS)
 	@$(ESBUILD) --platform=node --packages=external --outdir=$(BUILD)/$@ tests/console/$*_bench.ts
 	@EVIDENCED_BIN=$(abspath $(O)) $(NODE) $(BUILD)/$@/$*_bench.js $(SIZE)

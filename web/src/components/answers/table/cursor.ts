@@ -32,7 +32,8 @@ export type FillRequest = {
 };
 
 type Attempt = FillRequest & { replies: ReplyStore; doubt?: Doubt; problem?: string };
-type LastFill = { summary: string; warnings: string[]; edits: Edit[]; previous: Edit[] };
+/** `edits` are by key, because each cell looks itself up. Of several edits to one answer, the last counts. */
+type LastFill = { summary: string; warnings: string[]; edits: Map<string, Edit>; previous: Edit[] };
 
 export const CURSOR_TOPIC = '[cursor]';
 
@@ -102,13 +103,13 @@ export class Cursor {
 
   /** Any other edit ends the question and the offer to undo, which could otherwise overwrite it. */
   forgetFill(): void {
-    const edits = this.lastFill?.edits ?? [];
+    const edits = this.lastFill?.edits;
     this.lastFill = this.attempt = this.#reading = undefined;
-    edits.forEach((edit) => this.form.notify(keyOf(edit)));
+    edits?.forEach((_, key) => this.form.notify(key));
   }
 
   wasFilled(key: string): boolean {
-    return this.lastFill?.edits.some((edit) => keyOf(edit) === key) ?? false;
+    return this.lastFill?.edits.has(key) ?? false;
   }
 
   /** Fills cells from the box on, or none and leaves a doubt or a problem in `attempt`. */
@@ -149,9 +150,7 @@ export class Cursor {
   get canUndo(): boolean {
     const isIntact = (edit: Edit) =>
       contentOf(edit.value === undefined ? undefined : edit) === contentOf(this.form.tree.answerAt(edit));
-    // Of several edits to one answer, the last counts.
-    const edits = new Map(this.lastFill?.edits.map((edit) => [keyOf(edit), edit]));
-    return this.lastFill !== undefined && [...edits.values()].every(isIntact);
+    return this.lastFill !== undefined && [...this.lastFill.edits.values()].every(isIntact);
   }
 
   undo(): void {
@@ -200,7 +199,7 @@ export class Cursor {
     );
     this.form.apply(edits);
     this.#kept = undefined;
-    this.lastFill = { summary, warnings, edits, previous };
+    this.lastFill = { summary, warnings, edits: new Map(edits.map((edit) => [keyOf(edit), edit])), previous };
     this.form.notify(CURSOR_TOPIC);
   }
 }
