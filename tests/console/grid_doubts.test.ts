@@ -44,6 +44,28 @@ test('a second unit gets an outcome of its own, which counts as the listed one',
   assert.deepEqual([answersTo(tree, 'listed'), answersTo(tree, 'scale')], [['HbA1c', 'HbA1c'], ['%']]);
 });
 
+test('a printed unit is kept where the list has none, and another is then asked about', () => {
+  const { tree } = confirmed(sheet('Mean (SD)|Drug', 'HbA1c (%)|7.1 (0.9)'), listing('HbA1c', { type: 'meanSd' }));
+  assert.deepEqual([resultsIn(tree), answersTo(tree, 'scale')], [['HbA1c, Drug: mean 7.1 sd 0.9'], ['%']]);
+  assert.deepEqual(confirmed(sheet('Mean (SD)|Drug', 'HbA1c (mmol/mol)|54.1 (9.0)'), tree).open, [
+    'The table says “mmol/mol”, and the form has HbA1c in %. What are these results?',
+  ]);
+});
+
+test('a unit in the name of an outcome of the study is not taken for another', () => {
+  const before = confirmed(sheet('Mean (SD)|Drug|Placebo', 'HbA1c (%)|7.1 (0.9)|'), FORM).tree;
+  assert.deepEqual(confirmed(sheet('Mean (SD)|Drug', 'HbA1c (mmol/mol)|54.1 (9.0)'), before).open, [
+    'The table says “mmol/mol”, and the form has HbA1c (%). What are these results?',
+  ]);
+});
+
+for (const row of ['Weight, mean (SD), kg|81.5 (9.1)', 'Weight, mean (SD)|81.5 (9.1) kg'])
+  test(`a new outcome keeps the unit that its name leaves out: ${row}`, () => {
+    const { results, tree, plan } = confirmed(sheet('|Drug', row), FORM);
+    assert.deepEqual(results, ['Weight, Drug: mean 81.5 sd 9.1']);
+    assert.deepEqual([answersTo(tree, 'scale'), plan.added.outcomes], [['kg'], ['Weight in kg']]);
+  });
+
 test('a composite is not proposed as its first part', () => {
   const source = sheet('n (%)|Drug (n = 40)', 'Death, MI or stroke|8 (20)', 'Bleeding|4 (10)');
   assert.deepEqual(confirmed(source, DEATH).results, []);
@@ -69,6 +91,16 @@ test('a percentage outlasts an n that is typed afterwards', () => {
     openDoubts(sized).map(({ text }) => text),
     ['5 is 20% of 25. Check that this result gets that n.'],
   );
+});
+
+test('a pasted count keeps its percentage in its note, and a printed one in its quote', () => {
+  const countIn = (tree: FormTree) => tree.answers.find(({ question }) => question === 'events')!;
+  const pasted = confirmed(sheet('n (%)|Drug (n = 25)', 'Death|5 (20)'), FORM).tree;
+  assert.equal(countIn(pasted).notes, 'Printed as 5 (20%)');
+  const replaced = confirmed(sheet('|Drug', 'Death|6/25'), pasted, { replaces: true }).tree;
+  assert.deepEqual([countIn(replaced).value, countIn(replaced).notes], [6, null]);
+  const { notes, quotes } = countIn(confirmed(printed('n (%)    Drug (n = 25)\nDeath    5 (20)'), FORM).tree);
+  assert.deepEqual([notes, quotes![0]!.text], [null, '5 (20)']);
 });
 
 test('a rounded percentage implies a range of n, and none implies nothing', () => {
@@ -162,6 +194,63 @@ Bleeding        3/40
     'Death, Men, Drug: events 5 n 20',
     'Stroke, Drug: events 7 n 40',
     'Stroke, Men, Drug: events 4 n 20',
+  ]);
+});
+
+const BY_SEX = printed(`
+                Drug
+Death
+  Men           5/20
+  Women         4/21
+Stroke          7/41`);
+
+test('rows below a listed outcome are asked about, and may be its subgroups', () => {
+  assert.deepEqual(confirmed(BY_SEX, DEATH).open, [
+    'The table has “Men” below Death. What are these results?',
+    'The table has “Women” below Death. What are these results?',
+  ]);
+  const { results, tree } = confirmed(BY_SEX, DEATH, { reply: () => 'subgroup' });
+  assert.deepEqual(results, ['Death, Drug, Men: events 5 n 20', 'Death, Drug, Women: events 4 n 21']);
+  assert.deepEqual(answersTo(tree, 'outcome'), ['Death']);
+});
+
+test('rows below a listed outcome may be other outcomes, and only one can be the whole', () => {
+  const { results, tree } = confirmed(BY_SEX, DEATH, { reply: () => 'outcome' });
+  assert.deepEqual(results, ['Death, Men, Drug: events 5 n 20', 'Death, Women, Drug: events 4 n 21']);
+  assert.deepEqual(answersTo(tree, 'listed'), ['Another outcome', 'Another outcome']);
+  assert.deepEqual(confirmed(BY_SEX, DEATH, { reply: () => 'same' }).open, [
+    'Another cell has the same outcome, arm, time point and statistic.',
+  ]);
+});
+
+test('a subgroup stands beside all participants, and does not take the n of their arm', () => {
+  const source = printed(`
+Mean (SD)       Drug (n = 40)
+Pain            5.0 (1.2)
+  Smokers       6.0 (1.4)`);
+  assert.deepEqual(confirmed(source, FORM).plan.added.outcomes, ['Pain', 'Pain, Smokers']);
+  const correct = (mapping: Mapping) => changed(mapping, 'rows', () => ({ outcome: 'Pain' }));
+  assert.deepEqual(confirmed(source, FORM, { correct }).results, ['Pain, Drug: mean 5.0 sd 1.2 n 40']);
+  assert.deepEqual(confirmed(source, FORM, { correct, reply: () => 'subgroup' }).results, [
+    'Pain, Drug, Smokers: mean 6.0 sd 1.4',
+    'Pain, Drug: mean 5.0 sd 1.2 n 40',
+  ]);
+});
+
+test('each subgroup takes the n of its own row', () => {
+  const source = printed(`
+                Events         Total
+Death           9              41
+  Men           5              20
+  Women         4              21`);
+  const correct = (mapping: Mapping) => ({
+    ...changed(mapping, 'rows', () => ({ outcome: 'Death', isTaken: true })),
+    table: { ...mapping.table, arm: 'Drug' },
+  });
+  assert.deepEqual(confirmed(source, DEATH, { correct, reply: () => 'subgroup' }).results, [
+    'Death, Drug, Men: events 5 n 20',
+    'Death, Drug, Women: events 4 n 21',
+    'Death, Drug: events 9 n 41',
   ]);
 });
 

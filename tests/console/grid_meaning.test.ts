@@ -204,7 +204,7 @@ test('only listed outcomes are taken, at the list’s time point', () => {
     reply: () => 'sd',
   });
   assert.deepEqual(results, ['Pain, 12 weeks, Drug: mean 5.1 sd 1.1']);
-  assert.deepEqual(plan.added, { arms: ['Drug'], outcomes: ['Pain'], times: [] });
+  assert.deepEqual(plan.added, { arms: ['Drug'], outcomes: ['Pain in VAS'], times: [] });
 });
 
 test('a word that only contains a unit and a number is no time', () => {

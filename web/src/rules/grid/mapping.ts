@@ -35,6 +35,8 @@ export type Axis = Side | 'table';
 export type Meaning = Record<Facet, string> & {
   /** The names in the headings, which the reviewer may replace with the form's. */
   printed: Record<Facet, string>;
+  /** The headings that name its outcome, the outermost first. */
+  names: string[];
   isTaken: boolean;
   kind: Kind;
   statistic: Statistic;
@@ -190,11 +192,15 @@ function armsOf(paths: string[][], wordings: Wording[], cells: Grid['cells'], kn
   return { arms: printed.map((name, at) => matches.get(name) ?? (isOpen(at) ? '' : name)), printed, isTotal };
 }
 
-/** A label takes its sub-headings into its name until it differs from the others. */
+/**
+ * A label takes its sub-headings into its name until it differs from the others, and always one that has numbers itself.
+ * Below an outcome of the form that has no numbers itself, it is proposed as that outcome.
+ */
 function outcomesOf(paths: string[][], known: Known) {
   const nameOf = (names: string[]) => {
     const ending = (path: string[], length: number) => path.slice(-length).join(', ');
     const isEnough = (length: number) =>
+      !paths.some((other) => other[0] && other.join() === names.slice(0, -length).join()) &&
       /\p{L}{2}/u.test(ending(names, length).replace(/\b(?:to|years?|yes|no)\b/gi, '')) &&
       paths.every((other) => other.join() === names.join() || ending(other, length) !== ending(names, length));
     return ending(names, names.map((_, at) => at + 1).find(isEnough) ?? names.length);
@@ -202,10 +208,13 @@ function outcomesOf(paths: string[][], known: Known) {
   const printed = paths.map(nameOf);
   const matches = matched(printed, known.outcomes, false);
   const sole = distinct(printed).length === 1 ? distinct(printed)[0]! : '';
+  const free = known.outcomes.filter((name) => ![...matches.values()].includes(name));
+  const above = (at: number) => distinct(paths[at]!.slice(0, -1).map((name) => sameName(name, free))).at(-1);
+  const found = printed.map((name, at) => matches.get(name || sole) ?? above(at));
   return {
-    outcomes: printed.map((name) => matches.get(name || sole) ?? (name || sole)),
+    outcomes: printed.map((name, at) => found[at] ?? (name || sole)),
     printed,
-    isKnown: printed.map((name) => matches.has(name || sole)),
+    isKnown: found.map(Boolean),
   };
 }
 
@@ -259,6 +268,7 @@ function meaningsOf(grid: Grid, side: Side, wordings: Wording[], axes: Mapping['
     distinct(outcomes).length === 1;
   return wordings.map(({ kind, statistic, size, time = '', isUnsure }, at) => ({
     printed: { outcome: printedOutcomes[at]!, arm: printedArms[at]!, time },
+    names: paths[at]!,
     outcome: outcomes[at]!,
     arm: arms[at]!,
     time: times[at]!,
@@ -345,6 +355,7 @@ export function propose(grid: Grid, known: Known, chosen: Partial<Mapping['axes'
     columns: meaningsOf(grid, 'columns', wordings.columns, axes, known),
     table: {
       printed: { outcome: '', arm: '', time: time ?? '' },
+      names: [],
       outcome: other ? '' : outcome,
       arm: '',
       time: time ? knownTime(time, known) : '',

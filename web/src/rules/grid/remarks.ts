@@ -3,6 +3,7 @@ import { foldName } from '../folding';
 import { quoted, type Doubt } from '../printed/doubt';
 import type { Grid } from './grid';
 import { captionOf, type Mapping } from './mapping';
+import { labelsBelow } from './parts';
 import { remarksIn, wordingOf } from './wording';
 
 /** What the reviewer says that a remark is. Without a reply, the result is the outcome's as the form has it. */
@@ -12,12 +13,13 @@ export type Remark = { text: string; is: 'unit' | 'outcome' };
 export function remarksAt(grid: Grid, { axes, ...meanings }: Mapping, row: number, column: number): string[][] {
   const onSide = (side: 'rows' | 'columns', at: number) => {
     const { headings } = grid[side][at]!;
-    const { printed } = meanings[side][at]!;
+    const { printed, names, outcome } = meanings[side][at]!;
     const namesArm = (heading: (typeof headings)[number]) =>
       axes.arm === side &&
       wordingOf({ headings: [heading] }, side === 'rows', []).names.some((name) => printed.arm.includes(name));
     const texts = headings.flatMap((heading) => (namesArm(heading) ? [] : heading.text)).reverse();
-    return axes.outcome === side ? [...texts, printed.outcome] : texts;
+    // A label below the outcome's has a question of its own.
+    return axes.outcome === side && !labelsBelow(names, outcome)[0] ? [...texts, printed.outcome] : texts;
   };
   const { text } = grid.cells[row]![column]!;
   const inCell = /^[^([]*?\d ?(%)|[\d)] (\p{L}[\p{L}/]+)$/u.exec(text)?.slice(1).filter(Boolean) ?? [];
@@ -28,17 +30,22 @@ export function remarksAt(grid: Grid, { axes, ...meanings }: Mapping, row: numbe
 
 const spelling = (text: string) => foldName(text.normalize('NFKC')).replace(/\s/g, '');
 
+/** The remarks that the outcome's name does not account for. */
+export function openRemarks(remarks: string[][], name: string, isCounted = false): string[][] {
+  const named = [name, ...remarksIn(name)].map(spelling);
+  return remarks
+    .map((texts) => texts.filter((text) => !named.includes(spelling(text)) && !(isCounted && text === '%')))
+    .filter(({ length }) => length > 0);
+}
+
 /** The question about the remarks that neither the outcome's name nor its unit accounts for. Counts have no unit. */
 export function remarkDoubt(
   remarks: string[][],
   outcome: { name: string; unit?: string; isCounted: boolean },
 ): Doubt | undefined {
   const { name, unit = '', isCounted } = outcome;
-  const named = [name, ...remarksIn(name)].map(spelling);
   const isUnit = (text: string) => spelling(text) === spelling(unit);
-  const open = remarks
-    .map((texts) => texts.filter((text) => !named.includes(spelling(text)) && !(isCounted && text === '%')))
-    .filter(({ length }) => length > 0);
+  const open = openRemarks(remarks, name, isCounted);
   if (!open[0] || open[0].every(isUnit)) return undefined;
   const texts = [...new Set(open.flat())].filter((text) => !isUnit(text));
   const own = unit && !isCounted ? `${name} in ${unit}` : name;

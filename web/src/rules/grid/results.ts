@@ -5,6 +5,7 @@ import { levelsOf } from '../printed/confidence';
 import { ratiosIn, termsIn, type Term } from '../printed/terms';
 import { isPlaceholder, shapeOf, type Cell, type Grid } from './grid';
 import { sizeIn, type Facet, type Mapping } from './mapping';
+import { labelsBelow } from './parts';
 import { remarksAt } from './remarks';
 import { timeKey, VERSUS, type Kind, type Statistic } from './wording';
 
@@ -20,10 +21,15 @@ export type Entry = Record<Facet, string> & {
   needsTime?: boolean;
   /** What its headings print beside the outcome's name. */
   remarks: string[][];
+  /** Its labels below the outcome's, such as “Men”. */
+  part: string;
 };
 
 /** One row of an outcome's table in the form. Its n comes first in `entries`, and may be shared with other results. */
-export type Result = Record<Facet, string> & { kind: Kind; entries: Entry[]; size?: Cell };
+export type Result = Record<Facet, string> & { kind: Kind; part: string; entries: Entry[]; size?: Cell };
+
+export const mainEntry = ({ entries }: Result): Entry =>
+  entries.find(({ statistic }) => statistic === 'result') ?? entries.at(-1)!;
 
 const isPValue = ({ text }: Cell) => /^p ?[=<>\ufffd]/i.test(text);
 
@@ -43,7 +49,8 @@ export function entriesOf(grid: Grid, mapping: Mapping): Entry[] {
       const size = rows.size && columns.size ? undefined : of('arm').size;
       const [{ format }, { needsTime }] = [of('outcome'), of('time')];
       const remarks = remarksAt(grid, mapping, row, column);
-      return { row, column, cell, outcome, arm, time, kind, statistic, format, size, needsTime, remarks };
+      const part = labelsBelow(of('outcome').names, outcome).join(', ');
+      return { row, column, cell, outcome, arm, time, kind, statistic, format, size, needsTime, remarks, part };
     }),
   );
 }
@@ -51,13 +58,15 @@ export function entriesOf(grid: Grid, mapping: Mapping): Entry[] {
 /** An n without an outcome or a time point holds for all. The most specific is taken. */
 function sizesFor(result: Entry, sizes: Entry[]): Entry[] {
   const fitting = sizes.filter(
-    ({ outcome, arm, time, kind }) =>
+    ({ outcome, part, arm, time, kind }) =>
       arm === result.arm &&
+      (!part || part === result.part) &&
       (!outcome || outcome === result.outcome) &&
       (!time || timeKey(time) === timeKey(result.time)) &&
       (kind === 'final' || kind === result.kind),
   );
-  const rank = ({ outcome, time, kind }: Entry) => [outcome, time, kind === result.kind].filter(Boolean).length;
+  const rank = ({ outcome, part, time, kind }: Entry) =>
+    [outcome, part, time, kind === result.kind].filter(Boolean).length;
   return fitting.filter((size) => rank(size) === Math.max(...fitting.map(rank)));
 }
 
@@ -65,12 +74,18 @@ export function resultsOf(entries: Entry[]): Result[] {
   const sizes = entries.filter(({ statistic }) => statistic === 'participants');
   const groups = new Map<string, Entry[]>();
   for (const entry of entries.filter((each) => !sizes.includes(each))) {
-    const key = JSON.stringify([foldName(entry.outcome), foldName(entry.arm), timeKey(entry.time), entry.kind]);
+    const key = JSON.stringify([
+      foldName(entry.outcome),
+      foldName(entry.arm),
+      timeKey(entry.time),
+      entry.kind,
+      entry.part,
+    ]);
     groups.set(key, [...(groups.get(key) ?? []), entry]);
   }
   return [...groups.values()].map((own) => {
-    const { outcome, arm, time, kind, size } = own[0]!;
-    return { outcome, arm, time, kind, size, entries: [...sizesFor(own[0]!, sizes), ...own] };
+    const { outcome, arm, time, kind, part, size } = own[0]!;
+    return { outcome, arm, time, kind, part, size, entries: [...sizesFor(own[0]!, sizes), ...own] };
   });
 }
 

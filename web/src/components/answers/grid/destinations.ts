@@ -3,7 +3,7 @@ import { namesControl } from '../../../rules/control-name';
 import type { Known } from '../../../rules/grid/mapping';
 import { timeKey, VERSUS, type Kind } from '../../../rules/grid/wording';
 import { FORMATS, NO_TIME, ROW_NAME, type Format } from '../../../rules/outcome-table';
-import { elementOf, groupBy, placeOf, type Edit, type FormTree, type Question } from '../../../rules/tree';
+import { elementOf, groupBy, keyOf, placeOf, type Edit, type FormTree, type Question } from '../../../rules/tree';
 import { addResult, armResults, outcomesAcross, resultsUnit } from '../outcomes/by-arm';
 import { addOutcome, listedOutcomes, nestsByOutcome, outcomesOf } from '../outcomes/by-outcome';
 import { folded, measuring, nameOf, newInstance, type Outcome } from '../outcomes/outcome';
@@ -15,6 +15,7 @@ export type Destination = {
   parent?: string;
   arm: string;
   time: string;
+  subgroup?: string;
   kind: Kind;
   format?: Format;
   estimateType?: string;
@@ -62,10 +63,18 @@ export function takesUnits(tree: FormTree): boolean {
 export const needsArm = (tree: FormTree, format: Format | undefined): boolean =>
   Boolean(resultsInArms(tree) ?? (armsNode(tree) && !ARMLESS.includes(format)));
 
-function outcomesIn(tree: FormTree): Outcome[] {
+/** Whether an arm's result can be of only some of its participants. */
+export const takesSubgroups = (tree: FormTree, format: Format | undefined): boolean =>
+  Boolean(outcomesNode(tree)) &&
+  needsArm(tree, format) &&
+  [...tree.questions.values()].some(({ measures, kind }) => measures === 'subgroup' && kind === 'text');
+
+/** Each outcome gets empty rows for `subgroups`. */
+function outcomesIn(tree: FormTree, subgroups: string[] = []): Outcome[] {
   const [node, unit] = [outcomesNode(tree), resultsInArms(tree)];
   const needsAttention = () => false;
-  if (node) return outcomesOf(tree, node, { needsAttention, addedSubgroups: {} });
+  const addedSubgroups = Object.fromEntries(node?.elements.map(({ answer }) => [keyOf(answer), subgroups]) ?? []);
+  if (node) return outcomesOf(tree, node, { needsAttention, addedSubgroups });
   return outcomesAcross(tree, armResults(armsNode(tree)!, unit!), { needsAttention, isPerRow: () => false });
 }
 
@@ -112,11 +121,13 @@ export class Staging {
   lacksControl = false;
   /** By folded name. Unset after a write. */
   #outcomes?: Map<string, Outcome>;
+  readonly #subgroups: string[];
 
   constructor(
     public tree: FormTree,
     destinations: Destination[],
   ) {
+    this.#subgroups = [...new Set(destinations.flatMap(({ subgroup }) => subgroup ?? []))];
     this.#addArms(destinations);
     if (resultsInArms(tree)) this.#addResultsToArms(destinations);
     else {
@@ -129,9 +140,9 @@ export class Staging {
   }
 
   rowFor(destination: Destination): Row | undefined {
-    const { arm, time, format } = destination;
+    const { arm, time, subgroup = '', format } = destination;
     const point = this.#outcome(destination)?.times.find(({ name }) => timeKey(name) === timeKey(time));
-    const rows = point?.rows.filter(({ subgroup }) => !subgroup) ?? [];
+    const rows = point?.rows.filter((row) => isSame(row.subgroup ?? '', subgroup)) ?? [];
     if (needsArm(this.tree, format)) return rows.find((row) => row.arm !== undefined && isSame(row.arm, arm));
     if (format !== 'estimate' || !rows[0]) return rows[0];
     const arms = arm ? arm.split(VERSUS) : rows[0].instance ? [] : this.#onlyComparison();
@@ -156,7 +167,7 @@ export class Staging {
   }
 
   #outcome({ outcome }: Destination): Outcome | undefined {
-    this.#outcomes ??= new Map(outcomesIn(this.tree).map((each) => [folded(each.name), each]));
+    this.#outcomes ??= new Map(outcomesIn(this.tree, this.#subgroups).map((each) => [folded(each.name), each]));
     return this.#outcomes.get(folded(outcome));
   }
 
@@ -193,7 +204,9 @@ export class Staging {
   #addOutcomes(destinations: Destination[]): void {
     const missing = destinations.filter((each) => !this.#outcome(each));
     const node = outcomesNode(this.tree)!;
-    this.added.outcomes = missing.map(({ outcome }) => outcome);
+    this.added.outcomes = missing.map(({ outcome, unit }) =>
+      unit && !outcome.includes(unit) ? `${outcome} in ${unit}` : outcome,
+    );
     this.#write(missing.flatMap(({ outcome, parent }) => addOutcome(this.tree, node, outcome, parent)));
   }
 

@@ -1,11 +1,11 @@
 // What confirming a grid would write into a form, and what stands in the way of each cell. Pure.
 import type { Mapping } from '../../../rules/grid/mapping';
-import { remarkDoubt, remarkOf, type Remark } from '../../../rules/grid/remarks';
 import {
   entriesOf,
   estimateTypeOf,
   formatOf,
   levelOf,
+  mainEntry,
   resultsOf,
   type Entry,
   type Result,
@@ -17,6 +17,7 @@ import { groupBy, keyOf, type Edit, type FormTree } from '../../../rules/tree';
 import { folded } from '../outcomes/outcome';
 import type { Row } from '../table/cells';
 import { formatsOf, needsArm, Staging, standingsOf, takesUnits, type Destination, type Standing } from './destinations';
+import { qualified } from './qualified';
 import { editsOf, readResult, type Part, type Reader, type Reading } from './read-result';
 
 export type Plan = {
@@ -30,8 +31,6 @@ export type Plan = {
 };
 
 type Job = { result: Result; destination: Destination; isFixed: boolean; problem?: string; doubt?: Doubt };
-/** A result with the reviewer's reply about what is printed beside its outcome, or with that question. */
-type Remarked = Result & { remark?: Remark; doubt?: Doubt };
 
 export const QUESTIONS = {
   outcome: 'Which outcome?',
@@ -55,28 +54,12 @@ function openQuestion(
   return !time && isTimed ? QUESTIONS.time : undefined;
 }
 
-const COUNTED: (Format | undefined)[] = ['events', 'proportion', 'diagnostic'];
-const MEASURED: (Format | undefined)[] = ['meanSd', 'meanSe', 'meanCi', 'median'];
-
-const mainEntry = ({ entries }: Result) => entries.find(({ statistic }) => statistic === 'result') ?? entries.at(-1)!;
-
-/** The print cannot differ from a new outcome, or from the unit of a measurement that has none. */
-function withRemark({ replyTo }: Reader, result: Result, standing: Standing | undefined): Remarked {
-  if (!standing || (!standing.unit && MEASURED.includes(standing.format))) return result;
-  const entry = mainEntry(result);
-  const isCounted = COUNTED.includes(entry.format ?? standing.format);
-  const doubt = remarkDoubt(entry.remarks, { name: result.outcome, unit: standing.unit, isCounted });
-  if (!doubt) return result;
-  const reply = doubt.choices.find(({ id }) => id === replyTo(entry, doubt.id));
-  return reply ? { ...result, remark: remarkOf(reply.id) } : { ...result, doubt };
-}
-
 /** An outcome of the form holds one kind of result in one unit, so any other gets an outcome of its own. */
 function jobsOf(reader: Reader, tree: FormTree, found: Result[]): Job[] {
   const { source } = reader;
   const standings = new Map([...standingsOf(tree)].map(([name, standing]) => [folded(name), standing]));
   const hasScore = [...tree.questions.values()].some(({ measures }) => measures === 'score');
-  const results = found.map((result) => withRemark(reader, result, standings.get(folded(result.outcome))));
+  const results = found.map((result) => qualified(reader, tree, result, standings));
   const groups = groupBy(results, ({ outcome, kind, remark }) => JSON.stringify([kind, folded(outcome), remark]));
   return [...groups.values()].flatMap((group) => {
     const { outcome: named, kind, remark } = group[0]!;
@@ -116,9 +99,12 @@ function jobsOf(reader: Reader, tree: FormTree, found: Result[]): Job[] {
 
 /** Two cells for one place mean that a row or column lacks what tells them apart. */
 function markClashes(tree: FormTree, jobs: Job[]): void {
-  const placeOf = ({ destination: { outcome, time, arm, format } }: Job) =>
-    [outcome, time, needsArm(tree, format) || format === 'estimate' ? arm : ''].map(folded).join('\n');
-  for (const group of groupBy(jobs, placeOf).values()) {
+  const placeOf = ({ destination: { outcome, time, subgroup = '', arm, format } }: Job) =>
+    [outcome, time, subgroup, needsArm(tree, format) || format === 'estimate' ? arm : ''].map(folded).join('\n');
+  for (const group of groupBy(
+    jobs.filter(({ doubt }) => !doubt),
+    placeOf,
+  ).values()) {
     const statistics = group.flatMap(({ result }) => result.entries.map(({ statistic }) => statistic));
     if (new Set(statistics).size === statistics.length) continue;
     for (const job of group) job.problem ??= 'Another cell has the same outcome, arm, time point and statistic.';

@@ -12,6 +12,7 @@ import { UNKNOWN } from '../../../rules/printed/tokens';
 import { withPassage } from '../../../rules/quote';
 import { keyOf, placeOf, type Edit, type FormTree, type Node } from '../../../rules/tree';
 import { tableTarget } from '../fill/targets';
+import type { ResultRow } from '../outcomes/outcome';
 import { isCopy } from '../table/arm-size';
 import { isNumeric, numericValue, readCell, type Row } from '../table/cells';
 
@@ -60,7 +61,7 @@ const describe = (row: Row, part: Part) =>
 /** As “162 (120–” is, which would pass for a mean and its SD. */
 const isCutOff = ({ text }: Cell) => text.split(/[([]/).length !== text.split(/[)\]]/).length;
 
-function readEntry(reader: Reader, tree: FormTree, row: Row, entry: Entry, earlier: Part[]): Part {
+function readEntry(reader: Reader, tree: FormTree, row: ResultRow, entry: Entry, earlier: Part[]): Part {
   const start = startOf(row, entry.statistic);
   if (!start) throw new Refusal(`The outcome has no cell for “${STATISTICS[entry.statistic]}”.`);
   if (isCutOff(entry.cell)) throw new Refusal('This is only a part of a cell. Draw the box again, or type the result.');
@@ -71,13 +72,12 @@ function readEntry(reader: Reader, tree: FormTree, row: Row, entry: Entry, earli
     ...column,
     value: values.get(numbersOf(row)[at]!) ?? column.value,
   }));
-  const fill = fillOf(reader.excerptAt(entry.row, entry.column), [{ label: row.label, columns, at: target.at }], (id) =>
-    reader.replyTo(entry, id),
-  );
+  const own = { label: row.label, subgroup: row.subgroup, columns, at: target.at };
+  const fill = fillOf(reader.excerptAt(entry.row, entry.column), [own], (id) => reader.replyTo(entry, id));
   const sizeAt = columns.findIndex(({ measures }) => measures === 'participants');
   const count = fill.cells.find(({ column }) => ['events', 'cases'].includes(columns[column]!.measures!));
   const lacksSize = sizeAt >= 0 && !columns[sizeAt]!.value && !fill.cells.some(({ column }) => column === sizeAt);
-  // The form keeps no percentage, so nothing else could check it against an n that is entered later.
+  // The daemon checks it against an n that is entered later, but only once the answers are final.
   const doubt = count && lacksSize && impliedSize(entry.cell.text, Number(count.text));
   if (doubt) {
     count.doubts = [...(count.doubts ?? []), doubt];
