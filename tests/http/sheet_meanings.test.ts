@@ -13,8 +13,28 @@ interface Case {
 }
 
 const FILES: Record<string, Case> = {
+  'arms-described.csv': { answers: { arms: 'together' } },
+  'baseline-rows.csv': { answers: { 'column:2': 'score', scales: 'MD' }, qualifying: ['Kind of value'] },
+  'code-for-missing.csv': { answers: { code: 'missing', scales: 'MD' } },
+  'direction-by-row.csv': {
+    answers: { 'column:3': 'direction', 'value:3:yes': 'higher', 'value:3:no': 'lower', scales: 'SMD' },
+    qualifying: ['Unit', 'Higher is better'],
+    renamedAnswers: { 'column:2': 'unit' },
+  },
+  'equal-control-counts.csv': { answers: { 'column:2': 'outcome' }, qualifying: ['Adverse event'] },
+  'instruments.csv': { answers: { 'column:2': 'unit', scales: 'SMD' }, qualifying: ['Instrument'] },
+  'marked-as-left-out.csv': {
+    answers: { 'column:6': 'exclusion', 'column:7': 'characteristic', 'value:6:Yes': 'keep', 'value:6:No': 'leaveOut' },
+    qualifying: ['Include in analysis', 'Reason for exclusion'],
+  },
+  'one-row-reversed.csv': { answers: { control: 'Placebo' } },
+  'outcome-type.csv': { answers: { 'column:2': 'outcome' }, qualifying: ['Outcome type'] },
+  'spread-by-row.csv': { answers: { 'column:8': 'spreadKind', scales: 'MD' }, qualifying: ['Spread type'] },
+  'time-unit.csv': { answers: { 'column:3': 'timeUnit' }, qualifying: ['Time', 'Time unit'] },
+  'unnamed-scales.csv': { answers: { scales: 'SMD' } },
+  'variance-type.csv': { answers: { 'column:8': 'spreadKind', scales: 'MD' }, qualifying: ['Variance type'] },
   'placeholder-labels.zip': {},
-  'plain.csv': { answers: { scales: 'MD' } },
+  'plain.csv': { answers: { scales: 'MD' }, qualifying: ['Instrument'] },
   'risk-difference-of-zeros.rm5': {},
   'three-arms.csv': { answers: { 'column:2': 'characteristic' } },
 };
