@@ -104,12 +104,21 @@ static struct evd_text label_of(const struct evd_study *study, const char *name)
 
 static struct evd_text authors_in(struct evd_text name) {
     size_t size = 0;
+    while (name.size_bytes > 0 && strchr("0123456789[]()#. ", name.bytes[0]) != NULL) /* a citation's number */
+        name = (struct evd_text){name.bytes + 1, name.size_bytes - 1};
     while (size < name.size_bytes && !is_digit(name.bytes[size]))
         size++;
-    while (size > 0 && strchr(" (,_-", name.bytes[size - 1]) != NULL)
+    while (size > 0 && strchr(" ([,_-", name.bytes[size - 1]) != NULL)
         size--;
     const char *others = memmem(name.bytes, size, " et al", strlen(" et al"));
     return (struct evd_text){name.bytes, others == NULL ? size : (size_t)(others - name.bytes)};
+}
+
+/* A letter may follow the year, and then a citation's numbers, as in "Lund 2020a [11, 12]". */
+static bool may_follow_year(struct evd_text name, size_t from) {
+    for (size_t at = from + 2; at < name.size_bytes; at++)
+        if (!is_digit(name.bytes[at]) && name.bytes[at] != ' ') return false;
+    return true;
 }
 
 bool evd_finder_read_name(struct evd_study *study, struct evd_arena *scratch) {
@@ -118,7 +127,7 @@ bool evd_finder_read_name(struct evd_study *study, struct evd_arena *scratch) {
     for (size_t at = 2; at + YEAR_DIGITS <= name.size_bytes; at++) {
         int64_t year;
         if (!evd_text_to_i64((struct evd_text){name.bytes + at, YEAR_DIGITS}, &year)) continue;
-        if (year < FIRST_YEAR || year > LAST_YEAR || name.size_bytes > at + YEAR_DIGITS + 2) return false;
+        if (year < FIRST_YEAR || year > LAST_YEAR || !may_follow_year(name, at + YEAR_DIGITS)) return false;
         if (study->authors.size_bytes == 0) study->authors = authors_in(label);
         if (study->year == 0) study->year = year;
         return at + YEAR_DIGITS < name.size_bytes;

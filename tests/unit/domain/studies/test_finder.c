@@ -80,6 +80,7 @@ START_TEST(a_match_is_weak_if_a_namesake_would_fit_too) {
     static const struct example examples[] = {
         {WEAK, TITLE "|Wang 2020", "|Wang 2020"},
         {WEAK, TITLE "|Wang 2020b", "|Wang 2020b"},
+        {WEAK, TITLE "|Wang 2020", "|[11] Wang 2020"},
         {WEAK, TITLE "|Wang 2020", "|Wang 2020|7"},
         {WEAK, "|Wang 2020||10.1/a", TITLE "|Wang 2020"},
         {WEAK, "Editorial|Wang 2020", "Editorial"},
