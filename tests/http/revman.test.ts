@@ -83,8 +83,8 @@ function differences(stored: Totals, published: Totals, tolerance = 1e-6): strin
 test('every kind of analysis in a RevMan 5 file comes out as the file states it', async () => {
   const file = readFileSync(`${FIXTURES}/zinc.rm5`);
   const { report, stored } = await imported(file);
-  // The file has a 99 % interval for the first, and ratios for the others, which are shown as logarithms.
-  assert.deepEqual(differences(stored, totalsOfRevMan5(file)), ['1.3', '2.3 Week 1', '2.3 Week 4']);
+  // The file has a 99 % interval there.
+  assert.deepEqual(differences(stored, totalsOfRevMan5(file)), ['1.3']);
   assert.deepEqual([report.totalsCompared, report.totalsDiffering], [10, 0]);
 });
 

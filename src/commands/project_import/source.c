@@ -64,6 +64,7 @@ static struct evd_outcome read_review(const struct evd_call *call, const struct 
                                          .choices = source->choices,
                                          .choice_count = source->choice_count,
                                          .states_events = has_meanings,
+                                         .takes_ratios_of_means = has_meanings,
                                          .takes_observational_designs = has_meanings,
                                          .takes_covariates = has_meanings};
     struct evd_table_refusal refusal;

@@ -42,6 +42,8 @@ bool evd_study_result_gives(const struct evd_study_result *result, int measure) 
 }
 
 bool evd_study_result_suits(const struct evd_study_result *result, const struct evd_analysis_rules *rules) {
+    if (result->type == EVD_RESULT_ESTIMATE && (result->estimate_flag != NULL || rules->measure->flag != NULL))
+        return result->estimate_flag == rules->measure->flag;
     return evd_study_result_gives(result, rules->definition->measure.value) &&
            (rules->measure->is_estimate_type || result->type != EVD_RESULT_ESTIMATE);
 }

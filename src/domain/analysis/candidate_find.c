@@ -186,8 +186,12 @@ static evd_uuid key_of(const struct evd_candidate *candidate) {
     const struct evd_study_result *result = candidate->first;
     const uintptr_t experiment[] = {candidate->spans_study ? SIZE_MAX : result->arm->list,
                                     (uintptr_t)candidate->stratum};
-    const uintptr_t kind[] = {result->type, (uintptr_t)result->score, (uintptr_t)result->estimate_type,
-                              (uintptr_t)result->comparator, result->comparator == NULL ? 0 : (uintptr_t)result->arm};
+    const uintptr_t kind[] = {result->type,
+                              (uintptr_t)result->score,
+                              (uintptr_t)result->estimate_type,
+                              (uintptr_t)result->estimate_flag,
+                              (uintptr_t)result->comparator,
+                              result->comparator == NULL ? 0 : (uintptr_t)result->arm};
     const struct evd_text parts[] = {{(const char *)experiment, sizeof experiment}, {(const char *)kind, sizeof kind},
                                      evd_uuid_part(&result->outcome.key),           evd_uuid_part(&result->time.key),
                                      evd_uuid_part(&result->subgroup.key),          evd_uuid_part(&result->unit.key)};
@@ -237,6 +241,10 @@ struct evd_text evd_study_result_kind(const struct evd_study_result *result, str
                                         [EVD_RESULT_INCIDENCE] = "rate in one group",
                                         [EVD_RESULT_CORRELATION] = "correlation",
                                         [EVD_RESULT_DIAGNOSTIC] = "diagnostic counts"};
+    if (result->estimate_flag != NULL)
+        return evd_names_join(evd_text_from(kinds[result->type]), " ",
+                              evd_text_from(evd_meta_measure_of_estimate(evd_text_from(result->estimate_flag))->name),
+                              arena);
     return evd_names_join(evd_text_from(kinds[result->type]), " ",
                           evd_name_text(&evd_names_effect_measure, evd_name_of(result->estimate_type)), arena);
 }

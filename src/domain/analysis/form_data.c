@@ -5,6 +5,7 @@
 #include "domain/results/arm_results.h"
 #include "domain/results/reported.h"
 #include "evidenced/domain/analysis/sorted_names.h"
+#include "evidenced/domain/results/effect_measure.h"
 #include "evidenced/domain/results/printed_result.h"
 #include "evidenced/domain/studies/chart.h"
 #include "evidenced/records/bson.h"
@@ -241,6 +242,7 @@ static struct evd_study_result copy_result(const struct copying *copying, const 
     struct evd_arena *scratch = copying->scratch;
     bool is_estimate = from->type == EVD_RESULT_ESTIMATE;
     struct evd_text group = from->type > EVD_RESULT_ESTIMATE ? from->subject.arm : EVD_TEXT("");
+    const struct evd_meta_measure_info *estimated = evd_result_estimated_measure(from);
     struct evd_study_result result = {
         .type = from->type,
         .reason = found->reason,
@@ -251,8 +253,8 @@ static struct evd_study_result copy_result(const struct copying *copying, const 
         .time = copy_term(copying, evd_term_of_time(from->subject.time, scratch)),
         .subgroup = copy_name(copying, evd_names_join(from->subject.subgroup, ", ", group, scratch)),
         .unit = copy_name(copying, values[EVD_MEASURE_SCALE]),
-        .estimate_type =
-            evd_names_find(&evd_names_effect_measure, evd_result_reported(from, EVD_MEASURE_ESTIMATE_TYPE)),
+        .estimate_type = estimated == NULL ? 0 : (int)estimated->stored,
+        .estimate_flag = estimated == NULL ? NULL : estimated->flag,
         .score = evd_names_find(&evd_names_score_type, values[EVD_MEASURE_SCORE]),
         .better = evd_names_find(&evd_names_benefit_direction, evd_result_reported(from, EVD_MEASURE_DIRECTION)),
         .states_better = from->reported->answers[EVD_MEASURE_DIRECTION] != NULL,

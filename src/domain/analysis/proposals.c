@@ -18,6 +18,7 @@ struct group {
     struct evd_name_tally times, units, subgroups;
     struct evd_name_tally units_by_direction[EVD_END_OF_benefit_direction];
     size_t giving[EVD_END_OF_effect_measure], scores[EVD_END_OF_score_type];
+    size_t ratios_of_means; /* reported ones, which `giving` counts as SMDs */
 };
 
 struct survey {
@@ -39,6 +40,7 @@ static struct group *add_to_group(struct evd_name_tally *tally, struct evd_term 
     evd_name_tally_add(&group->units, result->unit, study, arena)->is_better[result->better] = true;
     evd_name_tally_add(&group->units_by_direction[result->better], result->unit, study, arena);
     group->scores[result->score]++;
+    group->ratios_of_means += result->estimate_flag != NULL;
     for (int measure = FIRST_MEASURE; measure < EVD_END_OF_effect_measure; measure++)
         group->giving[measure] +=
             evd_study_result_gives(result, measure) && evd_study_result_design_allows(result, measure);
@@ -276,6 +278,7 @@ static struct evd_analysis_proposal proposal_of(struct evd_name_count *compariso
         .outcomes = {&comparison->term.name, 1},
         .times = times,
         .measure = evd_name_of((int)measure->stored),
+        .ratio_of_means = measure->is_standardised && 2 * group->ratios_of_means > group->giving[measure->stored],
         .unit = unit->name,
         .better = evd_name_of(usual_direction(group, group->units.items[0]->term)),
         .model = evd_name_of(EVD_POOLING_REML),

@@ -211,6 +211,7 @@ static struct evd_text text_of(const struct entry *entry, const struct subject *
     if (measure == EVD_MEASURE_SCALE) return outcome->unit;
     if (measure == EVD_MEASURE_DIRECTION) return name_in(&evd_names_benefit_direction, outcome->better);
     if (measure == EVD_MEASURE_SCORE) return name_in(&evd_names_score_type, outcome->score);
+    if (measure == EVD_MEASURE_ESTIMATE_TYPE && outcome->is_ratio_of_means) return EVD_TEXT("ratioOfMeans");
     if (measure == EVD_MEASURE_ESTIMATE_TYPE) return name_in(&evd_names_effect_measure, outcome->estimate_type);
     if (measure == EVD_MEASURE_CI_LEVEL) return outcome->ci_level;
     if (result == NULL) return EVD_TEXT("");

@@ -127,6 +127,7 @@ static bool agree(const struct sharing *sharing, const struct member *a, const s
     const bool has_same_arms = compares(a, b->arms[0]) && compares(a, b->arms[1]);
     const struct span *of_a = a->spans, *of_b = b->spans;
     if (a->outcome->format != b->outcome->format || a->outcome->estimate_type != b->outcome->estimate_type ||
+        a->outcome->is_ratio_of_means != b->outcome->is_ratio_of_means ||
         !evd_text_equal(a->outcome->unit, b->outcome->unit))
         return false;
     while (of_a != NULL && of_b != NULL) {

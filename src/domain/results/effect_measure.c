@@ -20,6 +20,14 @@ const struct evd_meta_measure_info *evd_effect_measure_info(int stored) {
     return NULL;
 }
 
+const struct evd_meta_measure_info *evd_meta_measure_of_estimate(struct evd_text type) {
+    for (size_t i = 0; i < EVD_META_MEASURE_COUNT; i++)
+        if (measures[i].is_estimate_type && measures[i].flag != NULL &&
+            evd_text_equal(type, evd_text_from(measures[i].flag)))
+            return &measures[i];
+    return evd_effect_measure_info(evd_names_find(&evd_names_effect_measure, type));
+}
+
 bool evd_effect_measure_is_ratio(int stored) {
     const struct evd_meta_measure_info *measure = evd_effect_measure_info(stored);
     return measure != NULL && measure->is_ratio;

@@ -3,6 +3,8 @@
 #include "evidenced/records/level.h"
 
 static int option_level(const struct evd_question *question, const struct evd_question_option *option) {
+    if (question->measures.value == EVD_MEASURE_ESTIMATE_TYPE && evd_text_equal(option->id, EVD_TEXT("ratioOfMeans")))
+        return EVD_LEVEL_MEANINGS;
     const bool is_observational = evd_text_equal(option->id, EVD_TEXT("cohort")) ||
                                   evd_text_equal(option->id, EVD_TEXT("caseControl")) ||
                                   evd_text_equal(option->id, EVD_TEXT("crossSectional"));

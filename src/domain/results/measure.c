@@ -29,8 +29,11 @@ static struct evd_text letters_of(struct evd_text text, char letters[LETTERS_BYT
 static enum evd_judgement judgement_named(struct evd_text text) {
     char given_bytes[LETTERS_BYTES], name_bytes[LETTERS_BYTES];
     struct evd_text given = letters_of(text, given_bytes);
+    const bool is_very_high = evd_text_starts_with(given, EVD_TEXT("veryhigh")); /* ROBINS-E's worst */
     for (enum evd_judgement judgement = EVD_JUDGEMENT_LOW; (size_t)judgement < EVD_JUDGEMENTS; judgement++) {
-        struct evd_text name = letters_of(evd_text_from(evd_judgement_name(judgement)), name_bytes);
+        const char *spelled =
+            is_very_high && judgement == EVD_JUDGEMENT_CRITICAL ? "Very high" : evd_judgement_name(judgement);
+        struct evd_text name = letters_of(evd_text_from(spelled), name_bytes);
         if (given.size_bytes < name.size_bytes || memcmp(given.bytes, name.bytes, name.size_bytes) != 0) continue;
         struct evd_text rest = {given.bytes + name.size_bytes, given.size_bytes - name.size_bytes};
         if (rest.size_bytes == 0 || evd_text_equal(rest, EVD_TEXT("risk")) ||
@@ -92,7 +95,7 @@ static const struct {
     [EVD_MEASURE_ADJUSTED_FOR] = {.kinds = KIND(TEXT), .beside = EVD_MEASURES(ESTIMATE)},
     [EVD_MEASURE_DIRECTION] = {.kinds = KIND(CHOICE), .options = "lower higher"},
     [EVD_MEASURE_SCORE] = {.kinds = KIND(CHOICE), .options = "final change"},
-    [EVD_MEASURE_ESTIMATE_TYPE] = {.kinds = KIND(CHOICE), .options = "OR RR HR IRR RD MD SMD"},
+    [EVD_MEASURE_ESTIMATE_TYPE] = {.kinds = KIND(CHOICE), .options = "OR RR HR IRR RD MD SMD ratioOfMeans"},
     [EVD_MEASURE_LISTED_OUTCOME] = {.kinds = KIND(CHOICE)},
     [EVD_MEASURE_FORMAT] = {.kinds = KIND(CHOICE)},
     [EVD_MEASURE_BIAS_DOMAIN] = {.kinds = KIND(CHOICE)},

@@ -245,8 +245,7 @@ uint64_t evd_result_from_figures(const struct evd_result *result) {
 }
 
 const struct evd_meta_measure_info *evd_result_estimated_measure(const struct evd_result *result) {
-    struct evd_text type = evd_result_reported(result, EVD_MEASURE_ESTIMATE_TYPE);
-    return evd_effect_measure_info(evd_names_find(&evd_names_effect_measure, type));
+    return evd_meta_measure_of_estimate(evd_result_reported(result, EVD_MEASURE_ESTIMATE_TYPE));
 }
 
 bool evd_result_is_ratio(const struct evd_result *result) {

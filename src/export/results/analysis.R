@@ -268,7 +268,7 @@ study_rows <- function(s, better) {
 
 # Plots and their notes.
 
-is_ratio <- function(measure) measure %in% c("RR", "OR", "HR", "IRR", "DOR")
+is_ratio <- function(measure) measure %in% c("RR", "OR", "HR", "IRR", "DOR", "ratioOfMeans")
 
 # From the scale of the model to that of the axis. A ratio's axis is logarithmic.
 on_axis <- function(measure, x) switch(measure, PLO = plogis(x), IRLN = exp(x), ZCOR = tanh(x), x)
@@ -407,7 +407,7 @@ analyse <- function(d, effects, left_out) {
   notes <- c(if (any(d$pooled)) c(assumptions(d[d$pooled, ]), reported_otherwise(d, effects)),
              left_out_note(left_out, d$outcome[1], d$time[1]),
              paste0(d$label, ": ", d$note)[d$note != ""], conversions(uncombined[used, ]))
-  scale <- switch(d$measure[1], RR = , OR = , HR = , IRR = , DOR = , IRLN = "log", PLO = "logit", ZCOR = "Fisher z", "")
+  scale <- switch(d$measure[1], RR = , OR = , HR = , IRR = , DOR = , ratioOfMeans = , IRLN = "log", PLO = "logit", ZCOR = "Fisher z", "")
   line <- data.frame(d[1, c("outcome", "time", "measure", "variant")], k = 0, scale, estimate = NA, ci.lb = NA,
                      ci.ub = NA, I2 = NA, notes = joined(notes, "; "))
   d <- d[d$pooled, ]

@@ -1,6 +1,7 @@
 /* One RevMan analysis becomes an outcome, its studies' results, and the definition that pools them as RevMan did. */
 #include "evidenced/domain/analysis/meta.h"
 #include "evidenced/domain/analysis/plan.h"
+#include "evidenced/domain/results/control_name.h"
 #include "evidenced/domain/results/effect_measure.h"
 #include "formats/revman/revman.h"
 
@@ -71,7 +72,8 @@ struct conversion {
     enum evd_revman_use skipped; /* the rows that belong to the other of two analyses */
     bool has_total, has_subgroups;
     enum evd_effect_measure measure;
-    bool is_ratio;  /* our measure is one */
+    bool is_ratio; /* our measure is one */
+    bool is_ratio_of_means;
     bool is_logged; /* a ratio that we have no name for, which is pooled and shown as its logarithm */
     struct evd_text unit;
     struct evd_imported_analysis analysis;
@@ -108,6 +110,28 @@ static bool has_logarithms(const struct conversion *conversion) {
     return conversion->given->is_log || evd_effect_measure_is_ratio(conversion->measure);
 }
 
+/* The authors named the ratio themselves. All ratios are pooled alike, so a wrong reading changes only its name. */
+static bool choose_ratio(struct conversion *conversion) {
+    static const struct {
+        const char *word;
+        enum evd_effect_measure measure;
+    } words[] = {{"hazard", EVD_EFFECT_HR}, {"odds", EVD_EFFECT_OR}, {"rate", EVD_EFFECT_IRR}, {"risk", EVD_EFFECT_RR}};
+    const struct evd_text name = conversion->given->measure;
+    const struct evd_meta_measure_info *measure = evd_meta_measure_info(EVD_META_ROM);
+    for (size_t i = sizeof words / sizeof *words; i-- > 0 && !contains(name, "mean");)
+        if (contains(name, words[i].word)) measure = evd_effect_measure_info((int)words[i].measure);
+    if (measure->flag != NULL && !conversion->builder->takes_ratios_of_means) return false;
+    conversion->measure = measure->stored;
+    conversion->is_ratio = true;
+    conversion->is_ratio_of_means = measure->flag != NULL;
+    conversion->unit = EVD_TEXT("");
+    if (!equals(name, measure->name))
+        evd_revman_omit(conversion->builder, conversion->where,
+                        "The measure “" EVD_TEXT_FMT "” is pooled as in RevMan, but is called “%s” here.",
+                        EVD_TEXT_ARG(name), measure->name);
+    return true;
+}
+
 /* False if the arms' numbers cannot give the measure. */
 static bool choose_measure(struct conversion *conversion) {
     const struct evd_revman_analysis *given = conversion->given;
@@ -119,6 +143,7 @@ static bool choose_measure(struct conversion *conversion) {
     if (given->type == EVD_REVMAN_CONTINUOUS) return evd_effect_measure_is_from(named, EVD_RESULT_CONTINUOUS);
     const bool is_log = has_logarithms(conversion);
     if (named != 0 && is_log == conversion->is_ratio) return true;
+    if (named == 0 && is_log && choose_ratio(conversion)) return true;
     const struct evd_text name = given->measure.size_bytes > 0 ? given->measure : EVD_TEXT("effect");
     conversion->measure = EVD_EFFECT_MD;
     conversion->is_ratio = false;
@@ -378,6 +403,7 @@ static struct evd_analysis_definition definition_of(const struct conversion *con
                                             .model = evd_name_of(is_random ? random : common),
                                             .hartung_knapp = is_random && given->is_hartung_knapp,
                                             .peto = is_peto,
+                                            .ratio_of_means = conversion->is_ratio_of_means,
                                             .mantel_haenszel_random =
                                                 is_random && is_mantel_haenszel && !given->is_reml,
                                             .conventions = evd_name_of(EVD_CONVENTIONS_REVMAN5),
@@ -385,19 +411,39 @@ static struct evd_analysis_definition definition_of(const struct conversion *con
                                             .order = evd_name_of(order_of(given->order))};
 }
 
-/* RevMan Web prints a placeholder where a comparison's analyses differ. The title "A versus B" then names the arms. */
-static void replace_placeholders(struct evd_text title, struct evd_text groups[2]) {
-    const size_t at = find(title, " versus ");
-    const struct evd_text named[] = {strip(head(title, at)), strip(tail(title, at + strlen(" versus ")))};
-    for (size_t i = 0; i < 2; i++)
-        if (equals(groups[i], "[Not identical]")) groups[i] = at < title.size_bytes ? named[i] : EVD_TEXT("");
+static const char PLACEHOLDER[] = "[Not identical]"; /* RevMan Web's, where a comparison's analyses differ */
+static const char DEFAULT_INTERVENTIONS[] = "|Experimental|Treatment|Intervention";
+
+/* Authors often leave the labels that RevMan proposes. */
+static bool has_default_arms(const struct evd_revman_analysis *given) {
+    return is_listed(given->groups[0], DEFAULT_INTERVENTIONS) && is_listed(given->groups[1], "|Control|Comparator");
+}
+
+/* "Sensitivity analysis: zinc versus placebo: adults" names two arms. A title that starts with the control does not. */
+static bool arms_in_title(struct evd_text title, struct evd_text ret_arms[2]) {
+    static const char *const links[] = {" versus ", " vs. ", " vs ", " compared with ", " compared to "};
+    for (size_t i = 0; i < sizeof links / sizeof *links; i++) {
+        struct evd_text first = head(title, find(title, links[i]));
+        const struct evd_text rest = tail(title, first.size_bytes + strlen(links[i]));
+        while (contains(first, ": "))
+            first = tail(first, find(first, ": ") + strlen(": "));
+        ret_arms[0] = strip(first);
+        ret_arms[1] = strip(head(head(rest, find(rest, ": ")), find(rest, " - ")));
+        if (ret_arms[0].size_bytes > 0 && ret_arms[1].size_bytes > 0)
+            return !contains(rest, links[i]) && !evd_name_is_control(ret_arms[0], EVD_CONTEXT_ARM_NAME);
+    }
+    return false;
 }
 
 static void name_arms(struct conversion *conversion) {
     struct evd_revman_builder *builder = conversion->builder;
     struct evd_imported_analysis *analysis = &conversion->analysis;
     struct evd_text groups[] = {conversion->given->groups[0], conversion->given->groups[1]};
-    replace_placeholders(conversion->given->comparison, groups);
+    struct evd_text titled[2];
+    const bool has_title = arms_in_title(conversion->given->comparison, titled);
+    for (size_t i = 0; i < 2; i++)
+        if (equals(groups[i], PLACEHOLDER) || (has_title && has_default_arms(conversion->given)))
+            groups[i] = has_title ? titled[i] : EVD_TEXT("");
     analysis->intervention = groups[0].size_bytes > 0 ? groups[0] : EVD_TEXT("Experimental");
     analysis->comparator = groups[1].size_bytes > 0 ? groups[1] : EVD_TEXT("Control");
     if (evd_uuid_equal(evd_revman_key(builder, "arm", 0, analysis->intervention),
@@ -414,11 +460,15 @@ static struct evd_imported_outcome outcome_of(const struct conversion *conversio
     const struct evd_revman_analysis *given = conversion->given;
     const struct evd_text groups[] = {conversion->analysis.intervention, conversion->analysis.comparator};
     const enum evd_outcome_format format = formats[given->type];
+    enum evd_benefit_direction better =
+        has_default_arms(given) ? evd_revman_direction(given->groups, given->graph_labels) : 0;
+    if (better == 0) better = evd_revman_direction(groups, given->graph_labels);
     return (struct evd_imported_outcome){
         .name = evd_revman_distinct(conversion->builder, "outcome", 0, name, conversion->where),
         .unit = conversion->unit,
         .format = format,
-        .better = evd_revman_direction(groups, given->graph_labels),
+        .better = better,
+        .is_ratio_of_means = conversion->is_ratio_of_means,
         .estimate_type = format == EVD_REPORTED_AS_ESTIMATE ? conversion->measure : 0};
 }
 
@@ -458,6 +508,7 @@ static struct evd_text title_of(const struct conversion *conversion, struct evd_
     struct evd_revman_builder *builder = conversion->builder;
     const struct evd_text number = conversion->given->number, group = conversion->given->comparison;
     const bool names_arms = (contains(group, " versus ") || contains(group, " vs")) &&
+                            !is_listed(conversion->analysis.intervention, DEFAULT_INTERVENTIONS) &&
                             !contains(group, "sensitivity") && !contains(group, "subgroup");
     const bool fits = number.size_bytes + name.size_bytes + group.size_bytes <= EVD_REVMAN_NAME_BYTES;
     if (group.size_bytes > 0 && !names_arms && fits)

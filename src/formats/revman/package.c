@@ -16,6 +16,7 @@ struct package {
     bool *is_read;              /* by entry */
     struct evd_buffer analyses; /* of pointers */
     struct evd_buffer plain, decoded, normal;
+    bool is_diagnostic;
     size_t judgement_count;          /* in the rows of analyses */
     enum evd_imported_status status; /* of the list of studies that is being read */
     /* The table that is being read. */
@@ -315,6 +316,13 @@ static bool read_judgement(struct package *package, size_t column, struct evd_re
     return true;
 }
 
+/* A diagnostic review has signalling questions and concerns about applicability under the same kind of heading. */
+static bool is_risk_of_bias(const struct package *package, struct evd_revman_judgement given) {
+    if (!package->is_diagnostic || contains(given.judgement, "risk")) return true;
+    return !is_listed(given.judgement, "Yes|No") && contains(given.domain, "bias") &&
+           !contains(given.domain, "applicab");
+}
+
 static void read_bias(struct package *package) {
     struct evd_revman_study *study = evd_revman_find_study(package->builder, cell(package, "Study"));
     struct evd_revman_judgement judgement;
@@ -324,9 +332,18 @@ static void read_bias(struct package *package) {
         return;
     }
     if (study == NULL) omit_row(package, "The review has no such study");
-    for (size_t i = 0; study != NULL && i < package->header->count; i++)
-        if (read_judgement(package, i, &judgement))
+    for (size_t i = 0; study != NULL && i < package->header->count; i++) {
+        if (!read_judgement(package, i, &judgement)) continue;
+        if (is_risk_of_bias(package, judgement))
             evd_revman_add_judgement(package->builder, study, EVD_IMPORTED_NONE, judgement);
+        else
+            evd_revman_add_value(package->builder, study, judgement.domain,
+                                 judgement.support.size_bytes == 0
+                                     ? judgement.judgement
+                                     : evd_text_print(package->builder->arena, EVD_TEXT_FMT ": " EVD_TEXT_FMT,
+                                                      EVD_TEXT_ARG(judgement.judgement),
+                                                      EVD_TEXT_ARG(judgement.support)));
+    }
 }
 
 /* Analyses. */
@@ -416,7 +433,7 @@ static evd_uuid subgroup_key(const struct package *package, const char *column) 
 static size_t add_subgroup(const struct package *package, struct evd_revman_analysis *analysis,
                            struct evd_imported_total published) {
     struct evd_revman_builder *builder = package->builder;
-    const size_t index = evd_revman_add_subgroup(builder, analysis, cell(package, "Subgroup"), published);
+    const size_t index = evd_revman_add_subgroup(builder, analysis, name_in(package, "Subgroup"), published);
     size_t *stored = evd_arena_copy(builder->arena, &index, sizeof index);
     evd_uuid_map_put(&builder->named, subgroup_key(package, "Subgroup"), stored);
     evd_uuid_map_put(&builder->named, subgroup_key(package, "Subgroup number"), stored);
@@ -522,10 +539,12 @@ void evd_revman_read_package(struct evd_revman_builder *builder) {
     evd_buffer_init(&package.normal, builder->arena, EVD_KIB);
     evd_buffer_init(&package.decoded, builder->arena, EVD_KIB);
     if (!open_archive(&package)) return;
+    package.is_diagnostic = find_entry(package.archive, "-parameters.csv", 0) != EVD_IMPORTED_NONE ||
+                            find_entry(package.archive, "study-test-data.csv", 0) != EVD_IMPORTED_NONE;
     read_studies(&package);
     read_table(&package, "risk-of-bias.csv", read_bias);
     /* A review of diagnostic tests has other tables under the same names. */
-    if (find_entry(package.archive, "-parameters.csv", 0) == EVD_IMPORTED_NONE) {
+    if (!package.is_diagnostic) {
         read_table(&package, "overall-estimates-and-settings.csv", read_analysis);
         read_table(&package, "subgroup-estimates.csv", read_subgroup);
         read_table(&package, "data-rows.csv", read_data_row);

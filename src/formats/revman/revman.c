@@ -1,4 +1,4 @@
-/* Tells the two RevMan formats from other files, and from each other. */
+/* Tells the RevMan formats from other files, and from each other. */
 #include "formats/revman/revman.h"
 
 #include "evidenced/domain/imported/shared_outcomes.h"
@@ -18,7 +18,7 @@ bool evd_revman_detect(struct evd_text content, struct evd_arena *scratch) {
     struct evd_text text = {bytes, 0};
     for (size_t i = 0; i < start.size_bytes; i++)
         if (start.bytes[i] > 0 && start.bytes[i] < 0x7F) bytes[text.size_bytes++] = start.bytes[i];
-    return begins(strip(text), "<") && contains(text, "<COCHRANE_REVIEW");
+    return begins(strip(text), "<") ? contains(text, "<COCHRANE_REVIEW") : evd_revman_is_table(content);
 }
 
 /* Editors save a file as UTF-8 and leave its declaration, so that counts only for a file that is not UTF-8. */
@@ -43,6 +43,19 @@ static void remove_settled_notes(const struct evd_revman_builder *builder, struc
     }
 }
 
+/* Release 0.6.0 read the exported table as a sheet, so scripts give its direction. */
+static void take_directions(const struct evd_review_file *file, struct evd_imported_review *review) {
+    enum evd_benefit_direction given = 0;
+    for (size_t i = 0; i < file->choice_count; i++)
+        if (equals(file->choices[i].id, "direction") && is_listed(file->choices[i].value, "lower|higher"))
+            given = equals(file->choices[i].value, "lower") ? EVD_BENEFIT_LOWER : EVD_BENEFIT_HIGHER;
+    for (size_t i = 0; i < review->analysis_count && given != 0; i++) {
+        struct evd_imported_outcome *outcome = &review->outcomes[review->analyses[i].outcome];
+        if (outcome->better == 0) outcome->better = given;
+        review->analyses[i].definition.better = evd_name_of((int)outcome->better);
+    }
+}
+
 bool evd_revman_read(const struct evd_review_file *file, struct evd_arena *arena,
                      struct evd_imported_review *ret_review, struct evd_table_refusal *ret_refusal) {
     if (file->content.size_bytes > EVD_IMPORTED_FILE_BYTES) {
@@ -54,8 +67,11 @@ bool evd_revman_read(const struct evd_review_file *file, struct evd_arena *arena
         evd_source_open(file->content, declared_encoding(file->content), (struct evd_page_eviction){0}, arena);
     struct evd_revman_builder builder;
     evd_revman_builder_init(&builder, source, source->is_zip ? EVD_IMPORTED_REVMAN_PACKAGE : EVD_IMPORTED_REVMAN_5);
+    builder.takes_ratios_of_means = file->takes_ratios_of_means;
     if (source->is_zip)
         evd_revman_read_package(&builder);
+    else if (evd_revman_is_table(file->content))
+        evd_revman_read_table(&builder);
     else
         evd_revman_read_xml(&builder);
     if (builder.studies.size_bytes == 0)
@@ -66,6 +82,7 @@ bool evd_revman_read(const struct evd_review_file *file, struct evd_arena *arena
     }
     *ret_review = evd_revman_builder_finish(&builder);
     evd_imported_outcomes_share(ret_review, arena);
+    if (!source->is_zip && evd_revman_is_table(file->content)) take_directions(file, ret_review);
     remove_settled_notes(&builder, ret_review);
     for (size_t i = 0; file->states_events && i < ret_review->outcome_count; i++)
         ret_review->outcomes[i].event = evd_revman_event(&ret_review->outcomes[i]);

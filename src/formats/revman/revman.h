@@ -1,6 +1,6 @@
 /*
- * What the readers of RevMan 5 files (xml.c) and of RevMan data packages (package.c) share: a builder of
- * the imported review. docs/api/revman.md has the rules.
+ * What the readers of RevMan 5 files (xml.c), of their exported tables (table.c) and of RevMan data packages
+ * (package.c) share: a builder of the imported review. docs/api/revman.md has the rules.
  *
  * Errors go to the builder's source. After one, the functions that add something do nothing.
  */
@@ -42,6 +42,7 @@ struct evd_revman_builder {
     struct evd_buffer studies;         /* of pointers */
     struct evd_buffer characteristics, outcomes, bias_domains, analyses, omissions, direction_notes;
     struct evd_uuid_map named; /* see evd_revman_key */
+    bool takes_ratios_of_means;
     size_t reference_count, row_count, answer_count, analysis_count;
 };
 
@@ -173,10 +174,12 @@ enum evd_benefit_direction evd_revman_direction(const struct evd_text groups[2],
 /** What that direction says of the event of a count, a rate or a hazard. 0 for any other outcome. */
 enum evd_event_value evd_revman_event(const struct evd_imported_outcome *outcome);
 
-/* The two formats. */
+/* The three formats. */
 
 void evd_revman_read_xml(struct evd_revman_builder *builder);
 bool evd_revman_is_package(struct evd_text content, struct evd_arena *scratch);
 void evd_revman_read_package(struct evd_revman_builder *builder);
+bool evd_revman_is_table(struct evd_text content);
+void evd_revman_read_table(struct evd_revman_builder *builder);
 
 #endif

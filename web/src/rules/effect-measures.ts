@@ -180,7 +180,7 @@ export const EFFECT_MEASURES = [
     assumption: 'scaleMean',
     hasComparator: true,
     isRatio: true,
-    isEstimateType: false,
+    isEstimateType: true,
     isOfOdds: false,
     isHintScale: false,
     flag: 'ratioOfMeans',

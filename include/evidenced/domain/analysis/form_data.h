@@ -44,6 +44,7 @@ struct evd_study_result {
     const struct evd_study_arm *comparator; /* of an estimate */
     struct evd_term outcome, time, subgroup, unit;
     int estimate_type, score, better; /* effect_measure, score_type and benefit_direction; 0: unknown */
+    const char *estimate_flag;        /* of the measure's row, if the estimate is of a variant of `estimate_type` */
     bool states_better;               /* a reviewer answered it, so it is not only the outcome list's */
     bool is_crossover, is_from_figure, is_percent;
     enum evd_study_design design;

@@ -54,6 +54,7 @@ struct evd_imported_outcome {
     enum evd_event_value event; /* only where the file or a person says whether the event is wanted */
     enum evd_score_type score;
     enum evd_effect_measure estimate_type; /* of the format `estimate` */
+    bool is_ratio_of_means;                /* the variant of that type */
     struct evd_text ci_level;              /* in percent; empty: 95 */
     enum evd_effect_measure measure;       /* for means: MD or SMD, where a person chose it */
 };

@@ -105,6 +105,9 @@ const struct evd_meta_measure_info *evd_meta_measure_info(enum evd_meta_measure 
 /** The row of an effect_measure, never that of a variant. NULL for 0: absent, or unknown to this version. */
 const struct evd_meta_measure_info *evd_effect_measure_info(int stored);
 
+/** The row that a form's type of estimate names: an effect_measure, or the `flag` of a variant. Otherwise NULL. */
+const struct evd_meta_measure_info *evd_meta_measure_of_estimate(struct evd_text type);
+
 /** False for 0. */
 bool evd_effect_measure_is_ratio(int stored);
 

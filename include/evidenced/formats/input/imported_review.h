@@ -18,6 +18,7 @@ struct evd_review_file {
     bool states_events;               /* the project can store whether an outcome's event is wanted */
     bool takes_observational_designs; /* otherwise a cohort, case-control or cross-sectional study is `other` */
     bool takes_covariates;            /* the form asks what an estimate is adjusted for */
+    bool takes_ratios_of_means;       /* as a type of estimate; otherwise their logarithms are mean differences */
     /* For tables that go into an existing form. */
     bool needs_design;                       /* ask for the studies' design, unless the table gives it */
     bool needs_outcome_names;                /* ask for an outcome's name, rather than calling it unnamed */
@@ -29,7 +30,7 @@ bool evd_result_sheets_read(const struct evd_review_file *file, struct evd_arena
                             struct evd_imported_review *ret_review, struct evd_table_refusal *ret_refusal)
     __attribute__((warn_unused_result));
 
-/** Is it a RevMan 5 file or a RevMan data package? Judged by the content. */
+/** Is it a RevMan 5 file, its table of data or a RevMan data package? Judged by the content. */
 bool evd_revman_detect(struct evd_text content, struct evd_arena *scratch);
 
 bool evd_revman_read(const struct evd_review_file *file, struct evd_arena *arena,

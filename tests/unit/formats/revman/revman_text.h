@@ -70,6 +70,7 @@ static inline void print_analysis(struct evd_buffer *out, const struct evd_impor
     print_text(out, "", analysis->number);
     print_text(out, " ", review->outcomes[analysis->outcome].name);
     print_text(out, ": ", evd_name_text(&evd_names_effect_measure, definition->measure));
+    if (definition->ratio_of_means) evd_buffer_print(out, " ratioOfMeans");
     print_text(out, " in ", definition->unit);
     print_text(out, " ", evd_name_text(&evd_names_pooling_model, definition->model));
     evd_buffer_print(out, "%s%s%s%s", definition->peto ? " peto" : "", definition->mantel_haenszel_random ? " mh" : "",
@@ -95,7 +96,8 @@ static inline const char *revman_text(struct evd_text content, unsigned parts, s
     struct evd_table_refusal refusal;
     struct evd_buffer out;
     if (!evd_revman_detect(content, arena)) return "not RevMan";
-    if (!evd_revman_read(&(struct evd_review_file){.content = content}, arena, &review, &refusal))
+    if (!evd_revman_read(&(struct evd_review_file){.content = content, .takes_ratios_of_means = true}, arena, &review,
+                         &refusal))
         return evd_text_print(arena, "refused: " EVD_TEXT_FMT, EVD_TEXT_ARG(refusal.message)).bytes;
     evd_buffer_init(&out, arena, 0);
     if ((parts & STUDIES) != 0 && review.title.size_bytes > 0) {

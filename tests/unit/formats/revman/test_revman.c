@@ -146,12 +146,12 @@ START_TEST(a_revman_5_file_gives_its_analyses) {
            "2.2 Time to a cold: HR inverseVariance lower all = 0.874 (0.577 to 1.324)\n"
            "  Lund 2020, Zinc v Placebo 0.778800783071405 0.25\n"
            "  Ito 2017, Zinc v Placebo 1.17351087099181 0.4\n"
-           "2.3 Serum zinc: MD in log Ratio of GM inverseVariance subtotals\n"
-           "  Week 1 = 0.300 (0.161 to 0.439)\n"
-           "  Week 4 = 0.500 (0.108 to 0.892)\n"
-           "  Lund 2020, Week 1, Zinc v Placebo 0.2 0.1\n"
-           "  Lund 2020, Week 4, Zinc v Placebo 0.5 0.2\n"
-           "  Ito 2017, Week 1, Zinc v Placebo 0.4 0.1\n");
+           "2.3 Serum zinc: SMD ratioOfMeans inverseVariance subtotals\n"
+           "  Week 1 = 1.350 (1.175 to 1.551)\n"
+           "  Week 4 = 1.649 (1.114 to 2.440)\n"
+           "  Lund 2020, Week 1, Zinc v Placebo 1.22140275816017 0.1\n"
+           "  Lund 2020, Week 4, Zinc v Placebo 1.64872127070013 0.2\n"
+           "  Ito 2017, Week 1, Zinc v Placebo 1.49182469764127 0.1\n");
 }
 END_TEST
 
@@ -162,8 +162,7 @@ START_TEST(what_is_not_taken_is_listed) {
            "Analysis 1.1: The subgroup “Infants” has no data.\n"
            "Analysis 1.3: The file has 99 % intervals. The plot shows 95 % intervals, and so does the comparison.\n"
            "Analysis 1.4: The row of Ito 2017 is left out. An arm has no mean or no SD.\n"
-           "Analysis 2.3: The measure “Ratio of GM” is not offered. It is pooled as a mean difference with the unit "
-           "“log Ratio of GM”.\n"
+           "Analysis 2.3: The measure “Ratio of GM” is pooled as in RevMan, but is called “ratio of means” here.\n"
            "Analysis 2.3: The labels “Lower with zinc” and “Higher with zinc” do not say which arm is favoured. Set "
            "the direction in the analysis.\n"
            "Analysis 2.4: It is a table of other data, which RevMan does not pool.\n");
@@ -320,6 +319,92 @@ START_TEST(settings_notes_and_details_of_references_are_listed_once) {
 }
 END_TEST
 
+static struct evd_imported_review review_of(struct evd_review_file file) {
+    struct evd_imported_review review;
+    struct evd_table_refusal refusal;
+    (void)new_buffer();
+    ck_assert(evd_revman_read(&file, &arena, &review, &refusal));
+    return review;
+}
+
+START_TEST(arms_with_default_labels_are_named_after_their_comparison) {
+    static const char *const cases[][4] = {
+        {"Zinc versus placebo", "Zinc", "placebo", "1.1 Death"},
+        {"Adults: zinc vs. no treatment: first year", "zinc", "no treatment", "1.1 Death"},
+        {"Placebo versus zinc", "Experimental", "Control", "1.1 Death (Placebo versus zinc)"},
+        {"Zinc", "Experimental", "Control", "1.1 Death (Zinc)"}};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        (void)new_buffer();
+        const struct evd_text file =
+            evd_text_print(&arena,
+                           ANALYSES_OF("<NAME>%s</NAME>" RISK_RATIO(
+                               "<GROUP_LABEL_1>Experimental</GROUP_LABEL_1><GROUP_LABEL_2>Control</GROUP_LABEL_2>"
+                               "<GRAPH_LABEL_1>Favours treatment</GRAPH_LABEL_1>" ROW)),
+                           cases[i][0]);
+        const struct evd_imported_analysis analysis = review_of((struct evd_review_file){.content = file}).analyses[0];
+        ck_assert(equals(analysis.intervention, cases[i][1]));
+        ck_assert(equals(analysis.comparator, cases[i][2]));
+        ck_assert(equals(analysis.definition.name, cases[i][3]));
+        ck_assert_int_eq(analysis.definition.better.value, EVD_BENEFIT_LOWER);
+    }
+    evd_arena_done(&arena);
+}
+END_TEST
+
+#define OWN_RATIO(name)                                                                                                \
+    ANALYSES_OF("<IV_OUTCOME NO='1' LOG_DATA='YES'><NAME>Loss</NAME><EFFECT_MEASURE>" name                             \
+                "</EFFECT_MEASURE><IV_DATA STUDY_ID='a' ESTIMATE='0' SE='0.1'/></IV_OUTCOME>")
+
+START_TEST(a_ratio_that_the_authors_named_stays_a_ratio) {
+    struct evd_review_file file = {.content = EVD_TEXT(OWN_RATIO("Ratio of means")), .takes_ratios_of_means = true};
+    ck_assert(review_of(file).analyses[0].definition.ratio_of_means);
+    ck_assert_uint_eq(review_of(file).omission_count, 0);
+    file.takes_ratios_of_means = false;
+    ck_assert(equals(review_of(file).outcomes[0].unit, "log Ratio of means"));
+    file.content = EVD_TEXT(OWN_RATIO("Adjusted hazard ratio"));
+    ck_assert_int_eq(review_of(file).outcomes[0].estimate_type, EVD_EFFECT_HR);
+    evd_arena_done(&arena);
+}
+END_TEST
+
+START_TEST(an_exported_table_gives_its_analyses_and_subgroups) {
+    static const char table[] =
+        "Comparison Number;Outcome Number;Subgroup Number;Name;Data Type;Statistical Method;Effect Measure;"
+        "Analysis Model;Events 1;Total 1;Events 2;Total 2;Effect Estimate;SE;CI Start;CI End\n"
+        "1;0;0;Zinc versus placebo;;;;;;;;;;;;\n1;1;0;Colds;DIC;MH;RR;Random;1;9;2;8;;;;\n"
+        "1;1;1;Adults;;;;;1;9;2;8;;;;\n1;1;1;Ek 2019;;;;;1;9;2;8;;;;\n"
+        "1;2;0;Death;INV;IV;Hazard Ratio;Fixed;0;0;0;0;0,5;;0,25;1\n1;2;0;Ek 2019;;;;;0;0;0;0;0,5;0,35;0,25;1\n";
+    const struct evd_imported_choice lower = {EVD_TEXT("direction"), EVD_TEXT("lower")};
+    const struct evd_imported_review review =
+        review_of((struct evd_review_file){.content = evd_text_from(table), .choices = &lower, .choice_count = 1});
+    ck_assert_uint_eq(review.study_count, 1);
+    ck_assert_uint_eq(review.analysis_count, 2);
+    ck_assert(equals(review.analyses[0].subgroups[0].name, "Adults"));
+    ck_assert(review.analyses[0].definition.mantel_haenszel_random);
+    ck_assert_int_eq(review.analyses[0].definition.better.value, EVD_BENEFIT_LOWER);
+    ck_assert_int_eq(review.outcomes[1].estimate_type, EVD_EFFECT_HR);
+    ck_assert(equals(review.studies[0].results[2].numbers[EVD_MEASURE_ESTIMATE], "0.5"));
+    evd_arena_done(&arena);
+}
+END_TEST
+
+START_TEST(a_signalling_question_and_a_concern_are_no_domains) {
+    const struct entry entries[] = {
+        {"CD01-study-information.csv", EVD_TEXT("Study,Year\nEk 2019,2019\n")},
+        {"CD01-parameters.csv", EVD_TEXT("")},
+        {"CD01-risk-of-bias.csv",
+         EVD_TEXT(
+             "Study,Domain (judgement): Was a case-control design avoided?,"
+             "Domain (judgement): Could the selection have introduced bias?,"
+             "Domain (judgement): Are there concerns that the patients do not match?\nEk 2019,No,Low risk,High\n")}};
+    const struct evd_imported_review review = review_of((struct evd_review_file){.content = zipped(entries, 3)});
+    ck_assert_uint_eq(review.bias_domain_count, 1);
+    ck_assert(equals(review.studies[0].judgements[0].judgement, "Low"));
+    ck_assert_uint_eq(review.studies[0].value_count, 2);
+    evd_arena_done(&arena);
+}
+END_TEST
+
 START_TEST(rows_that_cannot_be_pooled_are_named) {
     expect(EVD_TEXT(ANALYSES_OF(
                RISK_RATIO("<DICH_DATA STUDY_ID='a' EVENTS_1='9' TOTAL_1='8' EVENTS_2='2' TOTAL_2='8'/>"
@@ -459,4 +544,6 @@ EVD_TEST_MAIN("formats: RevMan", a_file_that_is_cut_off_inside_an_intact_package
               graph_labels_give_the_direction_or_none, the_encoding_is_the_declared_one_unless_the_file_is_utf_8,
               entities_are_neither_expanded_nor_fetched, other_and_broken_files_are_refused_with_the_cause,
               an_archive_in_an_archive_is_not_unpacked, an_oversized_entry_is_refused_even_if_it_lies,
-              the_limits_are_named)
+              the_limits_are_named, arms_with_default_labels_are_named_after_their_comparison,
+              a_ratio_that_the_authors_named_stays_a_ratio, an_exported_table_gives_its_analyses_and_subgroups,
+              a_signalling_question_and_a_concern_are_no_domains)
