@@ -7,10 +7,7 @@
 #include "formats/sheets/sheets.h"
 
 #include "evidenced/base/ascii.h"
-
-#define EACH_COLUMN(column, sheet)                                                                                     \
-    for (struct evd_sheet_column *column = (sheet)->columns; (column) < (sheet)->columns + (sheet)->column_count;      \
-         (column)++)
+#include "evidenced/domain/results/effect_measure.h"
 
 size_t evd_sheet_group(struct evd_result_sheet *sheet, struct evd_text key, struct evd_arena *arena) {
     for (size_t at = 1; at <= sheet->group_count; at++)
@@ -307,6 +304,74 @@ static void find_groups(struct evd_sheet_reader *reader, struct evd_result_sheet
     }
 }
 
+/* A person's choices. */
+
+static bool has_word(struct evd_text words, struct evd_text word) {
+    for (; words.size_bytes > 0; words = tail(words, until(words, " ").size_bytes + 1))
+        if (evd_text_equal_ignoring_case(until(words, " "), word)) return true;
+    return false;
+}
+
+static struct evd_text common_words(struct evd_text a, struct evd_text b, struct evd_arena *arena) {
+    struct evd_buffer common;
+    evd_buffer_init(&common, arena, a.size_bytes + 1);
+    for (; a.size_bytes > 0; a = tail(a, until(a, " ").size_bytes + 1))
+        if (has_word(b, until(a, " "))) evd_buffer_print(&common, EVD_TEXT_FMT " ", EVD_TEXT_ARG(until(a, " ")));
+    return strip(evd_buffer_text(&common));
+}
+
+static bool is_unpaired(const struct evd_result_sheet *sheet, const struct evd_sheet_column *value) {
+    EACH_COLUMN(column, sheet)
+    if (column->role == value->role && column->group != 0 && column->group != value->group &&
+        have_same_rest(column, value))
+        return false;
+    return is_arm_value(value->role) && value->group != 0;
+}
+
+static void rename_outcome(struct evd_result_sheet *sheet, const struct evd_sheet_column *value, struct evd_text name) {
+    const struct evd_text former = value->heading.rest;
+    EACH_COLUMN(column, sheet)
+    if (column->group == value->group && evd_holds_number(column->role) &&
+        evd_text_equal_ignoring_case(column->heading.rest, former))
+        column->heading.rest = name;
+}
+
+/* Once a person has put `oa_grip_mean` and `con_grip_mean` in two arms, only the words that they share name an outcome.
+ */
+static void pair_chosen_values(struct evd_result_sheet *sheet, struct evd_arena *arena) {
+    size_t unnamed = 0;
+    EACH_COLUMN(value, sheet) {
+        if (!value->is_chosen || !is_unpaired(sheet, value)) continue;
+        const struct evd_sheet_column *partner = NULL;
+        struct evd_text name = EVD_TEXT("");
+        EACH_COLUMN(column, sheet) {
+            if (column->role != value->role || column->group == value->group || !is_unpaired(sheet, column)) continue;
+            const struct evd_text common = common_words(value->heading.rest, column->heading.rest, arena);
+            if (partner != NULL && common.size_bytes <= name.size_bytes) continue;
+            partner = column;
+            name = common;
+        }
+        if (partner == NULL) continue;
+        if (name.size_bytes == 0 && unnamed++ > 0) name = evd_text_print(arena, "Outcome %zu", unnamed);
+        rename_outcome(sheet, partner, name);
+        rename_outcome(sheet, value, name);
+    }
+}
+
+/* Two means that a person gave one arm, under headings that say nothing, are those of two outcomes. */
+static void number_chosen_repeats(struct evd_result_sheet *sheet, struct evd_arena *arena) {
+    size_t counts[EVD_SHEET_GROUPS + 1][EVD_COLUMN_ROLES] = {{0}};
+    EACH_COLUMN(column, sheet) {
+        if (!column->is_chosen || !evd_holds_number(column->role) || column->heading.rest.size_bytes > 0 ||
+            column->heading.event.size_bytes > 0 || column->heading.score != 0)
+            continue;
+        const size_t count = ++counts[column->group][column->role];
+        if (count > 1) column->heading.rest = evd_text_print(arena, "Outcome %zu", count);
+    }
+}
+
+/* Blocks. */
+
 static struct evd_sheet_block *block_of(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet,
                                         struct evd_text outcome, enum evd_score_type score) {
     for (size_t at = 0; at < sheet->block_count; at++)
@@ -352,6 +417,7 @@ static bool is_complete(const struct evd_sheet_column *const *columns, enum evd_
     if (value == EVD_HOLDS_EVENTS) return has_size || (has_spread && column->shape != EVD_SHAPE_WITH_PERCENT);
     if (value == EVD_HOLDS_TRUE_POSITIVES) return columns[EVD_HOLDS_FALSE_POSITIVES] != NULL;
     if (value == EVD_HOLDS_CORRELATION) return has_size;
+    if (column->heading.measure == EVD_EFFECT_CORRELATION) return has_size || has_spread;
     return has_spread;
 }
 
@@ -381,6 +447,55 @@ static bool prune_block(struct evd_sheet_block *block, bool is_wide) {
     return has_values;
 }
 
+static bool has_only_numbers(const struct evd_sheet_column *column) {
+    return column != NULL && column->shapes[EVD_SHAPE_TEXT] == 0;
+}
+
+static bool can_be_computed(const struct evd_sheet_block *block, enum evd_effect_measure measure) {
+    bool has_arms = false, gives_it = measure == 0;
+    for (size_t group = 1; group <= EVD_SHEET_GROUPS; group++) {
+        const struct evd_sheet_column *const *columns = block->columns[group];
+        const bool has_means = columns[EVD_HOLDS_MEAN] != NULL, has_events = columns[EVD_HOLDS_EVENTS] != NULL;
+        has_arms |= has_means || has_events || columns[EVD_HOLDS_MEDIAN] != NULL;
+        gives_it |= (has_means && evd_effect_measure_is_from(measure, EVD_RESULT_CONTINUOUS)) ||
+                    (has_events && evd_effect_measure_is_from(measure, EVD_RESULT_DICHOTOMOUS)) ||
+                    (columns[EVD_HOLDS_PERSON_TIME] != NULL && evd_effect_measure_is_from(measure, EVD_RESULT_RATE));
+    }
+    return gives_it || !has_arms;
+}
+
+/* A hazard ratio beside counts is a result of its own. One that would raise a question is only listed. */
+static void set_estimate_apart(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet, size_t at) {
+    const struct evd_sheet_column *const *columns = sheet->blocks[at].columns[0],
+                                         *estimate = columns[EVD_HOLDS_ESTIMATE];
+    if (estimate == NULL || can_be_computed(&sheet->blocks[at], estimate->heading.measure)) return;
+    const bool is_linear = estimate->heading.is_log || !evd_effect_measure_is_ratio(estimate->heading.measure);
+    const bool is_whole =
+        estimate->shape == EVD_SHAPE_WITH_INTERVAL || has_only_numbers(columns[EVD_HOLDS_INTERVAL]) ||
+        (has_only_numbers(columns[EVD_HOLDS_LOWER]) && has_only_numbers(columns[EVD_HOLDS_UPPER])) ||
+        (is_linear && (has_only_numbers(columns[EVD_HOLDS_SE]) || has_only_numbers(columns[EVD_HOLDS_VARIANCE])));
+    if (!estimate->is_chosen && (!is_whole || !has_only_numbers(estimate))) {
+        const struct evd_text reason = evd_text_print(
+            reader->arena,
+            "“" EVD_TEXT_FMT
+            "” is not taken from rows that have the arms’ numbers. To import it too, choose its meaning.",
+            EVD_TEXT_ARG(evd_sheet_name(reader, estimate->name)));
+        evd_sheet_omit(reader, sheet, NULL, reason.bytes);
+        return;
+    }
+    struct evd_sheet_block *apart = EVD_SHEET_APPEND(reader, sheet->blocks, sheet->block_count),
+                           *block = &sheet->blocks[at];
+    *apart = (struct evd_sheet_block){.outcome = block->outcome, .score = block->score, .stands_apart = true};
+    memcpy((void *)apart->columns[0], (void *)block->columns[0], sizeof apart->columns[0]);
+    memset((void *)block->columns[0], 0, sizeof block->columns[0]);
+    for (size_t group = 1; group <= EVD_SHEET_GROUPS; group++)
+        apart->columns[group][EVD_HOLDS_ARM] = block->columns[group][EVD_HOLDS_ARM];
+}
+
+bool evd_sheet_is_newly_read(struct evd_sheet_reader *reader, struct evd_text outcome) {
+    return *evd_sheet_position(reader, "newlyRead", &outcome, 1) != EVD_IMPORTED_NONE;
+}
+
 static void find_blocks(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
     enum { MOST_BLOCKS = 100 };
     bool is_wide = count_groups_with_values(sheet, NULL) > 1;
@@ -389,6 +504,7 @@ static void find_blocks(struct evd_sheet_reader *reader, struct evd_result_sheet
             !evd_sheet_has_room(reader, sheet->block_count, MOST_BLOCKS + 1, "outcomes in the headings of a sheet"))
             continue;
         struct evd_sheet_block *block = block_of(reader, sheet, outcome_of(column), column->heading.score);
+        if (column->heading.has_measured_word) *evd_sheet_position(reader, "newlyRead", &block->outcome, 1) = 0;
         const struct evd_sheet_column **slot = &block->columns[column->group][column->role];
         /* In "OR, log OR, SE", the SE is that of the estimate next to it. */
         bool follows = column->role == EVD_HOLDS_ESTIMATE && *slot != NULL && (*slot)->index + 1 == column->index;
@@ -400,6 +516,8 @@ static void find_blocks(struct evd_sheet_reader *reader, struct evd_result_sheet
         if (prune_block(&sheet->blocks[at], is_wide)) sheet->blocks[kept++] = sheet->blocks[at];
     }
     sheet->block_count = kept;
+    for (size_t at = 0; at < kept; at++)
+        set_estimate_apart(reader, sheet, at);
 }
 
 static bool is_in_block(const struct evd_result_sheet *sheet, const struct evd_sheet_column *column) {
@@ -453,6 +571,8 @@ static void name_sides(const struct evd_sheet_reader *reader, struct evd_result_
 void evd_sheet_group_columns(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
     find_groups(reader, sheet);
     evd_sheet_apply_choices(reader, sheet);
+    number_chosen_repeats(sheet, reader->arena);
+    pair_chosen_values(sheet, reader->arena);
     find_blocks(reader, sheet);
     name_sides(reader, sheet);
     EACH_COLUMN(column, sheet)

@@ -17,6 +17,13 @@ bool evd_sheet_cell_is_missing(struct evd_text text) {
                            "not available|not applicable|not estimable|not stated|no data");
 }
 
+bool evd_sheet_cell_may_be_name(struct evd_text text) {
+    bool is_capitalised = is_upper(char_at(text, 0));
+    for (size_t i = 1; i < text.size_bytes && is_capitalised; i++)
+        is_capitalised = !is_upper(text.bytes[i]);
+    return is_capitalised && is_listed(text, "Na|Nan|Ne|Null");
+}
+
 static bool consume_any(struct evd_text *text, const char *words) {
     for (struct evd_text rest = evd_text_from(words); rest.size_bytes > 0;) {
         struct evd_text word = until(rest, "|");

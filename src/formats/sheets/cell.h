@@ -46,4 +46,7 @@ struct evd_sheet_cell evd_sheet_cell_parse(struct evd_text text);
 /** Is a trimmed text empty, or a word for a missing value? */
 bool evd_sheet_cell_is_missing(struct evd_text text);
 
+/** Is such a word spelled as a name is? `Na` and `Nan` are authors, and `NA` and `NaN` are not. */
+bool evd_sheet_cell_may_be_name(struct evd_text text);
+
 #endif

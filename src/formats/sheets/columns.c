@@ -3,15 +3,13 @@
 
 enum { LONGEST_ARM_BYTES = 80 };
 
-typedef bool cell_test(const struct evd_sheet_reader *reader, struct evd_text text);
-
-/* The number of the column's data cells that pass. */
-static size_t count_cells(const struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
-                          const struct evd_sheet_column *column, cell_test *test) {
+size_t evd_sheet_count_cells(const struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
+                             const struct evd_sheet_column *column, evd_cell_test *test) {
     size_t count = 0;
     for (size_t at = sheet->first_data_row; at < sheet->row_count; at++) {
         const struct evd_text text = evd_sheet_text(&sheet->rows[at], column);
-        count += sheet->rows[at].filled > 1 && !evd_sheet_cell_is_missing(text) && test(reader, text);
+        const bool is_name = column->heading.role == EVD_HOLDS_STUDY && evd_sheet_cell_may_be_name(text);
+        count += sheet->rows[at].filled > 1 && (is_name || !evd_sheet_cell_is_missing(text)) && test(reader, text);
     }
     return count;
 }
@@ -22,7 +20,6 @@ static size_t count_cells(const struct evd_sheet_reader *reader, const struct ev
         return (condition);                                                                                            \
     }
 
-CELL_TEST(is_judgement, evd_sheet_judgement(text).size_bytes > 0)
 CELL_TEST(is_design, evd_sheet_is_trial_design(text))
 CELL_TEST(is_boolean, is_listed(text, "yes|no|y|n|true|false|1|0"))
 CELL_TEST(is_direction, is_listed(text, "lower|higher|lower is better|higher is better"))
@@ -94,22 +91,23 @@ static enum evd_column_role number_role(const struct evd_sheet_column *column) {
 /* A heading such as "Design" or "Score" has its role only if the cells hold that role's words. */
 static enum evd_column_role named_role(const struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
                                        const struct evd_sheet_column *column) {
-    static cell_test *const tests[EVD_COLUMN_ROLES] = {[EVD_HOLDS_DESIGN] = is_design,
-                                                       [EVD_HOLDS_DIRECTION] = is_direction,
-                                                       [EVD_HOLDS_SCORE] = is_score,
-                                                       [EVD_HOLDS_IS_CONTROL] = is_boolean};
+    static evd_cell_test *const tests[EVD_COLUMN_ROLES] = {[EVD_HOLDS_DESIGN] = is_design,
+                                                           [EVD_HOLDS_DIRECTION] = is_direction,
+                                                           [EVD_HOLDS_SCORE] = is_score,
+                                                           [EVD_HOLDS_IS_CONTROL] = is_boolean};
     enum evd_column_role role = column->heading.role;
     if (role == EVD_HOLDS_MEASURE)
-        return 2 * count_cells(reader, sheet, column, is_measure) > column->filled ? role : 0;
-    if (role == EVD_HOLDS_YEAR) return 2 * count_cells(reader, sheet, column, has_year) > column->filled ? role : 0;
+        return 2 * evd_sheet_count_cells(reader, sheet, column, is_measure) > column->filled ? role : 0;
+    if (role == EVD_HOLDS_YEAR)
+        return 2 * evd_sheet_count_cells(reader, sheet, column, has_year) > column->filled ? role : 0;
     if (role == EVD_HOLDS_ADJUSTED_FOR)
         return reader->file->takes_covariates && column->shape == EVD_SHAPE_TEXT &&
-                       count_cells(reader, sheet, column, is_boolean) < column->filled
+                       evd_sheet_count_cells(reader, sheet, column, is_boolean) < column->filled
                    ? role
                    : 0;
     if (role == EVD_HOLDS_IGNORE && equals(column->name, "resultArm")) return EVD_HOLDS_ARM;
-    cell_test *test = role == EVD_HOLDS_IGNORE ? is_format : tests[role];
-    return test == NULL || count_cells(reader, sheet, column, test) >= column->filled ? role : 0;
+    evd_cell_test *test = role == EVD_HOLDS_IGNORE ? is_format : tests[role];
+    return test == NULL || evd_sheet_count_cells(reader, sheet, column, test) >= column->filled ? role : 0;
 }
 
 static enum evd_column_role role_of(const struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
@@ -122,71 +120,17 @@ static enum evd_column_role role_of(const struct evd_sheet_reader *reader, const
     if (heading->describes_sample) return EVD_HOLDS_CHARACTERISTIC;
     if (heading->names_arm && heading->numbers == 0 && heading->rest.size_bytes == 0 && !heading->is_percent &&
         column->shape <= EVD_SHAPE_NUMBER) {
-        if (heading->side == EVD_SIDE_CONTROL && count_cells(reader, sheet, column, is_boolean) >= column->filled)
+        if (heading->side == EVD_SIDE_CONTROL &&
+            evd_sheet_count_cells(reader, sheet, column, is_boolean) >= column->filled)
             return EVD_HOLDS_IS_CONTROL;
-        return count_cells(reader, sheet, column, is_short) >= column->filled ? EVD_HOLDS_ARM
-                                                                              : EVD_HOLDS_CHARACTERISTIC;
+        return evd_sheet_count_cells(reader, sheet, column, is_short) >= column->filled ? EVD_HOLDS_ARM
+                                                                                        : EVD_HOLDS_CHARACTERISTIC;
     }
     enum evd_column_role role = number_role(column);
     /* In tables for network meta-analysis, r is the number of responders. */
-    if (role == EVD_HOLDS_CORRELATION && count_cells(reader, sheet, column, is_fractional) == 0)
+    if (role == EVD_HOLDS_CORRELATION && evd_sheet_count_cells(reader, sheet, column, is_fractional) == 0)
         return EVD_HOLDS_EVENTS;
     return role;
-}
-
-static bool is_support(struct evd_text name) {
-    return contains(name, "support") || contains(name, "reason") || contains(name, "justif") ||
-           contains(name, "rationale") || contains(name, "comment") || contains(name, "quote");
-}
-
-/* A dash or a question mark can also be a missing value, so `ret_has_plus` says whether any sign is a plus. */
-static bool holds_signs(const struct evd_result_sheet *sheet, const struct evd_sheet_column *column,
-                        bool *ret_has_plus) {
-    size_t signs = 0, others = 0;
-    bool has_plus = false;
-    for (size_t at = sheet->first_data_row; at < sheet->row_count; at++) {
-        const struct evd_text text = evd_sheet_text(&sheet->rows[at], column);
-        if (sheet->rows[at].filled < 2) continue;
-        has_plus |= equals(text, "+");
-        if (evd_sheet_is_sign(text))
-            signs++;
-        else
-            others += !evd_sheet_cell_is_missing(text) && evd_sheet_judgement(text).size_bytes == 0;
-    }
-    *ret_has_plus = has_plus && signs > others;
-    return signs > others;
-}
-
-/* One column of judgements among results is a question about the study, by which subgroups can be formed. */
-static void find_bias(const struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
-    bool *judges = EVD_NEW_ARRAY(reader->arena, bool, sheet->column_count);
-    size_t count = 0, named = 0, values = 0;
-    bool uses_signs = false;
-    for (size_t i = 0; i < sheet->column_count; i++) {
-        bool has_plus;
-        judges[i] = holds_signs(sheet, &sheet->columns[i], &has_plus) && sheet->columns[i].name.size_bytes > 0;
-        uses_signs |= has_plus;
-    }
-    for (size_t i = 0; i < sheet->column_count; i++) {
-        const struct evd_sheet_column *column = &sheet->columns[i];
-        judges[i] =
-            (judges[i] && uses_signs) ||
-            (column->shape == EVD_SHAPE_TEXT && 2 * count_cells(reader, sheet, column, is_judgement) >= column->filled);
-        count += judges[i];
-        values += evd_holds_value(column->role);
-        named += judges[i] && column->heading.is_about_bias;
-    }
-    for (size_t i = 0; i < sheet->column_count && (named > (values > 0) || 2 * count > sheet->column_count); i++) {
-        struct evd_sheet_column *column = &sheet->columns[i];
-        bool follows = i > 0 && (column[-1].role == EVD_HOLDS_BIAS_DOMAIN || column[-1].role == EVD_HOLDS_BIAS_OVERALL);
-        /* Among other domains, a column with a few judgements has mistyped ones, which must not pass unseen. */
-        judges[i] |= named > 1 && column->heading.is_about_bias && !is_support(column->name) &&
-                     count_cells(reader, sheet, column, is_judgement) > 0;
-        if (judges[i] && (column->heading.is_about_bias || follows || 2 * count > sheet->column_count))
-            column->role = contains(column->name, "overall") ? EVD_HOLDS_BIAS_OVERALL : EVD_HOLDS_BIAS_DOMAIN;
-        else if (follows && is_support(column->name))
-            column->role = EVD_HOLDS_BIAS_SUPPORT;
-    }
 }
 
 /* Also counts NR and the like. */
@@ -202,9 +146,9 @@ static int naming_rank(const struct evd_sheet_reader *reader, const struct evd_r
                        const struct evd_sheet_column *column) {
     if (column->shape != EVD_SHAPE_TEXT) return 0;
     bool is_vague = is_listed(column->name, "source|name|label|reference|ref|citation|id|article|paper");
-    bool is_dated = 2 * count_cells(reader, sheet, column, has_year) > column->filled;
-    bool is_brief = count_cells(reader, sheet, column, is_short) >= column->filled;
-    bool has_gaps = count_cells(reader, sheet, column, is_any) < count_written(sheet, column);
+    bool is_dated = 2 * evd_sheet_count_cells(reader, sheet, column, has_year) > column->filled;
+    bool is_brief = evd_sheet_count_cells(reader, sheet, column, is_short) >= column->filled;
+    bool has_gaps = evd_sheet_count_cells(reader, sheet, column, is_any) < count_written(sheet, column);
     return 1 + !is_vague + 2 * is_dated + 4 * (is_brief && !has_gaps);
 }
 
@@ -228,7 +172,7 @@ static void choose_study(const struct evd_sheet_reader *reader, struct evd_resul
     for (struct evd_sheet_column *column = sheet->columns; column < end && best_rank <= 0 && !has_title; column++) {
         bool is_unnamed = column->index == 0 && column->name.size_bytes == 0; /* R's row names */
         if (column->role != EVD_HOLDS_CHARACTERISTIC || column->shape != EVD_SHAPE_TEXT) continue;
-        if (!is_unnamed && 2 * count_cells(reader, sheet, column, has_year) <= column->filled &&
+        if (!is_unnamed && 2 * evd_sheet_count_cells(reader, sheet, column, has_year) <= column->filled &&
             (best != NULL || column->index > 0))
             continue;
         best = column;
@@ -244,11 +188,13 @@ void evd_sheet_assign_roles(struct evd_sheet_reader *reader, struct evd_result_s
         column->role = role_of(reader, sheet, column);
         is_template |= column->role == EVD_HOLDS_IGNORE && column->heading.role == EVD_HOLDS_IGNORE;
     }
-    find_bias(reader, sheet);
+    evd_sheet_find_bias(reader, sheet);
     choose_study(reader, sheet);
+    evd_sheet_relate_columns(reader, sheet);
     for (struct evd_sheet_column *column = sheet->columns; column < end; column++) {
         bool is_spare = column->name.size_bytes == 0 || (is_template && equals(column->name, "result"));
-        if (column->role == EVD_HOLDS_CHARACTERISTIC && (is_spare || count_cells(reader, sheet, column, is_any) == 0))
+        if (column->role == EVD_HOLDS_CHARACTERISTIC &&
+            (is_spare || evd_sheet_count_cells(reader, sheet, column, is_any) == 0))
             column->role = EVD_HOLDS_IGNORE;
     }
 }

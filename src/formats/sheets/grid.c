@@ -69,13 +69,19 @@ static bool add_row(struct loader *loader, struct evd_result_sheet *sheet) {
         return false;
     struct evd_sheet_row *row = EVD_SHEET_APPEND(reader, sheet->rows, sheet->row_count);
     row->number = table->row;
+    row->is_hidden = table->is_hidden;
     row->count = table->width;
     row->cells = evd_arena_copy(reader->arena, table->cells, row->count * sizeof *row->cells);
     for (size_t i = 0; i < row->count; i++) {
         struct evd_text text = strip(evd_text_normalise(row->cells[i].text, &loader->normal));
+        if (row->cells[i].formatting.lacks_value) text.size_bytes = 0;
         row->cells[i].text = text.size_bytes == 0 ? EVD_TEXT("") : evd_text_copy(reader->arena, text);
         row->filled += text.size_bytes > 0;
     }
+    if (row->filled > 0) return true;
+    if (row->cells[row->count - 1].formatting.lacks_value)
+        evd_sheet_omit(reader, sheet, row, "The row has only formulas without saved values.");
+    sheet->row_count--;
     return true;
 }
 
@@ -86,14 +92,16 @@ static void add_sheet(struct loader *loader, size_t layout, struct evd_text name
     while (evd_table_read_row(loader->table) && add_row(loader, &sheet)) {
     }
     /* A last row of one cell is a note, or is listed for its lack of a result. */
-    if (loader->table->widths.is_cut && !reader->source->failed && sheet.rows[sheet.row_count - 1].count > 1)
+    if (loader->table->widths.is_cut && !reader->source->failed && sheet.row_count > 0 &&
+        sheet.rows[sheet.row_count - 1].count > 1)
         evd_sheet_omit(reader, &sheet, &sheet.rows[sheet.row_count - 1], EVD_TABLE_CUT_ROW);
-    if (sheet.row_count > 0) *EVD_SHEET_APPEND(reader, reader->sheets, reader->sheet_count) = sheet;
+    if (sheet.row_count > 0 && !reader->source->failed)
+        loader->columns += evd_sheet_add_tables(reader, &sheet, EVD_SHEET_COLUMNS - loader->columns);
 }
 
 void evd_sheet_load(struct evd_sheet_reader *reader) {
-    const struct evd_table_options options = {.max_cell_bytes = CELL_BYTES,
-                                              .max_inflated_bytes = EVD_IMPORTED_INFLATED_BYTES};
+    const struct evd_table_options options = {
+        .max_cell_bytes = CELL_BYTES, .max_inflated_bytes = EVD_IMPORTED_INFLATED_BYTES, .reads_formatting = true};
     struct loader loader = {.reader = reader, .table = evd_table_new(reader->source, &options)};
     if (reader->source->failed) return;
     evd_buffer_init(&loader.normal, reader->arena, EVD_KIB);

@@ -7,7 +7,12 @@ enum { SEARCHED_ROWS = 40, MOST_HEADER_ROWS = 3, HEADING_BYTES = 200 };
 
 struct row_summary {
     size_t known, numbers, sides, data; /* its cells: known headings, names of numbers, names of arms, and numbers */
+    bool names_studies;
 };
+
+static bool is_data(struct evd_text text) {
+    return evd_sheet_cell_parse(text).shape > EVD_SHAPE_TEXT || evd_sheet_judgement(text).size_bytes > 0;
+}
 
 static struct row_summary summarise(const struct evd_table_cell *cells, size_t count, struct evd_arena *arena) {
     struct row_summary summary = {0};
@@ -15,12 +20,13 @@ static struct row_summary summarise(const struct evd_table_cell *cells, size_t c
     for (size_t i = 0; i < count; i++) {
         const struct evd_text text = strip(cells[i].text);
         if (text.size_bytes == 0 || text.size_bytes > HEADING_BYTES) continue;
-        if (evd_sheet_cell_parse(text).shape > EVD_SHAPE_TEXT || evd_sheet_judgement(text).size_bytes > 0) {
+        if (is_data(text)) {
             summary.data++;
             continue;
         }
         const struct evd_heading heading = evd_heading_read(text, (struct evd_heading_context){0}, arena);
         summary.known += evd_heading_is_known(&heading);
+        summary.names_studies |= heading.role == EVD_HOLDS_STUDY || heading.role == EVD_HOLDS_AUTHOR;
         summary.numbers += heading.numbers != 0 && heading.rest.size_bytes == 0;
         summary.sides += heading.side != EVD_SIDE_NONE && heading.rest.size_bytes == 0;
     }
@@ -30,6 +36,18 @@ static struct row_summary summarise(const struct evd_table_cell *cells, size_t c
 
 size_t evd_sheet_count_headings(const struct evd_table_cell *cells, size_t count, struct evd_arena *arena) {
     return summarise(cells, count, arena).known;
+}
+
+bool evd_sheet_has_data(const struct evd_sheet_row *row) {
+    for (size_t i = row->count; i-- > 0;)
+        if (row->cells[i].text.size_bytes > 0 && is_data(row->cells[i].text)) return true;
+    return false;
+}
+
+bool evd_sheet_is_header(const struct evd_sheet_row *row, struct evd_arena *arena) {
+    if (row->filled < 2 || evd_sheet_has_data(row)) return false;
+    const struct row_summary summary = summarise(row->cells, row->count, arena);
+    return summary.names_studies && summary.known > 1;
 }
 
 static struct row_summary summary_at(const struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
@@ -156,6 +174,7 @@ static struct evd_heading_context read_headings(const struct evd_sheet_reader *r
         const struct evd_heading heading =
             evd_heading_read(sheet->columns[i].name, (struct evd_heading_context){0}, reader->arena);
         context.has_metafor_table |= equals(sheet->columns[i].name, "ai");
+        context.measured_words |= heading.measured_words;
         context.has_arm_b |= heading.numbers != 0 && equals(heading.rest, "b");
         context.has_control |= heading.side == EVD_SIDE_CONTROL && heading.numbers != 0;
         context.has_numbered_control |= heading.side == EVD_SIDE_CONTROL && heading.digit.size_bytes > 0;
@@ -187,10 +206,13 @@ static void mark_unclear_fraction(const struct evd_sheet_reader *reader, struct 
 
 static void count_shapes(const struct evd_result_sheet *sheet, struct evd_sheet_column *column) {
     const struct evd_sheet_row *header = &sheet->rows[sheet->first_data_row - 1];
+    const enum evd_column_role role = column->heading.role;
+    const bool holds_names = role == EVD_HOLDS_STUDY || role == EVD_HOLDS_AUTHOR;
     for (size_t at = sheet->first_data_row; at < sheet->row_count; at++) {
         const struct evd_text text = evd_sheet_text(&sheet->rows[at], column);
         if (sheet->rows[at].filled < 2 || evd_text_equal(text, evd_sheet_text(header, column))) continue;
         enum evd_shape shape = evd_sheet_cell_parse(text).shape;
+        if (holds_names && evd_sheet_cell_may_be_name(text)) shape = EVD_SHAPE_TEXT;
         column->shapes[shape]++;
         column->filled += shape != EVD_SHAPE_MISSING;
     }
@@ -222,6 +244,8 @@ bool evd_sheet_find_header(struct evd_sheet_reader *reader, struct evd_result_sh
         prefix_row(reader, sheet, &sheet->rows[at - 1]);
     const struct evd_heading_context context = read_headings(reader, sheet);
     if (last > first) mark_unclear_columns(sheet);
+    evd_sheet_lower_title(sheet, first);
+    evd_sheet_apply_formatting(reader, sheet);
     for (size_t i = 0; i < sheet->column_count; i++) {
         count_shapes(sheet, &sheet->columns[i]);
         mark_unclear_fraction(reader, &sheet->columns[i], context);

@@ -122,6 +122,8 @@ static const struct term terms[] = {
     {"logor|lnor", .role = EVD_HOLDS_ESTIMATE, .measure = EVD_EFFECT_OR, .flags = LOG},
     {"logrr|lnrr", .role = EVD_HOLDS_ESTIMATE, .measure = EVD_EFFECT_RR, .flags = LOG},
     {"loghr|lnhr", .role = EVD_HOLDS_ESTIMATE, .measure = EVD_EFFECT_HR, .flags = LOG},
+    {"fisherz|fishersz|fisherzr|fisherszr|fisherrtoz|fishersrtoz|zcor", .role = EVD_HOLDS_ESTIMATE,
+     .measure = EVD_EFFECT_CORRELATION},
     {"log|ln", .flags = LOG},
 
     {"treatment|treat|treated|trt|tx|t|intervention|interv|int|i|ig|experimental|exp|e|eg|active|exposed", T,
@@ -323,6 +325,21 @@ static bool numbers_arm(const struct words *words, size_t at) {
                        "h|hours|d|day|days|w|wk|wks|week|weeks|mo|month|months|y|yr|year|years|mg|c"));
 }
 
+/* Its bit in a set of measured words, or 0. */
+static unsigned measured_word(struct evd_text word) {
+    return (unsigned)equals(word, "weight") | (unsigned)equals(word, "rate") << 1U;
+}
+
+static unsigned measured_words(const struct words *words, const struct evd_heading *heading) {
+    const uint64_t averages = EVD_COLUMN_BIT(EVD_HOLDS_MEAN) | EVD_COLUMN_BIT(EVD_HOLDS_MEDIAN);
+    unsigned found = 0;
+    for (size_t i = 0; i < words->count && !heading->describes_sample; i++)
+        found |= measured_word(words->items[i]);
+    if ((heading->numbers & averages) != 0) return found;
+    const bool is_difference = heading->measure == EVD_EFFECT_MD || heading->measure == EVD_EFFECT_SMD;
+    return heading->side != EVD_SIDE_NONE || is_difference ? found & measured_word(EVD_TEXT("weight")) : 0;
+}
+
 struct evd_heading evd_heading_read(struct evd_text text, struct evd_heading_context context, struct evd_arena *arena) {
     const struct words words = split(text);
     struct evd_heading heading = {.is_percent = contains(text, "%"),
@@ -339,6 +356,10 @@ struct evd_heading evd_heading_read(struct evd_text text, struct evd_heading_con
         if (at == from + 1 &&
             (is_prose(&words, from) || is_in_arm_name(&words, from) || is_in_lettered_name(&words, from, context)))
             term = NULL;
+        if (at == from + 1 && words.count > 1 && (measured_word(word) & context.measured_words) != 0) {
+            term = NULL;
+            heading.has_measured_word = true;
+        }
         if (term != NULL && term->flags & ARM && term->side != EVD_SIDE_NONE && rest_end != NULL &&
             word.bytes - rest_end <= 1 && !evd_name_is_placebo(word))
             heading.side_after_rest = word;
@@ -356,6 +377,7 @@ struct evd_heading evd_heading_read(struct evd_text text, struct evd_heading_con
             rest_end = word.bytes + word.size_bytes;
         }
     }
+    heading.measured_words = measured_words(&words, &heading);
     heading.rest = rest_end == NULL ? EVD_TEXT("") : evd_buffer_text(&rest);
     return heading;
 }

@@ -29,6 +29,8 @@ struct evd_heading {
     bool names_arm;         /* as "Group" and "Drug" do */
     bool describes_sample;  /* as "Mean age" and "Baseline SD" do */
     bool is_about_bias;
+    bool has_measured_word;  /* such a word is in `rest` */
+    unsigned measured_words; /* the set of words such as Weight and Rate that it has beside a mean or an arm */
 };
 
 /* What the other headings of a sheet decide. */
@@ -37,6 +39,7 @@ struct evd_heading_context {
     bool has_arm_b;            /* so C and E are further letters, and not the control and the experimental arm */
     bool has_control;          /* so "N I" is the intervention's N, and not metafor's `ni` */
     bool has_numbered_control; /* so the digits in headings do not number the arms */
+    unsigned measured_words;   /* so these name an outcome, and not a study's weight or a percentage */
 };
 
 /** The result borrows from the text and the arena. */

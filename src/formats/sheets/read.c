@@ -57,6 +57,7 @@ static void read_layouts(struct evd_sheet_reader *reader) {
             evd_sheet_group_columns(reader, sheet);
             evd_sheet_describe(reader, sheet);
             evd_sheet_find_mark(reader, sheet);
+            evd_sheet_remove_fillers(reader, sheet);
             select_rows(reader, sheet);
             reader->sheets[kept++] = *sheet;
         }
@@ -167,6 +168,8 @@ static void ask_for_directions(struct evd_sheet_reader *reader) {
             evd_sheet_ask(reader, (struct evd_imported_question){
                                       .id = id,
                                       .topic = EVD_IMPORTED_ASKS_DIRECTION,
+                                      .is_doubt = evd_sheet_is_newly_read(reader, outcome->name),
+                                      .outcome = outcome->name,
                                       .text = evd_text_print(reader->arena, EVD_TEXT_FMT ": is lower or higher better?",
                                                              EVD_TEXT_ARG(outcome->name)),
                                       .options = options,

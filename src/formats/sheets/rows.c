@@ -24,16 +24,20 @@ static int64_t year_in(struct evd_text text) {
     return year;
 }
 
+static struct evd_text name_in(const struct evd_sheet_reader *reader, struct evd_text text) {
+    return evd_sheet_cell_may_be_name(text) ? text : evd_sheet_name(reader, text);
+}
+
 /* Empty if the row names no study. */
 static struct evd_text label_of(const struct evd_sheet_reader *reader, const struct evd_sheet_place *place) {
     const struct evd_text year = evd_sheet_name(reader, cell_of(place, EVD_HOLDS_YEAR));
-    struct evd_text name = evd_sheet_name(reader, cell_of(place, EVD_HOLDS_STUDY));
+    struct evd_text name = name_in(reader, cell_of(place, EVD_HOLDS_STUDY));
     if (name.size_bytes > 0 && span_digits(name) == name.size_bytes)
         return evd_text_print(reader->arena, "Study " EVD_TEXT_FMT, EVD_TEXT_ARG(name));
     if (name.size_bytes == 0 && place->sheet->by_role[EVD_HOLDS_STUDY] == NULL) {
         const struct evd_study cited = {.authors = cell_of(place, EVD_HOLDS_AUTHOR),
                                         .title = cell_of(place, EVD_HOLDS_TITLE)};
-        name = evd_sheet_name(reader, cited.authors);
+        name = name_in(reader, cited.authors);
         bool is_list = year_in(name) == 0 && find_any(name, ",;") < name.size_bytes;
         if (is_list || (name.size_bytes == 0 && cited.title.size_bytes > 0)) name = evd_study_short_name(&cited);
     }
@@ -163,7 +167,7 @@ static size_t read_results(struct evd_sheet_reader *reader, const struct evd_she
     for (size_t at = 0; at < place->sheet->block_count && !reader->source->failed; at++) {
         const struct evd_sheet_block *block = &place->sheet->blocks[at];
         struct evd_sheet_result results[EVD_SHEET_GROUPS];
-        if (has_pair && block->outcome.size_bytes == 0 && has_only_estimate(block)) continue;
+        if (has_pair && block->outcome.size_bytes == 0 && !block->stands_apart && has_only_estimate(block)) continue;
         size_t count = evd_sheet_read_block(reader, place, block, results);
         has_pair |= count > 1 && block->outcome.size_bytes == 0;
         if (count > 0) taker = evd_sheet_store(reader, place, study, results, count);

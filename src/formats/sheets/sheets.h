@@ -27,6 +27,7 @@ struct evd_sheet_row {
     int64_t number;
     struct evd_table_cell *cells; /* trimmed */
     size_t count, filled;
+    bool is_hidden;
 };
 
 struct evd_sheet_column {
@@ -40,6 +41,7 @@ struct evd_sheet_column {
     bool is_chosen;            /* a person gave its role */
     bool has_unclear_fraction; /* its heading does not call the second number of `5/95` the participants */
     bool is_unclear;           /* the heading above it may be another arm's, so a person must give its role */
+    bool is_lone_judgement;    /* the sheet's only risk of bias, which its heading or values showed */
     size_t item;               /* its characteristic or bias domain in the model, or EVD_IMPORTED_NONE */
 
     struct evd_text question;            /* the id of the question about its meaning */
@@ -63,6 +65,7 @@ struct evd_sheet_group {
 struct evd_sheet_block {
     struct evd_text outcome; /* empty: the row or the sheet names it */
     enum evd_score_type score;
+    bool stands_apart; /* it has only an estimate, which the arms' numbers beside it cannot give */
     const struct evd_sheet_column *columns[EVD_SHEET_GROUPS + 1][EVD_COLUMN_ROLES];
 };
 
@@ -116,6 +119,10 @@ struct evd_sheet_place {
 #define EVD_SHEET_APPEND(reader, items, count)                                                                         \
     ((items) = evd_sheet_grow((reader)->arena, (items), (count), sizeof *(items)), &(items)[(count)++])
 
+#define EACH_COLUMN(column, sheet)                                                                                     \
+    for (struct evd_sheet_column *column = (sheet)->columns; (column) < (sheet)->columns + (sheet)->column_count;      \
+         (column)++)
+
 void *evd_sheet_grow(struct evd_arena *arena, void *items, size_t count, size_t item_bytes);
 
 /** Empty for a NULL column, and past the end of the row. */
@@ -167,14 +174,48 @@ struct evd_text evd_sheet_name(const struct evd_sheet_reader *reader, struct evd
 /* grid.c: fills `sheets`. */
 void evd_sheet_load(struct evd_sheet_reader *reader);
 
+/* stacked.c: adds the sheet, or each of its tables as a sheet. Returns how many of the spare columns that took. */
+size_t evd_sheet_add_tables(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
+                            size_t spare_columns);
+
+/** Where tables repeat one header, make the first one's title a row of the data, as the later ones are. */
+void evd_sheet_lower_title(struct evd_result_sheet *sheet, size_t first_header_row);
+
+/* formatting.c: asks about hidden rows and what is struck out, and lists what else a workbook's cells lost. */
+void evd_sheet_apply_formatting(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet);
+
 /* header.c: sets the columns with their headings and shapes. False if no row looks like a header. */
 bool evd_sheet_find_header(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet);
 
 /** The number of a row's cells that are known headings. */
 size_t evd_sheet_count_headings(const struct evd_table_cell *cells, size_t count, struct evd_arena *arena);
 
+/** Does the row have no data, and name a column of studies among its headings? */
+bool evd_sheet_is_header(const struct evd_sheet_row *row, struct evd_arena *arena);
+
+/** Does the row have a number or a judgement? */
+bool evd_sheet_has_data(const struct evd_sheet_row *row);
+
 /* columns.c */
 void evd_sheet_assign_roles(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet);
+
+typedef bool evd_cell_test(const struct evd_sheet_reader *reader, struct evd_text text);
+
+/** The number of the column's data cells that are not missing, and pass. */
+size_t evd_sheet_count_cells(const struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
+                             const struct evd_sheet_column *column, evd_cell_test *test);
+
+/* bias.c: gives the columns of judgements their roles. */
+void evd_sheet_find_bias(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet);
+
+/* relations.c: gives a role to columns whose headings do not, from their neighbours and their numbers. */
+void evd_sheet_relate_columns(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet);
+
+/* fillers.c: takes out zeros that only fill a cell, and totals that stand above their rows. Needs the blocks. */
+void evd_sheet_remove_fillers(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet);
+
+/** Is it an outcome that release 0.6.0 did not read, so that no script answers the questions about it? */
+bool evd_sheet_is_newly_read(struct evd_sheet_reader *reader, struct evd_text outcome);
 
 /* blocks.c: sets the groups and blocks, and turns numbers that make no result into characteristics. */
 void evd_sheet_group_columns(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet);

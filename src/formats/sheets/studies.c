@@ -66,7 +66,8 @@ static struct evd_text ask_about_sign(struct evd_sheet_reader *reader, struct ev
 
 static struct evd_text cell_of(const struct evd_sheet_place *place, enum evd_column_role role, size_t max_bytes) {
     const struct evd_text text = evd_sheet_text(place->row, place->sheet->by_role[role]);
-    return evd_sheet_cell_is_missing(text) ? EVD_TEXT("") : evd_text_cut(text, max_bytes);
+    const bool is_name = role == EVD_HOLDS_AUTHOR && evd_sheet_cell_may_be_name(text);
+    return evd_sheet_cell_is_missing(text) && !is_name ? EVD_TEXT("") : evd_text_cut(text, max_bytes);
 }
 
 static struct evd_text identifier_of(const struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
@@ -169,10 +170,22 @@ static size_t domain_of(struct evd_sheet_reader *reader, const struct evd_sheet_
     return column->item = *at;
 }
 
+/* Release 0.6.0 read a lone column as text, so its faults do not hold up a script. */
+static void refuse_judgement(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                             const struct evd_sheet_column *column, const char *problem) {
+    if (!column->is_lone_judgement) {
+        evd_sheet_reject(reader, place, column, problem);
+        return;
+    }
+    const struct evd_text text = evd_sheet_name(reader, evd_sheet_text(place->row, column));
+    evd_sheet_omit(reader, place->sheet, place->row,
+                   evd_text_print(reader->arena, "“" EVD_TEXT_FMT "” %s.", EVD_TEXT_ARG(text), problem).bytes);
+}
+
 static void take_judgement(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                            struct evd_sheet_column *column, struct evd_imported_study *study) {
     const struct evd_text text = evd_sheet_text(place->row, column);
-    const bool is_sign = evd_sheet_is_sign(text);
+    const bool is_sign = !column->is_lone_judgement && evd_sheet_is_sign(text);
     if (!is_sign && evd_sheet_cell_is_missing(text)) return;
     struct evd_imported_judgement judgement = {.domain = domain_of(reader, place, column),
                                                .outcome = EVD_IMPORTED_NONE,
@@ -181,7 +194,7 @@ static void take_judgement(struct evd_sheet_reader *reader, const struct evd_she
                                                .result = place->outcome};
     if (judgement.judgement.size_bytes == 0) {
         if (!is_sign)
-            evd_sheet_reject(reader, place, column, "is no judgement, such as Low, Some concerns, Unclear or High");
+            refuse_judgement(reader, place, column, "is no judgement, such as Low, Some concerns, Unclear or High");
         return;
     }
     if (reader->source->failed) return;
@@ -191,7 +204,7 @@ static void take_judgement(struct evd_sheet_reader *reader, const struct evd_she
     size_t *at = evd_sheet_position(reader, "judgement", names, sizeof names / sizeof *names);
     if (*at != EVD_IMPORTED_NONE) {
         if (!evd_text_equal(study->judgements[*at].judgement, judgement.judgement))
-            evd_sheet_reject(reader, place, column, "differs from this study’s judgement in an earlier row");
+            refuse_judgement(reader, place, column, "differs from this study’s judgement in an earlier row");
     } else if (evd_sheet_has_room(reader, reader->judgement_count++, MOST_JUDGEMENTS, "judgements")) {
         *at = study->judgement_count;
         *EVD_SHEET_APPEND(reader, study->judgements, study->judgement_count) = judgement;

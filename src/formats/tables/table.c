@@ -226,8 +226,7 @@ struct evd_table *evd_table_new(struct evd_source *source, const struct evd_tabl
     table->options.max_cell_bytes = limit_or(options->max_cell_bytes, EVD_LIMIT_IMPORT_CELL_BYTES);
     table->cells = EVD_NEW_ARRAY(source->arena, struct evd_table_cell, table->options.max_columns);
     evd_buffer_init(&table->storage, source->arena, 0); /* cells stay valid when it grows: the arena holds old bytes */
-    if (source->is_zip)
-        table->workbook = evd_workbook_open(source, limit_or(options->max_inflated_bytes, EVD_TABLE_INFLATED_BYTES));
+    if (source->is_zip) table->workbook = evd_workbook_open(source, &table->options);
     return table;
 }
 

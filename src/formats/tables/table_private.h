@@ -29,6 +29,7 @@ struct evd_table {
     struct evd_table_cell *cells;
     size_t count, width, filled;  /* all cells; up to the last that has text; those that have text */
     struct evd_buffer storage;    /* for cells that cannot point into the source */
+    bool is_hidden;               /* in a workbook */
     bool is_held;                 /* not yet returned to the caller */
     struct evd_row_widths widths; /* only for text */
 };
@@ -65,7 +66,7 @@ struct evd_sheet {
 };
 
 /** Check source->failed afterwards. */
-struct evd_workbook *evd_workbook_open(struct evd_source *source, size_t max_inflated_bytes);
+struct evd_workbook *evd_workbook_open(struct evd_source *source, const struct evd_table_options *options);
 
 /** NULL past the last sheet. */
 const struct evd_sheet *evd_workbook_sheet(const struct evd_workbook *workbook, size_t index);
@@ -76,6 +77,12 @@ size_t evd_workbook_offset(const struct evd_workbook *workbook);
 
 /** Read the merged ranges of a sheet into the table. Select the sheet afterwards. */
 void evd_workbook_read_merged(struct evd_table *table, size_t index);
+
+/* In a text with several formats, one of these bytes starts each run. XML cannot have them. */
+enum evd_text_run { EVD_RUN_INHERITED = 1, EVD_RUN_PLAIN, EVD_RUN_STRUCK, EVD_RUN_RAISED };
+
+/** Append such a text without its struck-out parts and footnote marks. `is_struck` is the format of its cell. */
+struct evd_cell_formatting evd_text_runs_join(struct evd_text runs, bool is_struck, struct evd_buffer *out);
 
 /** Note a merged range such as `B2:B4`, before any data row is read. */
 void evd_merged_cells_add(struct evd_table *table, struct evd_text reference);

@@ -33,7 +33,9 @@ struct evd_workbook {
     struct evd_buffer strings, offsets; /* NUL-terminated strings; a uint32_t for each */
     struct evd_buffer value;
     struct evd_number_format formats[MAX_STYLES], styles[MAX_STYLES]; /* by number format id; by cell style */
-    bool is_1904;
+    bool is_font_struck[MAX_STYLES], is_style_struck[MAX_STYLES];
+    bool is_1904, marks_runs;
+    bool has_formula, has_value; /* the cell that was read last */
 };
 
 static bool fail(struct evd_workbook *book, const char *reason) {
@@ -151,6 +153,18 @@ static void read_relationships(struct evd_workbook *book, struct evd_text folder
     }
 }
 
+static bool starts_strike(const struct evd_xml_event *event) {
+    return evd_xml_starts(event, "strike") && !is_listed(evd_xml_attribute(event, "val"), "0|false");
+}
+
+static void read_fonts(struct evd_workbook *book, size_t depth) {
+    struct evd_xml_event event;
+    for (size_t count = 0; evd_xml_next_in(book->xml, depth, &event);) {
+        count += evd_xml_starts(&event, "font");
+        if (count > 0 && count <= MAX_STYLES && starts_strike(&event)) book->is_font_struck[count - 1] = true;
+    }
+}
+
 static void read_styles(struct evd_workbook *book) {
     struct evd_xml_event event;
     size_t count = 0;
@@ -158,12 +172,16 @@ static void read_styles(struct evd_workbook *book) {
         book->formats[i] = evd_number_format_builtin(i);
     while (evd_xml_next(book->xml, &event)) {
         size_t id = index_attribute(&event, "numFmtId", MAX_STYLES);
-        if (evd_xml_starts(&event, "cellStyleXfs"))
+        if (evd_xml_starts(&event, "cellStyleXfs")) {
             evd_xml_skip(book->xml, event.depth);
-        else if (evd_xml_starts(&event, "numFmt"))
+        } else if (evd_xml_starts(&event, "numFmt")) {
             book->formats[id] = evd_number_format_parse(evd_xml_attribute(&event, "formatCode"));
-        else if (evd_xml_starts(&event, "xf") && count < MAX_STYLES)
+        } else if (evd_xml_starts(&event, "fonts")) {
+            read_fonts(book, event.depth);
+        } else if (evd_xml_starts(&event, "xf") && count < MAX_STYLES) {
+            book->is_style_struck[count] = book->is_font_struck[index_attribute(&event, "fontId", MAX_STYLES)];
             book->styles[count++] = book->formats[id];
+        }
     }
 }
 
@@ -178,12 +196,29 @@ static int32_t escaped_character(struct evd_text text) {
     return utf8proc_codepoint_valid(point) ? point : 0;
 }
 
+/* A run's properties come before its text, so they can still change the byte that starts it. */
+static void mark_run(struct evd_buffer *value, const struct evd_xml_event *event) {
+    if (evd_xml_starts(event, "r")) evd_buffer_add_byte(value, EVD_RUN_INHERITED);
+    if (value->size_bytes == 0 || value->bytes[value->size_bytes - 1] > EVD_RUN_PLAIN) return;
+    uint8_t *run = &value->bytes[value->size_bytes - 1];
+    if (evd_xml_starts(event, "rPr")) *run = EVD_RUN_PLAIN;
+    if (starts_strike(event)) *run = EVD_RUN_STRUCK;
+    if (evd_xml_starts(event, "vertAlign") && equals(evd_xml_attribute(event, "val"), "superscript"))
+        *run = EVD_RUN_RAISED;
+}
+
 /* The text of a cell or shared string, without formulas and phonetic hints. */
 static struct evd_text read_value(struct evd_workbook *book, size_t depth) {
     struct evd_xml_event event;
     bool in_text = false;
     book->value.size_bytes = 0;
+    book->has_formula = book->has_value = false;
     while (evd_xml_next_in(book->xml, depth, &event)) {
+        if (book->marks_runs && event.kind == EVD_XML_START) {
+            mark_run(&book->value, &event);
+            book->has_formula |= evd_xml_starts(&event, "f");
+            book->has_value |= evd_xml_starts(&event, "v|is");
+        }
         if (evd_xml_starts(&event, "rPh"))
             evd_xml_skip(book->xml, event.depth);
         else if (event.kind != EVD_XML_TEXT)
@@ -225,12 +260,13 @@ static bool read_strings(struct evd_workbook *book) {
     return true;
 }
 
-struct evd_workbook *evd_workbook_open(struct evd_source *source, size_t max_inflated_bytes) {
+struct evd_workbook *evd_workbook_open(struct evd_source *source, const struct evd_table_options *options) {
     struct evd_workbook *book = EVD_NEW(source->arena, struct evd_workbook);
     book->source = source;
     book->xml = evd_xml_new(source, inflate_part, book);
     evd_buffer_init(&book->value, source->arena, 0);
-    if (!open_zip(book, max_inflated_bytes)) return book;
+    book->marks_runs = options->reads_formatting;
+    if (!open_zip(book, limit_or(options->max_inflated_bytes, EVD_TABLE_INFLATED_BYTES))) return book;
     struct evd_text path = find_main_part(book), folder = folder_of(path);
     if (!ends(path, ".bin") && open_part(book, path.bytes)) read_sheet_list(book);
     if (book->sheet_count == 0) fail(book, "it has no sheets in that format. Save the table as XLSX or CSV");
@@ -310,7 +346,8 @@ static void read_cell(struct evd_table *table, const struct evd_xml_event *event
     struct evd_workbook *book = table->workbook;
     struct evd_text reference = evd_xml_attribute(event, "r"), type = evd_xml_attribute(event, "t");
     bool is_shared = equals(type, "s"), is_number = is_listed(type, "|n"), is_boolean = equals(type, "b");
-    struct evd_number_format format = book->styles[index_attribute(event, "s", MAX_STYLES)];
+    const size_t style = index_attribute(event, "s", MAX_STYLES);
+    const bool is_text_formula = equals(type, "str"); /* its saved value may be empty */
     size_t column = 0, start = table->storage.size_bytes;
     for (size_t i = 0; i < 3 && is_upper(char_at(reference, i)); i++)
         column = column * 26 + (size_t)(reference.bytes[i] - 'A' + 1);
@@ -318,16 +355,24 @@ static void read_cell(struct evd_table *table, const struct evd_xml_event *event
     struct evd_text value = read_value(book, event->depth);
     if (is_error && !evd_spreadsheet_is_error(value)) value = EVD_TEXT("#VALUE!");
     struct evd_table_cell cell = {.text = EVD_TEXT("")};
-    if (value.size_bytes == 0 && column > 0) return; /* formatting only */
+    const bool lacks_value = book->has_formula && value.size_bytes == 0 && !(is_text_formula && book->has_value);
+    if (value.size_bytes == 0 && column > 0 && !lacks_value) return; /* formatting only */
     while (table->count + 1 < column && table->count < table->options.max_columns)
         (void)evd_table_add_cell(table, cell);
-    if (value.size_bytes > 0) {
+    if (lacks_value) {
+        evd_buffer_add_text(&table->storage, EVD_TEXT("#N/A"));
+        cell.formatting.lacks_value = true;
+    } else if (value.size_bytes > 0) {
         if (is_shared) value = shared_string(book, value);
         if (is_boolean) value = evd_text_from(equals(value, "0") ? "FALSE" : "TRUE");
-        if (is_number)
-            cell = print_number(book, value, format, &table->storage);
-        else
+        if (is_number) {
+            cell = print_number(book, value, book->styles[style], &table->storage);
+            cell.formatting.is_struck = book->marks_runs && book->is_style_struck[style];
+        } else if (book->marks_runs) {
+            cell.formatting = evd_text_runs_join(value, book->is_style_struck[style], &table->storage);
+        } else {
             evd_buffer_add_text(&table->storage, value);
+        }
     }
     cell.text = tail(evd_buffer_text(&table->storage), start);
     book->cell_bytes += cell.text.size_bytes;
@@ -344,6 +389,7 @@ bool evd_workbook_read_row(struct evd_table *table) {
         if (!evd_xml_next(xml, &event)) return false;
     } while (!evd_xml_starts(&event, "row"));
     int64_t number = (int64_t)index_attribute(&event, "r", MAX_ROWS + 1);
+    table->is_hidden = is_listed(evd_xml_attribute(&event, "hidden"), "1|true");
     table->row = number > table->row ? number : table->row + 1;
     for (size_t depth = event.depth; evd_xml_next_in(xml, depth, &event);)
         if (evd_xml_starts(&event, "c")) read_cell(table, &event);

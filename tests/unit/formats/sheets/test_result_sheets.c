@@ -133,7 +133,7 @@ START_TEST(single_groups_and_risk_of_bias_are_read) {
          "- Row 2, column 4 (D3): “Lo” is no judgement, such as Low, Some concerns, Unclear or High.\n"
          "- Row 3, column 4 (D3): “Hi” is no judgement, such as Low, Some concerns, Unclear or High.\n"},
         {"Study,Cases,N,Dose,Risk of bias\nLund 2020,1,18,High,Low", "",
-         "Lund 2020: Unnamed outcome proportion n=18 1; Dose=High Risk of bias=Low\n"},
+         "Lund 2020: Unnamed outcome proportion n=18 1; Risk of bias:Low Dose=High\n"},
     };
     EXPECT_ALL(examples);
 }

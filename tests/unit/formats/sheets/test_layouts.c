@@ -1,0 +1,208 @@
+/* Layouts, headings and formats that say more than a table's words. The studies and numbers are invented. */
+#include "../../../support/test.h"
+#include "sheet_text.h"
+
+#include <zip.h>
+
+static struct evd_arena arena;
+
+/* What sheet_text prints, and then the doubts that the layout raises. */
+static const char *reading_of(struct evd_text content, const char *answers) {
+    static const char *const topics[] = {"hidden", "struck", "ratings", "means", "totals", "direction"};
+    struct evd_imported_review review;
+    struct evd_table_refusal refusal;
+    const char *text = sheet_text(content, answers, &arena);
+    ck_assert_msg(read_sheets(content, answers, &arena, &review, &refusal), "%s", text);
+    for (const struct evd_imported_question *each = review.questions; each < review.questions + review.question_count;
+         each++)
+        for (size_t i = 0; i < sizeof topics / sizeof *topics; i++)
+            if (each->is_doubt && evd_text_starts_with(each->id, evd_text_from(topics[i])))
+                text = evd_text_print(&arena, "%sdoubt " EVD_TEXT_FMT "\n", text, EVD_TEXT_ARG(each->id)).bytes;
+    return text;
+}
+
+/* Each line of `parts` must be in the reading, or not be in it if it starts with an exclamation mark. */
+static void expect_content(struct evd_text content, const char *answers, const char *parts) {
+    evd_arena_init(&arena, 192 * EVD_MIB);
+    const char *text = reading_of(content, answers);
+    while (*parts != '\0') {
+        const bool is_absent = *parts == '!';
+        const size_t size = strcspn(parts, "\n");
+        const struct evd_text part = evd_text_copy(&arena, (struct evd_text){parts + is_absent, size - is_absent});
+        ck_assert_msg((strstr(text, part.bytes) == NULL) == is_absent, "%s “%s” in:\n%s", is_absent ? "found" : "no",
+                      part.bytes, text);
+        parts += size + (parts[size] == '\n');
+    }
+    evd_arena_done(&arena);
+}
+
+static void expect(const char *file, const char *answers, const char *parts) {
+    expect_content(evd_text_from(file), answers, parts);
+}
+
+#define LOWER  "direction=lower"
+#define COUNTS "Study,Intervention events,Intervention N,Control events,Control N"
+
+START_TEST(an_estimate_that_the_arms_cannot_give_is_kept_beside_them) {
+    expect(COUNTS ",HR (95% CI)\nEk 2019,5,50,9,50,0.8 (0.5 to 1.3)", LOWER,
+           "events Intervention n=50 5;\nestimate HR Intervention vs Control* 0.8 0.5 1.3;\n!? ");
+    expect(COUNTS ",RR,Lower,Upper\nEk 2019,5,50,9,50,0.56,0.2,1.5", LOWER,
+           "events Intervention n=50 5;\n!estimate RR");
+    expect(COUNTS ",HR,SE\nEk 2019,5,50,9,50,0.8,0.2", LOWER, "“HR” is not taken from rows\n!estimate HR\n!? ");
+}
+END_TEST
+
+START_TEST(limits_are_known_by_their_numbers) {
+    expect("Study,OR,OR_a,OR_b\nEk 2019,2,4,1\nMoe 2020,0.5,1,0.25", LOWER,
+           "Ek 2019: Unnamed outcome estimate OR 2 1 4;\n!? ");
+    expect("Study;MD;von;bis\nEk 2019;2,5;1,5;3,5\nMoe 2020;0,5;-1;2", LOWER, "estimate MD 2.5 1.5 3.5;");
+    expect("Study,Pain MD,Pain SE,Mood MD,Sleep MD,Mood SE,Sleep SE\nEk 2019,2,1,1,7,1,1\nMoe 2020,1,1,3,2,1,1", LOWER,
+           "Mood estimate MD\nSleep estimate MD");
+}
+END_TEST
+
+START_TEST(a_value_without_a_name_is_known_by_its_spread) {
+    static const char both[] =
+        COUNTS ",BMI intervention,BMI intervention SD,BMI control,BMI control SD\nEk 2019,5,50,9,50,25,3,26,4";
+    expect("Study,Intervention,SD,N,Control,SD,N\nEk 2019,21,6,40,25,7,41", LOWER,
+           "meanSd Intervention n=40 21 6;\nmeanSd Control* n=41 25 7;\n!doubt");
+    expect("Study,Arm,n,Yield,SD\nEk 2019,Manure,4,21,6\nEk 2019,Control,4,25,7", LOWER,
+           "Yield meanSd Manure n=4 21 6;");
+    expect(both, LOWER, "!meanSd\ndoubt means\n!? ");
+    expect(both, LOWER "|means=results", "BMI meanSd Intervention n=50 25 3;");
+    expect("Study,n,Zr,v\nEk 2019,103,0.549306144334,0.01\nMoe 2020,53,0,0.02", "", "correlation n=103 0.5;");
+    expect("Study,N,Fisher's z\nEk 2019,103,0.549306144334", "", "correlation n=103 0.5;");
+    expect("Study,n,Wirkung,v\nEk 2019,103,0.5,0.3\nMoe 2020,53,0,0.2", "", "? measure");
+}
+END_TEST
+
+START_TEST(weight_and_rate_can_name_an_outcome) {
+    expect("Study,Arm,Heart rate mean,Heart rate SD,Heart rate N\nEk 2019,Yoga,61,6,40\nEk 2019,Control,65,7,41", LOWER,
+           "Heart rate meanSd Yoga n=40 61 6;");
+    expect("Study,Weight MD,Weight SE,Waist MD,Waist SE\nEk 2019,-2,1,-3,1", "direction:Waist=lower",
+           "Weight estimate MD\ndoubt direction:Weight\n!? ");
+    expect(COUNTS ",Weight\nEk 2019,5,50,9,50,100", LOWER, "Unnamed outcome events\nWeight=100");
+}
+END_TEST
+
+START_TEST(columns_that_a_person_put_in_arms_are_paired) {
+    expect("Study,oa_grip_m,oa_grip_sd,oa_gait_m,oa_gait_sd,oa_n,uc_gait_m,uc_gait_sd,uc_grip_m,uc_grip_sd,uc_n\n"
+           "Ek 2019,1,2,3,4,50,5,6,7,8,60",
+           LOWER "|column:2=mean@treatment|column:3=sd@treatment|column:4=mean@treatment|column:5=sd@treatment"
+                 "|column:6=participants@treatment|column:7=mean@control|column:8=sd@control|column:9=mean@control"
+                 "|column:10=sd@control|column:11=participants@control",
+           "grip meanSd Intervention n=50 1 2;\ngrip meanSd Control* n=60 7 8;\ngait meanSd Control* n=60 5 6;");
+    expect("Study,Qa,Qb,Qc,Qd,N intervention,N control\nEk 2019,1,2,3,4,50,60",
+           LOWER "|column:2=events@treatment|column:3=events@control|column:4=events@treatment|column:5=events@control",
+           "Unnamed outcome events Control* n=60 2;\nOutcome 2 events Intervention n=50 3;");
+}
+END_TEST
+
+START_TEST(stacked_tables_keep_their_titles_and_headings) {
+    expect("Pain\nStudy,MD,SE\nEk 2019,2,1\n\nFalls\n,Intervention,,Control,\nStudy,Events,Total,Events,Total\nEk "
+           "2019,5,50,9,50",
+           LOWER, "Ek 2019: Pain estimate MD 1 2; Falls events Intervention n=50 5;\n!? \n!- ");
+    expect("Study,MD,SE\nEk 2019,2,1\nStudy,SE,MD\nMoe 2020,1,3", LOWER, "Table (2) estimate MD 1 3;");
+    expect("Pain\nStudy,MD,SE\nEk 2019,2,1\n\nMood\nStudy,MD,SE\nEk 2019,3,1", LOWER "|sections=outcome",
+           "Ek 2019: Pain estimate MD 1 2; Mood estimate MD 1 3;");
+}
+END_TEST
+
+START_TEST(totals_above_their_rows_and_filling_zeros_are_left_out) {
+    static const char file[] =
+        "Name,Events 1,Mean 1,SD 1,Total 1,Events 2,Mean 2,SD 2,Total 2\nFalls,12,,,110,20,,,120\n"
+        "Ek 2019,5,0,0,50,9,0,0,50\nMoe 2020,7,0,0,60,11,0,0,70";
+    expect(file, LOWER "|control=Group 2", "!Falls:\nevents Group 1 n=50 5;\nRow 2: The row is a total\ndoubt totals");
+    expect(file, LOWER "|control=Group 2|totals=data", "Falls:");
+}
+END_TEST
+
+START_TEST(only_a_risk_of_bias_becomes_a_judgement) {
+    static const char reversed[] = "Study,D1,D2,Overall\nEk 2019,Low,Low,High\nMoe 2020,High,Low,Low";
+    expect(reversed, "", "Overall:High\ndoubt ratings");
+    expect(reversed, "ratings=other", "D2:Low Overall=High");
+    expect("Study,D1,D2,Overall\nEk 2019,Low,Low,Low\nMoe 2020,Very high risk,Low,Very high", "",
+           "Overall:Critical\n!doubt");
+    expect(COUNTS ",Income\nEk 2019,5,50,9,50,Low", LOWER, "Income=Low\n!doubt");
+    expect(COUNTS ",Overall quality\nEk 2019,5,50,9,50,High", LOWER, "Overall quality=High\n!doubt");
+    expect(COUNTS ",RoB\nEk 2019,5,50,9,50,High\nMoe 2020,5,50,9,50,Low\nBo 2021,5,50,9,50,Mixed", LOWER,
+           "RoB:High\n“Mixed” is no judgement\n!? ");
+}
+END_TEST
+
+START_TEST(na_and_nan_are_authors) {
+    expect("Author,Year,Cases,N\nNa,2019,1,10\nNan,2020,2,Na\nNA,2021,3,30", "",
+           "Na 2019:\nNan 2020:\n“NA” names no study");
+    expect("Study,Year,Cases,N\nNa,2019,1,10", "", "Na 2019:\n!? ");
+}
+END_TEST
+
+#define TEXT(text)               "<c t='inlineStr'><is><t>" text "</t></is></c>"
+#define NUMBER(value)            "<c><v>" #value "</v></c>"
+#define RUNS(style, runs)        "<c s='" #style "' t='inlineStr'><is>" runs "</is></c>"
+#define RUN(text)                "<r><t>" text "</t></r>"
+#define STYLED(properties, text) "<r><rPr>" properties "</rPr><t>" text "</t></r>"
+#define RAISED(text)             STYLED("<vertAlign val='superscript'/>", text)
+#define SHEET(rows)                                                                                                    \
+    "<w><row>" TEXT("Study") TEXT("Cases") TEXT("N") "</row><row>" TEXT("Ek 2019") NUMBER(1) NUMBER(10) "</row>" rows  \
+                                                                                                        "</w>"
+#define MOE(cells) SHEET("<row>" TEXT("Moe 2020") cells "</row>")
+
+/* Style 1 is struck out. */
+static void expect_workbook(const char *sheet, const char *answers, const char *parts) {
+    static char archive[16 * EVD_KIB];
+    const char *const entries[][2] = {
+        {"xl/workbook.xml", "<workbook><sheet name='Falls' r:id='a'/></workbook>"},
+        {"xl/_rels/workbook.xml.rels", "<R><R Id='a' Type='/worksheet' Target='a'/><R Type='/styles' Target='f'/></R>"},
+        {"xl/f", "<s><fonts><font><strike val='0'/></font><font><strike/></font></fonts>"
+                 "<cellXfs><xf fontId='0'/><xf fontId='1'/></cellXfs></s>"},
+        {"xl/a", sheet}};
+    zip_source_t *file = zip_source_buffer_create(NULL, 0, 0, NULL);
+    zip_t *zip = zip_open_from_source(file, ZIP_TRUNCATE, NULL);
+    zip_source_keep(file);
+    for (size_t i = 0; i < sizeof entries / sizeof *entries; i++)
+        ck_assert_int_ge(
+            zip_file_add(zip, entries[i][0], zip_source_buffer(zip, entries[i][1], strlen(entries[i][1]), 0), 0), 0);
+    ck_assert_int_eq(zip_close(zip), 0);
+    ck_assert_int_eq(zip_source_open(file), 0);
+    const zip_int64_t size = zip_source_read(file, archive, sizeof archive);
+    zip_source_free(file);
+    expect_content((struct evd_text){archive, (size_t)size}, answers, parts);
+}
+
+START_TEST(hidden_and_struck_rows_are_in_doubt) {
+    static const char hidden[] = SHEET("<row hidden='1'>" TEXT("Moe 2020") NUMBER(2) NUMBER(20) "</row>");
+    static const char struck[] = SHEET("<row>" RUNS(1, "<t>Moe 2020</t>") NUMBER(2) NUMBER(20) "</row>");
+    expect_workbook(hidden, "", "Moe 2020: Falls\ndoubt hidden:Falls\n!? ");
+    expect_workbook(hidden, "hidden=skip", "!Moe 2020\nrow 3: The row is hidden.\n!doubt");
+    expect_workbook(struck, "", "Moe 2020: Falls\ndoubt struck:Falls\n!? ");
+    expect_workbook(struck, "struck=skip", "!Moe 2020\nrow 3: The row is struck out.");
+    expect_workbook(MOE("<c s='1'><v>2</v></c>" NUMBER(20)), "struck=skip", "!n=20\nColumn 2 (Cases) is struck out.");
+}
+END_TEST
+
+START_TEST(raised_marks_and_struck_parts_are_no_digits) {
+    expect_workbook(MOE(NUMBER(2) RUNS(0, RUN("20") RAISED("1"))), "", "n=20 2;\nwithout its raised mark\n!doubt");
+    expect_workbook(MOE(NUMBER(2) RUNS(1, RUN("21") STYLED("", "20"))), "",
+                    "n=20 2;\nwithout the part that is struck out\n!doubt");
+    expect_workbook(SHEET("<row>" RUNS(0, RUN("Moe 2020") RAISED("12")) NUMBER(2) NUMBER(20) "</row>"), "",
+                    "Moe 2020: Falls\n!- ");
+    expect_workbook(SHEET("<row>" RUNS(0, RUN("2") RAISED("nd") RUN(" trial")) NUMBER(2) NUMBER(20) "</row>"), "",
+                    "2nd trial:");
+}
+END_TEST
+
+START_TEST(a_formula_without_a_saved_value_is_listed) {
+    expect_workbook(MOE(NUMBER(2) "<c r='C3'><f>5+5</f><v/></c>"), "",
+                    "row 3: Column 3 (N) has a formula without a saved value\n!? ");
+    expect_workbook(SHEET("<row><c r='A3'><f>A2</f></c></row>"), "", "row 3: The row has only formulas\n!? ");
+    expect_workbook(SHEET("<row><c r='A3' t='str'><f>\"\"</f><v></v></c></row>"), "", "!formula");
+}
+END_TEST
+
+EVD_TEST_MAIN("formats: layouts of sheets", an_estimate_that_the_arms_cannot_give_is_kept_beside_them,
+              limits_are_known_by_their_numbers, a_value_without_a_name_is_known_by_its_spread,
+              weight_and_rate_can_name_an_outcome, columns_that_a_person_put_in_arms_are_paired,
+              stacked_tables_keep_their_titles_and_headings, totals_above_their_rows_and_filling_zeros_are_left_out,
+              only_a_risk_of_bias_becomes_a_judgement, na_and_nan_are_authors, hidden_and_struck_rows_are_in_doubt,
+              raised_marks_and_struck_parts_are_no_digits, a_formula_without_a_saved_value_is_listed)
