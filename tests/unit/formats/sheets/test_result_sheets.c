@@ -47,8 +47,8 @@ START_TEST(arms_side_by_side_are_found_under_any_usual_headings) {
         "Study,Ne,Me,Se,Nc,Mc,Sc\nLund 2020,48,31.5,10.2,50,38.2,11.1",
         "Study\tmeanExp\tsdExp\tnExp\tmeanCtrl\tsdCtrl\tnCtrl\nLund 2020\t31,5\t10,2\t48\t38,2\t11,1\t50",
         "Study,Intervention mean,SD,N,Control mean,SD,N\nLund 2020,31.5,10.2,48,38.2,11.1,50",
-        "Study,Intervention mean (SD),n intervention,Control mean ± SD,n control\nLund 2020,31.5 (10.2),48,38.2 ± "
-        "11.1,50",
+        ("Study,Intervention mean (SD),n intervention,Control mean ± SD,n control\nLund 2020,31.5 (10.2),48,38.2 ± "
+         "11.1,50"),
         "Study,IG_n,IG_Mean_post,IG_SD_post,CG_n,CG_Mean_post,CG_SD_post\nLund 2020,48,31.5,10.2,50,38.2,11.1",
     };
     for (size_t i = 0; i < sizeof counts / sizeof *counts; i++)
