@@ -1,5 +1,5 @@
 /* The newest plan of analyses is the one that its head names, and holds only what the commands would accept. */
-#include "evidenced/domain/analysis/doubts.h"
+#include "evidenced/domain/imported/doubts.h"
 #include "evidenced/workflow/analysis_plan.h"
 #include "verify/verify.h"
 

@@ -1,7 +1,7 @@
 /* Listing and editing stored analyses. Each edit writes the next version of the project's plan. */
 #include "commands/support.h"
-#include "evidenced/domain/analysis/doubts.h"
 #include "evidenced/domain/analysis/views.h"
+#include "evidenced/domain/imported/doubts.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"

@@ -1,8 +1,8 @@
 #include "evidenced/domain/analysis/pooling.h"
 
 #include "domain/analysis/rows.h"
-#include "evidenced/domain/analysis/doubts.h"
 #include "evidenced/domain/analysis/method.h"
+#include "evidenced/domain/imported/doubts.h"
 
 #include <assert.h>
 

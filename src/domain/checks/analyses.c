@@ -1,9 +1,9 @@
 #include "evidenced/domain/checks/analyses.h"
 
-#include "evidenced/domain/analysis/doubts.h"
 #include "evidenced/domain/analysis/method.h"
 #include "evidenced/domain/analysis/pooling.h"
 #include "evidenced/domain/checks/other_forms.h"
+#include "evidenced/domain/imported/doubts.h"
 
 static void note(struct evd_checks *checks, const struct evd_analysis *analysis, evd_uuid study,
                  struct evd_text sentence) {

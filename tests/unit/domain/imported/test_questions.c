@@ -1,7 +1,7 @@
 /* The doubts and the readings that a project keeps of its file. */
 #include "../../../support/test.h"
 
-#include "evidenced/domain/analysis/doubts.h"
+#include "evidenced/domain/imported/doubts.h"
 #include "evidenced/domain/imported/questions.h"
 
 #define T(text) EVD_TEXT_INIT(text)

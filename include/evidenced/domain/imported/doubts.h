@@ -1,6 +1,6 @@
 /* The readings that an import assumed, and that a person has yet to confirm. Pure. */
-#ifndef EVIDENCED_DOMAIN_ANALYSIS_DOUBTS_H
-#define EVIDENCED_DOMAIN_ANALYSIS_DOUBTS_H
+#ifndef EVIDENCED_DOMAIN_IMPORTED_DOUBTS_H
+#define EVIDENCED_DOMAIN_IMPORTED_DOUBTS_H
 
 #include "evidenced/domain/analysis/plan.h"
 

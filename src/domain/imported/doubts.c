@@ -1,4 +1,4 @@
-#include "evidenced/domain/analysis/doubts.h"
+#include "evidenced/domain/imported/doubts.h"
 
 #include "evidenced/base/buffer.h"
 
