@@ -38,7 +38,7 @@ Berg 2019,Walking,Death,10,100,Sweden
 Berg 2019,Usual care,Death,20,100,Sweden
 `;
 
-story('a sheet leads to its plot in five clicks, and a double click makes one project', async () => {
+story('a sheet leads to its plot in six clicks, and a double click makes one project', async () => {
   const { page, projects } = await startPage();
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), click(page, 'Choose a file')]);
   await chooser.setFiles({ name: 'Walking.csv', mimeType: 'text/csv', buffer: Buffer.from(DEATHS) });
@@ -52,12 +52,51 @@ story('a sheet leads to its plot in five clicks, and a double click makes one pr
   await sees(card(page, 'Analyses'), 'Risk ratio: 0.50 (0.28 to 0.90), from 2 studies.');
   await sees(page.getByRole('group', { name: 'Forest plot of Death' }), 'Berg 2019');
   await audit(page, 'start-sheet');
-  await picture(page, 'start', 1140);
+  await picture(page, 'start', 768, 1366);
+  await click(page, 'Confirm 1 proposal');
+  await sees(card(page, 'Analyses'), 'A lower value favours Walking.');
   await create.dblclick();
   await pooled(page, '0.50 (95% CI 0.28 to 0.90), 2 studies');
   assert.deepEqual(await projects(), ['Walking']);
   await page.getByRole('link', { name: 'Overview' }).click();
   await sees(page, 'To have the imported data verified');
+});
+
+const SCALES = `Study,Outcome,X,Intervention,Comparator,n.e,mean.e,sd.e,n.c,mean.c,sd.c
+Lund 2020,Depression,HADS,Tai chi,Usual care,50,6,4,50,8,4
+Berg 2019,Depression,BDI,Dance,Usual care,50,15,10,50,20,10
+Vik 2018,Depression,HADS,${MARKUP},Usual care,50,7,4,50,9,4
+`;
+
+story('arms are grouped and a column is named beside the plot, and a doubt is confirmed later', async () => {
+  const { page } = await startPage();
+  await attach(page, 'mood.csv', SCALES);
+  await page.getByRole('radio', { name: 'Lower is better' }).check();
+  await audit(page, 'start-doubts');
+  const arms = card(page, 'Arms').getByRole('combobox', { name: /^(?!.*Usual care)/ });
+  for (let at = 0; at < 3; at++) {
+    await arms.nth(at).fill('Exercise');
+    await arms.nth(at).press('Tab');
+  }
+  await sees(card(page, 'Analyses'), /Exercise is compared with Usual care\. Mean difference.* from 3 studies\.$/);
+  await page.getByRole('radio', { name: /Keep them apart/ }).check();
+  const differences = page.getByRole('group', { name: 'Columns in which the rows of Depression differ' });
+  await sees(differences, 'HADS (2 rows) · BDI (1 row)');
+  await differences.getByLabel('What X is').selectOption('unit');
+  // Each study's d is −0.5, and Hedges' factor for 98 degrees of freedom is 0.9923.
+  await sees(card(page, 'Analyses'), /SMD \(Hedges' g\): −0\.50 \(−0\.73 to −0\.27\), from 3 studies\.$/);
+  await sees(page, '1 question has no answer.');
+  await audit(page, 'start-grouped');
+
+  await click(page, 'Create project');
+  await sees(page, 'Nobody has confirmed how the imported file was read.');
+  assert.equal(await page.getByText('Favours Exercise').count(), 0);
+  await audit(page, 'start-unconfirmed');
+  await click(page, 'Confirm');
+  await sees(page, 'Favours Exercise');
+  await click(page, 'Import report');
+  await sees(card(page, 'Doubts'), 'Confirmed by Ada');
+  await audit(page, 'import-report-doubts');
 });
 
 story('a column’s meaning is corrected with the keyboard', async () => {

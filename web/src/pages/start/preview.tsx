@@ -55,6 +55,11 @@ export function Preview({ client, me, file, creation, onConfirm }: Props) {
   const status = reading.error ? '' : isCurrent ? statusOf(report) : 'Reading the file again…';
   const proposals = proposalsOf(report, answers);
   const proposalCount = Object.keys(proposals).length;
+  function confirmProposals(event: MouseEvent & { currentTarget: HTMLButtonElement }) {
+    // The button goes away. A keyboard goes on in the title, where Enter creates the project.
+    if (event.detail === 0) event.currentTarget.form?.querySelector('input')?.focus();
+    onAnswer(proposals);
+  }
   const asking = { report, answers, onAnswer };
   return (
     <fieldset class="stack" disabled={creation.busy}>
@@ -86,7 +91,7 @@ export function Preview({ client, me, file, creation, onConfirm }: Props) {
           {status}
         </span>
         {proposalCount > 0 && (
-          <button type="button" class="primary" onClick={() => onAnswer(proposals)}>
+          <button type="button" class="primary" onClick={confirmProposals}>
             Confirm {count(proposalCount, 'proposal')}
           </button>
         )}

@@ -88,7 +88,7 @@ export function countsOf({ counts }: Pick<Report, 'counts'>): Record<string, num
 export function statusOf({ ready, questions, obstacle, doubtCount }: Report): string {
   if (ready)
     return doubtCount
-      ? `${count(doubtCount, 'question has', 'questions have')} no answer. Without one, the analyses are marked as unconfirmed.`
+      ? `${count(doubtCount, 'question has', 'questions have')} no answer. The analyses would be marked as unconfirmed.`
       : '';
   const open = questions.filter((question) => question.open && !question.doubt).length;
   return open > 0 ? `Answer ${count(open, 'more question')} above.` : (obstacle ?? 'The file cannot be imported.');
