@@ -91,7 +91,6 @@ story('a form gets outcome tables, and the Protocol lists outcomes with their me
   );
 
   await click(page, 'Edit the outcomes');
-  assert.equal(await field(page, 3, 'Unit or scale').isEditable(), false);
   await click(question(page, 'Outcome 4'), 'Remove');
   await sees(page, 'Saving removes “Anaemia”');
   await save(page);

@@ -349,6 +349,7 @@ async function publishNewVersions() {
   await click(ada, 'Review and publish');
   await sees(dialog, 'Completed forms2');
   await sees(dialog, 'CountryAdded');
+  await dialog.getByLabel('Reviewers may update them').check();
   await click(dialog, 'Publish');
   await sees(ada, 'Version 2');
   await visit(ada, 'Forms and criteria');

@@ -37,6 +37,7 @@ import { StoppingPage } from '../pages/stages/stopping-page';
 import { ComparePage } from '../pages/conflicts/compare';
 import { ComparisonsPage } from '../pages/conflicts/comparisons-page';
 import { AdjudicatePage, ConflictsPage } from '../pages/conflicts/conflicts';
+import { AdditionsPage } from '../pages/extraction/additions-page';
 import { ExtractPage } from '../pages/extraction/extract';
 import { InboxPage } from '../pages/inbox/inbox';
 import { NextPage } from '../pages/screening/next';
@@ -150,7 +151,10 @@ export const MENU: MenuEntry[] = [
         path: 'extraction',
         page: ExtractionPage,
         isNeeded: extracts,
-        below: [{ path: 'extract/:stage/:study', page: ExtractPage }],
+        below: [
+          { path: 'extract/:stage/:study', page: ExtractPage },
+          { path: 'additions/:stage', page: AdditionsPage },
+        ],
       },
       {
         name: 'Comparisons',

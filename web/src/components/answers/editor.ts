@@ -1,5 +1,6 @@
 // What the components of a form share.
 import type { ComponentChildren } from 'preact';
+import type { Additions } from '../../rules/additions';
 import { keyOf, placeOf, type Node } from '../../rules/tree';
 import type { LiveForm } from './use-form';
 
@@ -20,6 +21,8 @@ export type Editor = {
   /** Answers are shown as text. */
   readOnly?: boolean;
   comparison?: Comparison;
+  /** Only these parts of the form are shown. */
+  only?: Additions;
   /** By the node's key. */
   errorsAt: (key: string) => string[];
   warningAt: (key: string) => string | undefined;

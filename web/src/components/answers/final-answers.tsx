@@ -47,7 +47,10 @@ export function FinalAnswers({ stage, study, form, isInStage }: Props) {
       <details>
         <summary>Retract the final answers</summary>
         <Form inline submit="Retract" onSubmit={retract}>
-          <Field label="Reason" hint="They leave the exports until somebody finalises them again.">
+          <Field
+            label="Reason"
+            hint="The study leaves the plots and the exports until somebody finalises its answers again."
+          >
             <input name="reason" required maxLength={2000} />
           </Field>
         </Form>

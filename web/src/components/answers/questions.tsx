@@ -3,6 +3,7 @@ import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { problemOf } from '../../api/project-api';
 import { ErrorNote } from '../../ui/layout';
 import type { Editor } from './editor';
+import { showsRoot } from '../../rules/additions';
 import { readNumber } from '../../rules/numbers';
 import { QuestionBlock } from './question-block';
 import { CellTools } from './table/cell-tools';
@@ -15,7 +16,7 @@ const PRESSED_CONTROL = ':is(button, summary, [type=checkbox], [type=radio]):act
 /** The browser skips the layout of a chunk that is off screen. */
 const CHUNK_SIZE = 50;
 
-const answerErrors = (error: unknown) =>
+export const answerErrors = (error: unknown) =>
   problemOf(error, 'ValidationFailed')?.errors.map((found) => ({ ...found, question: found.question ?? '' })) ?? [];
 
 /** Empty where the number's control gives the reason. */
@@ -33,7 +34,9 @@ function explain(tree: FormTree, found: ReturnType<typeof answerErrors>[number])
 }
 
 function Chunks({ editor }: { editor: Editor }) {
-  const { roots, questions } = editor.form.tree;
+  const { form, only } = editor;
+  const { questions } = form.tree;
+  const roots = form.tree.roots.filter(({ question }) => !only || showsRoot(form.tree, only, question));
   // By the position in the definition, so that a question stays in its chunk when others appear.
   const positions = new Map([...questions.keys()].map((id, position) => [id, position]));
   const chunks = [...groupBy(roots, ({ question }) => String(Math.floor(positions.get(question.id)! / CHUNK_SIZE)))];
@@ -59,9 +62,10 @@ type Props = {
   /** The page shows the cell tools in its own toolbar. */
   hasToolbar?: boolean;
   comparison?: Editor['comparison'];
+  only?: Editor['only'];
 };
 
-export function Questions({ form, error, disabled, readOnly, hasToolbar, comparison }: Props) {
+export function Questions({ form, error, disabled, readOnly, hasToolbar, comparison, only }: Props) {
   const root = useRef<HTMLFieldSetElement>(null);
   const latest = useRef(comparison);
   latest.current = comparison;
@@ -82,6 +86,7 @@ export function Questions({ form, error, disabled, readOnly, hasToolbar, compari
       form,
       warningAt,
       readOnly,
+      only,
       comparison: comparison && {
         show: (nodes, compact) => latest.current!.show(nodes, compact),
         isOpen: (node) => latest.current!.isOpen(node),
@@ -92,7 +97,7 @@ export function Questions({ form, error, disabled, readOnly, hasToolbar, compari
         form.edited.has(key) ? [] : [...new Set(errors.get(key)?.map((found) => explain(form.tree, found)))],
     };
     return <Chunks editor={editor} />;
-  }, [form.tree, errors, disabled]);
+  }, [form.tree, errors, disabled, only]);
   const leaveCellFor = (target: EventTarget | null) =>
     (target as Element).closest('[data-box], .cell-tools') ?? form.cursor.moveTo(undefined);
   return (

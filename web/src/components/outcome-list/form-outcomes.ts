@@ -60,8 +60,15 @@ export async function storedOutcomes(api: ProjectApi, seen: FormOutcomes, outcom
   );
 }
 
+type Choices = { askAdditions?: boolean; correctedUnits?: string[] };
+
 /** Publishes the form with only its list changed. Rejects if the published list is no longer the one that was `seen`. */
-export async function publishOutcomes(api: ProjectApi, seen: FormOutcomes, outcomes: ListedOutcome[]): Promise<void> {
+export async function publishOutcomes(
+  api: ProjectApi,
+  seen: FormOutcomes,
+  outcomes: ListedOutcome[],
+  { askAdditions, correctedUnits }: Choices = {},
+): Promise<void> {
   const { form, version, question, outcomes: latest } = await readFormOutcomes(api, seen.form, BRIEFLY);
   if (isSameList(latest, outcomes)) return refreshReads(api.project);
   if (!question || !isSameList(latest, seen.outcomes)) {
@@ -72,7 +79,12 @@ export async function publishOutcomes(api: ProjectApi, seen: FormOutcomes, outco
     .post(
       '/forms/{form}/publications',
       { form },
-      { baseVersion: version, policy: { completed: 'keepCounted' }, outcomeList: { questionId: question, outcomes } },
+      {
+        baseVersion: version,
+        policy: { completed: 'keepCounted', askAdditions },
+        outcomeList: { questionId: question, outcomes },
+        correctedUnits,
+      },
       { label: 'Save the outcomes', refresh: false },
     )
     .catch(explainStale);

@@ -37,11 +37,7 @@ export function OutcomeFields({ listed, published, onChange }: Props) {
       </Field>
       <Select label="Usually reported as" options={Object.entries(FORMATS)} value={type} onChange={chooseType} />
       <Field label="Unit or scale">
-        <input
-          readOnly={Boolean(published?.outcome.unit)}
-          value={unit ?? ''}
-          onInput={(event) => set({ unit: event.currentTarget.value || undefined })}
-        />
+        <input value={unit ?? ''} onInput={(event) => set({ unit: event.currentTarget.value || undefined })} />
       </Field>
       <Field label="Usual time points">
         <input

@@ -56,10 +56,7 @@ export function OutcomeList(props: Props) {
     <>
       <div>
         {!published && <h2>The review’s outcomes</h2>}
-        <small>
-          Reviewers tick those that a paper reports, and get a table for each. They can add others. A saved unit cannot
-          change.
-        </small>
+        <small>Reviewers tick those that a paper reports, and get a table for each. They can add others.</small>
       </div>
       {outcomes.map((listed, index) => (
         <div

@@ -5,6 +5,7 @@ import { Button } from '../../ui/controls';
 import { titleOf } from '../../rules/format';
 import { Badge, Card, Loaded, Note } from '../../ui/layout';
 import { useGet } from '../../api/query';
+import { confirmLeaving } from '../plots/confirm-leaving';
 import { LinkDialog } from './link-dialog';
 
 const CHANGE_MAIN =
@@ -17,6 +18,7 @@ export function ReportsCard({ study }: { study: string }) {
   const mayChange = hasRole('admin') && !archived;
   const main = reports.value?.items[0]?.id ?? study;
   async function change(action: 'link' | 'unlink', report: string, mainReportId: string) {
+    if (action === 'link' && !(await confirmLeaving(api, report, 'Link this report to another?'))) return;
     await api.post(`/studies/{study}/${action}`, { study: report }, { mainReportId });
     setLinking(false);
   }

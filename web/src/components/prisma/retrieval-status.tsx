@@ -4,6 +4,7 @@ import { useAction } from '../../ui/hooks';
 import { Choice } from '../../ui/controls';
 import { titleOf } from '../../rules/format';
 import { ErrorNote } from '../../ui/layout';
+import { confirmLeaving } from '../plots/confirm-leaving';
 import { useStudy } from '../study/study-link';
 
 type Status = Schemas['RetrievalStatus'];
@@ -12,11 +13,14 @@ const STATUSES: Record<Status, string> = { sought: 'Requested', retrieved: 'Retr
 
 /** Whether a study's full text could be obtained. */
 export function RetrievalStatus({ study }: { study: string }) {
-  const { api } = useProject();
+  const { api, hasRole } = useProject();
   const { value, error } = useStudy(study);
   const action = useAction();
-  const record = (status: Status) =>
-    api.post('/studies/{study}/retrieval', { study }, { status, baseStatus: value?.retrieval });
+  async function record(status: Status) {
+    const mayLeave = status === 'notRetrieved' && hasRole('admin', 'reconciler');
+    if (mayLeave && !(await confirmLeaving(api, study, 'Record that the full text was not retrieved?'))) return;
+    await api.post('/studies/{study}/retrieval', { study }, { status, baseStatus: value?.retrieval });
+  }
   return (
     <>
       {value && (

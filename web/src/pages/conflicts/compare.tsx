@@ -1,6 +1,6 @@
 // Reconciling an extraction: the form itself, with the reviewers' answers side by side above each control.
 import { Reconciliation, type Schemas } from '@evidenced/client';
-import { isBlinded, problemOf, type ProjectApi } from '../../api/project-api';
+import { isBlinded, nullIfMissing, problemOf, type ProjectApi } from '../../api/project-api';
 import { useProject } from '../../api/context';
 import { HiddenNote } from '../../components/blinding/hidden-note';
 import { DiscardButton } from '../../components/answers/discard-button';
@@ -8,9 +8,11 @@ import { FormOutline } from '../../components/answers/form-outline';
 import { confirmDoubts } from '../../components/answers/fill/confirm-doubts';
 import { FormToolbar } from '../../components/answers/form-toolbar';
 import { draftsClosed, holdDraft } from '../../components/answers/hold-draft';
-import { Questions, SubmitError } from '../../components/answers/questions';
+import { answerErrors, Questions, SubmitError } from '../../components/answers/questions';
 import { SaveStatus } from '../../components/answers/save-status';
 import { CellTools } from '../../components/answers/table/cell-tools';
+import { useAdditions } from '../../components/answers/use-additions';
+import { additionsBetween, withPublishedOutcomes } from '../../rules/additions';
 import { Button } from '../../ui/controls';
 import { useAction, useLoad, useNavigate, useRedraw } from '../../ui/hooks';
 import { ErrorNote, Loaded, Note, Page } from '../../ui/layout';
@@ -50,6 +52,25 @@ async function read(api: ProjectApi, ids: { study: string; form: string }) {
   return { comparison, autosave, overtaken: draftIsCurrent ? undefined : draft };
 }
 
+/** `additions`: what the form has gained since the final answers, if a publication asked for that. */
+async function readForm(api: ProjectApi, ids: { study: string; form: string }, view: Schemas['ComparisonView']) {
+  const { form } = ids;
+  const { publishedVersion, policies = [] } = await api.get('/forms/{form}', { form });
+  const compared = await api.questions(form, view.formVersion);
+  const published = publishedVersion === view.formVersion ? compared : await api.questions(form, publishedVersion!);
+  const asking = policies.filter(({ askAdditions, seq }) => askAdditions && seq <= view.formVersion);
+  const gold =
+    view.task.goldId && asking.length > 0
+      ? await api.get('/studies/{study}/forms/{form}/gold', ids).catch(nullIfMissing)
+      : undefined;
+  const earlier =
+    gold && asking.some(({ seq }) => seq > gold.formVersion) ? await api.questions(form, gold.formVersion) : undefined;
+  return {
+    questions: withPublishedOutcomes(compared, published),
+    additions: earlier && additionsBetween(earlier, compared),
+  };
+}
+
 async function open(api: ProjectApi, me: string, ids: { study: string; form: string }, signal: AbortSignal) {
   await draftsClosed();
   await outbox.settled(outbox.list().filter(({ path }) => path.includes(ids.study)));
@@ -66,7 +87,7 @@ async function open(api: ProjectApi, me: string, ids: { study: string; form: str
     ids,
     record,
     isOwnImported,
-    questions: await api.questions(ids.form, current.comparison.formVersion),
+    ...(await readForm(api, ids, current.comparison)),
     ...current,
   };
 }
@@ -87,13 +108,19 @@ function Editor({ stage, opened, reopen }: EditorProps) {
   const unsaved = autosave.setAside ?? overtaken ?? refusedAutosave;
 
   const reasons = useReason(opened, action);
-  const { form, comparison, differences, remaining } = useComparison(opened, {
+  const { form, comparison, differences, left } = useComparison(opened, {
     action,
     finalKeys: reasons.finalKeys,
     realign: (change) => replace(change(autosave.resolution)),
   });
   const { tree } = form;
-  const [{ finding }] = useQueryState();
+  const [{ analysis, finding }] = useQueryState();
+  const { only, note } = useAdditions(
+    tree,
+    analysis ? undefined : opened.additions,
+    [...left, ...answerErrors(action.error)],
+    'Check that, and finalise. Your earlier choices stay.',
+  );
   const back = useCorrection(opened.ids.study, form.lastRead);
   const outdated =
     !autosave.claimHeld ||
@@ -149,9 +176,10 @@ function Editor({ stage, opened, reopen }: EditorProps) {
 
   return (
     <>
-      <FormOutline form={form} comparison={comparison} />
+      {!only && <FormOutline form={form} comparison={comparison} />}
       <Pane label="Form">
         <AcceptedQueries {...opened.ids} />
+        {note}
         {unsaved && (
           <Note>
             <span class="grow">An earlier draft of yours was set aside because the task changed elsewhere.</span>
@@ -173,7 +201,14 @@ function Editor({ stage, opened, reopen }: EditorProps) {
             )}
           </Note>
         )}
-        <Questions form={form} error={action.error} disabled={action.busy} comparison={comparison} hasToolbar />
+        <Questions
+          form={form}
+          error={action.error}
+          disabled={action.busy}
+          comparison={comparison}
+          only={only}
+          hasToolbar
+        />
         <RequestReview differences={differences} isRequested={task.reviewRequested} onRequest={requestReview} />
       </Pane>
       <FormToolbar>
@@ -196,7 +231,7 @@ function Editor({ stage, opened, reopen }: EditorProps) {
           </Note>
         )}
         <span class="status" role="status">
-          <NextDifference remaining={remaining} /> <SaveStatus state={autosave.state} />
+          <NextDifference remaining={left.length} /> <SaveStatus state={autosave.state} />
         </span>
         {resolution.unpaired?.[0] && (
           <Button

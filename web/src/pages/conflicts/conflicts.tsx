@@ -3,6 +3,7 @@ import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { Redirect } from 'wouter-preact';
 import { useProject } from '../../api/context';
+import { PlotWarning } from '../../components/plots/plot-warning';
 import { MergedOutcomes } from './merged-outcomes';
 import { HiddenNote } from '../../components/blinding/hidden-note';
 import { QuoteList } from '../../components/quotes/quote-list';
@@ -126,6 +127,7 @@ export function AdjudicatePage({ stage, study }: { stage: Schemas['StageView']; 
                   <Field label="Why do you overrule it?" hint="This is recorded. The votes are kept.">
                     <textarea rows={2} onInput={(event) => setOverruleReason(event.currentTarget.value)} />
                   </Field>
+                  <PlotWarning of={{ study }}>Excluding it changes their results.</PlotWarning>
                 </Card>
               )}
               <DecisionPanel study={study} profile={profile} earlier={inForce} onDecide={adjudicate} />

@@ -89,6 +89,6 @@ export function useComparison(opened: Opened, page: Pick<Reconciling, 'action' |
     form,
     comparison,
     differences,
-    remaining: rows.filter(isLeft).length,
+    left: rows.filter(isLeft),
   };
 }

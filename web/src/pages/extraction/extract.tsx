@@ -8,11 +8,12 @@ import { FormOutline } from '../../components/answers/form-outline';
 import { confirmDoubts } from '../../components/answers/fill/confirm-doubts';
 import { FormToolbar } from '../../components/answers/form-toolbar';
 import { draftsClosed, holdDraft } from '../../components/answers/hold-draft';
-import { Questions, SubmitError } from '../../components/answers/questions';
+import { answerErrors, Questions, SubmitError } from '../../components/answers/questions';
 import { emptyTables } from './empty-tables';
 import { removedQuestions } from './removed-questions';
 import { SaveStatus } from '../../components/answers/save-status';
 import { CellTools } from '../../components/answers/table/cell-tools';
+import { useAdditions } from '../../components/answers/use-additions';
 import { useForm } from '../../components/answers/use-form';
 import { StudyLink } from '../../components/study/study-link';
 import { Button } from '../../ui/controls';
@@ -27,12 +28,25 @@ import { holdClaim } from '../../components/study/claim';
 import { ChangedElsewhere, ConflictCopies, DraftWarnings, UNTIL_SENT, LeftoverAnswers } from './recovery';
 import { tracked } from '../../api/commands';
 import { forgetUnfinished, listedIfCutOff } from '../../api/unfinished';
+import { additionsBetween, withPublishedOutcomes } from '../../rules/additions';
 import { words } from '../../rules/format';
+import { contentOf, keyOf, type Answer } from '../../rules/tree';
 
 type Props = { stage: Schemas['StageView']; study: string };
 
 const savedAs = ({ sessionState }: Draft['state']) =>
   sessionState === 'completed' ? 'Completed' : sessionState === 'savedIncomplete' ? 'Saved' : undefined;
+
+/** The places at which a draft differs from what was handed in. */
+function changedPlaces(saved: Answer[], shown: Answer[]): Answer[] {
+  const missingIn = (answers: Answer[]) => {
+    const contents = new Map(answers.map((answer) => [keyOf(answer), contentOf(answer)]));
+    return (answer: Answer) => contents.get(keyOf(answer)) !== contentOf(answer);
+  };
+  return [...saved.filter(missingIn(shown)), ...shown.filter(missingIn(saved))];
+}
+
+const LEAVES_PLOTS = 'If the study is in a plot, it leaves until you complete this form again.';
 
 async function open(api: ProjectApi, { stage, study }: Props, signal: AbortSignal) {
   const ids = { study, form: stage.formId! };
@@ -44,8 +58,13 @@ async function open(api: ProjectApi, { stage, study }: Props, signal: AbortSigna
     api.get('/studies/{study}/forms/{form}/session', ids).catch(nullIfMissing),
   ]);
   if (!publishedVersion) throw new Error('This form has not been published yet.');
-  const formVersion = (session?.versionId && session.formVersion) || publishedVersion;
-  const questions = await api.questions(ids.form, formVersion);
+  const pinnedVersion = (session?.versionId && session.formVersion) || publishedVersion;
+  const pinned = await api.questions(ids.form, pinnedVersion);
+  const published = pinnedVersion < publishedVersion ? await api.questions(ids.form, publishedVersion) : pinned;
+  // Additions are completed on the published version at once. An upgrade would make the form unfinished.
+  const additions = session?.needsAdditions ? additionsBetween(pinned, published) : undefined;
+  const formVersion = additions ? publishedVersion : pinnedVersion;
+  const questions = additions ? published : withPublishedOutcomes(pinned, published);
   const removed = await removedQuestions(api, { form: ids.form, formVersion, questions }, session?.answers ?? []);
   // Somebody who lost their slot can still read what they typed.
   let claimError: unknown;
@@ -57,7 +76,9 @@ async function open(api: ProjectApi, { stage, study }: Props, signal: AbortSigna
   if (draft.lateResult?.outcome === 'Done' || (savedAs(draft.state) === 'Completed' && draft.state.changed === 0))
     forgetUnfinished(projectLink(api.project, 'extract', stage.id, study));
   const mainReport = reports.items.find(({ id }) => id === study)?.mainReportId;
-  return { record, mainReport, questions, removed, draft, endClaim, claimError, formVersion, publishedVersion };
+  const drafted = additions ? changedPlaces(session!.answers, draft.allShown()) : [];
+  const form = { questions, removed, formVersion, publishedVersion, additions, drafted };
+  return { ...form, record, mainReport, draft, endClaim, claimError };
 }
 
 function Editor({
@@ -80,6 +101,12 @@ function Editor({
     batch: (edit) => draft.batch(edit),
   });
   const { tree } = form;
+  const { only, note } = useAdditions(
+    tree,
+    opened.additions,
+    [...opened.drafted, ...answerErrors(action.error)],
+    'Enter what this study reports of that, and complete the form. Your other answers stay.',
+  );
   const shared = { draft, tree, action };
   useLayoutEffect(() => draft.subscribe(redraw), [draft]);
 
@@ -93,7 +120,7 @@ function Editor({
 
   function advance() {
     opened.endClaim?.();
-    navigate(link('next', stage.id));
+    navigate(link(opened.additions ? 'additions' : 'next', stage.id));
   }
 
   async function complete() {
@@ -107,7 +134,7 @@ function Editor({
 
   return (
     <>
-      <FormOutline form={form} />
+      {!only && <FormOutline form={form} />}
       <Pane label="Form">
         {mainReport && (
           <Note tone="warn">
@@ -123,7 +150,7 @@ function Editor({
           <Note>
             <span class="grow">
               There is a newer version of this form. Your answers to the questions that remain carry over, and you then
-              need to complete it.
+              need to complete it. {sessionState === 'completed' && LEAVES_PLOTS}
             </span>
             <Button
               action={action}
@@ -135,8 +162,9 @@ function Editor({
             </Button>
           </Note>
         )}
+        {note}
         <ConflictCopies {...shared} />
-        <Questions form={form} error={action.error} disabled={!canEdit} hasToolbar />
+        <Questions form={form} error={action.error} disabled={!canEdit} only={only} hasToolbar />
         <LeftoverAnswers {...shared} removed={opened.removed} />
       </Pane>
       <FormToolbar>
@@ -169,18 +197,21 @@ function Editor({
             Discard
           </DiscardButton>
         )}
-        <Button
-          action={action}
-          disabled={!canEdit || changed === 0}
-          onClick={() => submit('save').then(opened.endClaim)}
-          confirm={
-            sessionState === 'completed'
-              ? 'Saving marks this form as unfinished until you complete it again. Continue?'
-              : undefined
-          }
-        >
-          Save
-        </Button>
+        {!opened.additions && (
+          <Button
+            action={action}
+            consequences={[LEAVES_PLOTS]}
+            disabled={!canEdit || changed === 0}
+            onClick={() => submit('save').then(opened.endClaim)}
+            confirm={
+              sessionState === 'completed'
+                ? 'Saving marks this form as unfinished until you complete it again. Continue?'
+                : undefined
+            }
+          >
+            Save
+          </Button>
+        )}
         <Button action={action} disabled={!canEdit} kind="primary" onClick={complete}>
           Complete
         </Button>

@@ -22,6 +22,7 @@ import {
 } from './outcomes';
 import { Outline } from './outline';
 import { Preview } from './preview';
+import { questionNumbers } from './numbering';
 import { describeProblem, fileError, problemsOf, readQuestions } from './problems';
 import { PublishDialog } from './publish-dialog';
 
@@ -184,7 +185,11 @@ export function Builder({ draft, reopen }: { draft: FormDraft; reopen: () => Pro
               {problems.map((problem) => (
                 <li>
                   <button class="quiet" onClick={() => show(problem.question.id)}>
-                    {describeProblem(problem, checked.current)}
+                    {describeProblem(
+                      problem,
+                      checked.current,
+                      questionNumbers(checked.current).get(problem.question?.id),
+                    )}
                   </button>
                 </li>
               ))}

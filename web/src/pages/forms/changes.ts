@@ -1,7 +1,9 @@
 // The differences between two versions of a form, in plain words. Pure.
 import type { Schemas } from '@evidenced/client';
+import { additionsBetween, hasAdditions } from '../../rules/additions';
 import type { Option, Question } from '../../rules/tree';
 import { hasOptions, KINDS } from './edit';
+import type { Policy } from './policy-field';
 
 type Change = Schemas['QuestionChange'];
 
@@ -16,7 +18,9 @@ function describeOutcome({ label, outcome }: Option, before?: Option['outcome'])
     outcome.direction === before.direction &&
     outcome.event?.is === before.event?.is
     ? [`“${label}” has another table, rank, time points, subgroups or name of its event from now on.`]
-    : [`“${label}” has another unit, event or direction of benefit, also in earlier results. No number is converted.`];
+    : [
+        `“${label}” has another unit, event or direction of benefit, also in earlier results and their plots. No number is converted.`,
+      ];
 }
 
 function describeOptions(before: Question, after: Question): string {
@@ -64,9 +68,19 @@ export const removalsFirst = (changes: Change[]): Change[] => [
   ...changes.filter(({ after }) => after),
 ];
 
-/** No completed form has an answer to a new question. */
-export const suggestedPolicy = (changes: Change[]): Schemas['CompletedPolicy'] =>
-  changes.some(({ before, after }) => !before && after?.required) ? 'needsUpdating' : 'keepCounted';
+/** The changed questions, as they were and as they will be. */
+export const sidesOf = (changes: Change[]): [Question[], Question[]] => [
+  changes.flatMap(({ before }) => before ?? []),
+  changes.flatMap(({ after }) => after ?? []),
+];
+
+/** Where required questions replace others, the earlier answers are of little use. */
+export function suggestedPolicy(changes: Change[]): Policy {
+  const replaces =
+    changes.some(({ after }) => !after) && changes.some(({ before, after }) => !before && after?.required);
+  if (replaces) return 'needsUpdating';
+  return hasAdditions(additionsBetween(...sidesOf(changes))) ? 'askAdditions' : 'keepCounted';
+}
 
 export function describeChange({ before, after, members = [] }: Change): string {
   if (!before) return after?.required ? 'Added, and required.' : 'Added.';
@@ -86,5 +100,15 @@ export function mappableOptions(changes: Change[], shared: string[]): { question
     !shared.includes(after.id)
       ? optionsOnlyIn(before, after).map((option) => ({ question: after, option }))
       : [],
+  );
+}
+
+/** Whether results that are already extracted may be read differently. */
+export function touchesResults({ before, after, members = [] }: Change): boolean {
+  if (!before || !(before.measures || after?.measures)) return false;
+  if (!after || members.some((member) => ['kind', 'measures', 'unit', 'target'].includes(member))) return true;
+  const meaningOf = ({ outcome }: Option) => JSON.stringify([outcome?.direction, outcome?.event?.is]);
+  return (before.options ?? []).some(
+    (old) => !after.options?.some((option) => option.id === old.id && meaningOf(option) === meaningOf(old)),
   );
 }

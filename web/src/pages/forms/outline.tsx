@@ -5,7 +5,7 @@ import { Button } from '../../ui/controls';
 import { count } from '../../rules/format';
 import { add, containerOf, inOrder, KINDS, move, nameOf, provisionalId, remove } from './edit';
 import type { FormDraft } from './form-draft';
-import { outcomeListOf } from './outcomes';
+import { isFolded, questionNumbers } from './numbering';
 import { QuestionEditor } from './question-editor';
 import { answersOf } from './question-placement';
 
@@ -42,7 +42,7 @@ type Props = {
 
 export function Outline({ draft, open, onOpen, problems }: Props) {
   const tree = useMemo(() => new FormTree(draft.questions, []), [draft.questions]);
-  const numbers = new Map(draft.questions.map(({ id }, index) => [id, index + 1]));
+  const numbers = useMemo(() => questionNumbers(draft.questions), [draft.questions]);
   const [announcement, setAnnouncement] = useState('');
   // Moving an element in the document takes the focus from it, and nesting draws it again.
   const focusNext = useRef('');
@@ -64,7 +64,7 @@ export function Outline({ draft, open, onOpen, problems }: Props) {
     if (moved === draft.questions) return setAnnouncement('It cannot move further in its group.');
     focusNext.current = document.activeElement?.id ?? '';
     draft.edit(moved);
-    setAnnouncement(`“${nameOf(question)}” is now question ${moved.findIndex(({ id }) => id === question.id) + 1}.`);
+    setAnnouncement(`“${nameOf(question)}” is now question ${questionNumbers(moved).get(question.id)}.`);
   }
 
   function removeQuestion(question: Question) {
@@ -130,9 +130,8 @@ export function Outline({ draft, open, onOpen, problems }: Props) {
     </li>
   );
 
-  // The many questions behind the outcome tables seldom need editing.
   const contents = (group: Question) =>
-    outcomeListOf(tree.inside(group.id)) ? (
+    isFolded(tree, group) ? (
       <details open={inOrder(tree, group.id).some(({ id }) => id === open || problems.has(id))}>
         <summary>The questions of the outcome tables</summary>
         {list(group)}

@@ -44,9 +44,14 @@ export function problemsOf(error: unknown): Problem[] {
   });
 }
 
-export function describeProblem({ index, text }: Problem, questions: { label?: string }[]): string {
+/** `number` is the builder's. In a file, it is the question's position. */
+export function describeProblem(
+  { index, text }: Problem,
+  questions: { label?: string }[],
+  number = String(index + 1),
+): string {
   const label = String(questions[index]?.label ?? '').trim();
-  return `Question ${index + 1}${label && `, “${label}”`}: ${text}`;
+  return `Question ${number}${label && `, “${label}”`}: ${text}`;
 }
 
 /** For questions from a file, which the builder cannot show until they are valid. */

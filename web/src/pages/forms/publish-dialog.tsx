@@ -4,14 +4,19 @@ import { useState } from 'preact/hooks';
 import { OperationProgress } from '../../ui/operation';
 import { problemOf, type ProjectApi } from '../../api/project-api';
 import { useProject } from '../../api/context';
+import { outcomesIn } from '../../components/outcome-list/listed-outcome';
+import { confirmUnits, unitCorrections } from '../../components/outcome-list/unit-corrections';
+import { PlotWarning } from '../../components/plots/plot-warning';
+import { additionsBetween, hasAdditions } from '../../rules/additions';
 import { Field, Form, textOf } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
 import { count } from '../../rules/format';
 import { useLoad } from '../../ui/hooks';
 import { Loaded, Note, Table, Totals } from '../../ui/layout';
-import { describeChange, mappableOptions, removalsFirst, suggestedPolicy } from './changes';
+import { describeChange, mappableOptions, removalsFirst, sidesOf, suggestedPolicy, touchesResults } from './changes';
 import { nameOf } from './edit';
 import type { FormDraft } from './form-draft';
+import { outcomeListOf } from './outcomes';
 import { PolicyField, policyOf } from './policy-field';
 
 async function readPreview(api: ProjectApi, form: string, onProgress: (operation: OperationView) => void) {
@@ -22,7 +27,10 @@ async function readPreview(api: ProjectApi, form: string, onProgress: (operation
     changes.items,
     shared.map(({ questionId }) => questionId),
   );
-  return { ...result, ...changes, forms, shared, mappable };
+  const [before, after] = sidesOf(changes.items);
+  const corrections = unitCorrections(outcomesIn(outcomeListOf(before)), outcomesIn(outcomeListOf(after)));
+  const adds = hasAdditions(additionsBetween(before, after));
+  return { ...result, ...changes, forms, shared, mappable, corrections, adds };
 }
 
 type Preview = Awaited<ReturnType<typeof readPreview>>;
@@ -55,10 +63,15 @@ export function PublishDialog({ draft, onClose, onPublished }: Props) {
   }
 
   async function publish(preview: Preview, data: FormData) {
+    const relabelAnalyses = await confirmUnits(api, form, preview.corrections);
+    if (!relabelAnalyses) return;
+    const correctedUnits = preview.corrections.map(({ id }) => id);
     const base = needsStage
       ? await createStage(data)
       : { baseVersion: preview.baseVersion!, previewDigest: preview.previewDigest };
-    const later = publishedVersion ? { policy: policyOf(data), optionMappings: mappingsOf(preview, data) } : {};
+    const later = publishedVersion
+      ? { policy: policyOf(data), optionMappings: mappingsOf(preview, data), correctedUnits }
+      : {};
     const { operationId } = await api
       .post('/forms/{form}/publications', { form }, { ...base, ...later })
       .catch(async (error: unknown) => {
@@ -67,6 +80,7 @@ export function PublishDialog({ draft, onClose, onPublished }: Props) {
         throw new Error('Somebody has worked on this form meanwhile. Check the summary above, then publish again.');
       });
     if (operationId) await api.succeeded(operationId, setOperation);
+    await relabelAnalyses();
     await onPublished();
   }
 
@@ -129,7 +143,18 @@ export function PublishDialog({ draft, onClose, onPublished }: Props) {
       {preview.mappable.length > 0 && (
         <small>Each reviewer confirms a changed answer when they update their form.</small>
       )}
-      {Boolean(preview.impact?.completed) && <PolicyField work="forms" suggested={suggestedPolicy(preview.items)} />}
+      {preview.items.some(touchesResults) && (
+        <PlotWarning of={{ form }}>
+          This version changes questions that plots read, so check them afterwards.
+        </PlotWarning>
+      )}
+      {Boolean(preview.impact?.completed) && (
+        <PolicyField
+          work="forms"
+          form={{ id: form, hasAdditions: preview.adds }}
+          suggested={suggestedPolicy(preview.items)}
+        />
+      )}
     </Form>
   );
 

@@ -25,6 +25,7 @@ export function RaiseQueryPage({ stage, study }: { stage: Schemas['StageView']; 
   return (
     <Page title="Query a final answer" lead={<StudyLink study={study} />}>
       <Card title={stage.name}>
+        <p class="muted">While a query is open, the study is left out of the plots and the effect table.</p>
         <Loaded from={final}>
           {(value) =>
             !value?.answers.length ? (

@@ -1,3 +1,4 @@
+import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { publishOutcomes, storedOutcomes, type FormOutcomes } from '../../components/outcome-list/form-outcomes';
 import {
@@ -8,8 +9,11 @@ import {
 } from '../../components/outcome-list/listed-outcome';
 import { OutcomeList } from '../../components/outcome-list/outcome-list';
 import { OutcomeTable } from '../../components/outcome-list/outcome-table';
+import { confirmUnits, unitCorrections } from '../../components/outcome-list/unit-corrections';
+import { PlotWarning } from '../../components/plots/plot-warning';
+import { addedOutcomes } from '../../rules/additions';
 import type { Scope } from '../../rules/outcome-meaning';
-import { Button } from '../../ui/controls';
+import { Button, Choice } from '../../ui/controls';
 import { useAction } from '../../ui/hooks';
 import { ErrorNote, Note } from '../../ui/layout';
 
@@ -17,19 +21,31 @@ import { ErrorNote, Note } from '../../ui/layout';
 export type OutcomesDraft = { base: ListedOutcome[]; rows: ListedOutcome[]; sent?: ListedOutcome[] };
 type Props = { list: FormOutcomes; scope: Scope; draft: OutcomesDraft; onChange: (draft?: OutcomesDraft) => void };
 
+const meaningOf = ({ outcome }: ListedOutcome) => JSON.stringify([outcome.direction, outcome.event?.is]);
+
 export function OutcomesEditor({ list, scope, draft: { base, rows }, onChange }: Props) {
   const { api } = useProject();
   const action = useAction();
   const isOvertaken = !isSameList(base, list.outcomes);
   const isEdited = !isSameList(base, rows);
   const removed = base.filter(({ id }) => !rows.some((row) => row.id === id)).map(({ label }) => `“${label}”`);
+  const hasAdded = addedOutcomes(base, rows).length > 0;
+  const [asks, setAsks] = useState(true);
+  const isRestated = base.some((old) => rows.some((row) => row.id === old.id && meaningOf(row) !== meaningOf(old)));
   const combine = () => onChange({ base: list.outcomes, rows: combinedOutcomes(base, rows, list.outcomes) });
 
   async function save() {
     const seen = { ...list, outcomes: base };
     const sent = await storedOutcomes(api, seen, checkedOutcomes(rows, base));
+    const corrections = unitCorrections(base, sent);
+    const relabelAnalyses = await confirmUnits(api, list.form, corrections);
+    if (!relabelAnalyses) return;
     onChange({ base, rows, sent });
-    await publishOutcomes(api, seen, sent);
+    await publishOutcomes(api, seen, sent, {
+      askAdditions: (asks && addedOutcomes(base, sent).length > 0) || undefined,
+      correctedUnits: corrections.map(({ id }) => id),
+    });
+    await relabelAnalyses();
     onChange(undefined);
   }
 
@@ -53,6 +69,16 @@ export function OutcomesEditor({ list, scope, draft: { base, rows }, onChange }:
           <Note tone="warn">
             Saving removes {removed.join(', ')} from the list. The results that were extracted stay in the exports.
           </Note>
+        )}
+        {isRestated && (
+          <PlotWarning of={{ form: list.form }}>
+            A new meaning applies to earlier results too, so the outcome’s plots may favour the other side.
+          </PlotWarning>
+        )}
+        {hasAdded && (
+          <Choice checked={asks} onChange={() => setAsks(!asks)}>
+            Ask the reviewers of studies that are already extracted for what is new
+          </Choice>
         )}
         {isOvertaken ? (
           <>

@@ -94,6 +94,8 @@ export function ScreenPage({ stage, study }: { stage: Schemas['StageView']; stud
               <Note>
                 <span class="grow">
                   You voted <VoteBadge vote={own} />. A new vote replaces it.
+                  {record.forms.some(({ ready }) => ready) &&
+                    ' This study is extracted. Unless it stays included, it leaves the plots.'}
                 </span>
                 <Button
                   disabled={isSending}

@@ -6,6 +6,7 @@ import { Button } from '../../ui/controls';
 import { Card } from '../../ui/layout';
 import { CorrectDialog } from './correct-dialog';
 import type { Study } from '../../components/study/filters';
+import { PlotWarning } from '../../components/plots/plot-warning';
 import { MergeDialog } from './merge-dialog';
 import { ReasonDialog } from '../../ui/reason-dialog';
 
@@ -44,7 +45,9 @@ export function ManageCard({ study }: { study: Study }) {
           submit="Remove the study"
           onSubmit={(reason) => api.post('/studies/{study}/remove', ids, { reason })}
           onClose={close}
-        />
+        >
+          <PlotWarning of={ids}>Removing it changes their results.</PlotWarning>
+        </ReasonDialog>
       )}
       {task === 'restore' && (
         <ReasonDialog

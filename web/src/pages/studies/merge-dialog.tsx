@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
+import { PlotWarning } from '../../components/plots/plot-warning';
 import { StudyFinder } from '../../components/study/study-finder';
 import { Button } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
@@ -23,6 +24,13 @@ export function MergeDialog({ study, onClose }: { study: string; onClose: () => 
           }
         </StudyFinder>
       )}
+      {other &&
+        [study, other].map((each) => (
+          <PlotWarning key={each} of={{ study: each }}>
+            If you merge {each === study ? 'A' : 'B'} into the other record, compare its answers again and check the
+            plots.
+          </PlotWarning>
+        ))}
       <div class="row">
         {other && (
           <>

@@ -3,10 +3,12 @@ import { useState } from 'preact/hooks';
 import { Choice } from '../../../ui/controls';
 import { needsAttention, type NodeProps } from '../editor';
 import { removeInstances } from '../remove';
+import { hasNewQuestion, showsOutcome } from '../../../rules/additions';
 import type { Option } from '../../../rules/tree';
 import { TABLES_TOPIC, useTopic } from '../use-form';
 import { addOutcome, listedOutcomes, outcomesOf } from './by-outcome';
 import { NameInput } from './name-input';
+import { folded, measuring } from './outcome';
 import { OutcomeTable } from './outcome-table';
 
 export function Outcomes({ node, editor }: NodeProps) {
@@ -18,13 +20,19 @@ export function Outcomes({ node, editor }: NodeProps) {
     addedSubgroups,
   });
   const names = outcomes.map(({ name }) => name);
+  const only = editor.only && !hasNewQuestion(form.tree, editor.only, node.question) ? editor.only : undefined;
+  const isShown = (listed?: Option) => !only || showsOutcome(only, listed);
   const add = (name: string) => form.apply(addOutcome(form.tree, node, name));
   const instancesOf = (option: Option) =>
     outcomes.filter(({ listed }) => listed === option).flatMap(({ instances }) => instances);
 
   function toggle(option: Option) {
     const instances = instancesOf(option);
+    // The reviewer may have named this outcome before it was listed.
+    const named = outcomes.find(({ name, listed }) => !listed && folded(name) === folded(option.label));
+    const choice = named && measuring(named.fields, 'listedOutcome');
     if (instances.length > 0) void removeInstances(form, option.label, instances);
+    else if (choice) form.apply([{ question: choice.question.id, path: choice.path, value: option.id }]);
     else add(option.label);
   }
 
@@ -32,24 +40,31 @@ export function Outcomes({ node, editor }: NodeProps) {
     <>
       {!readOnly && (
         <div class="row tight outcome-list">
-          {listedOutcomes(form.tree, node.question).map((option) => (
-            <Choice key={option.id} checked={instancesOf(option).length > 0} onChange={() => toggle(option)}>
-              {option.label}
-            </Choice>
-          ))}
+          {listedOutcomes(form.tree, node.question)
+            .filter(isShown)
+            .map((option) => (
+              <Choice key={option.id} checked={instancesOf(option).length > 0} onChange={() => toggle(option)}>
+                {option.label}
+              </Choice>
+            ))}
         </div>
       )}
-      {outcomes.map((outcome, at) => (
-        <OutcomeTable
-          key={outcome.key}
-          outcome={outcome}
-          previous={outcomes[at - 1]}
-          taken={names}
-          editor={editor}
-          onSubgroups={(subgroups) => setAddedSubgroups({ ...addedSubgroups, [outcome.key]: subgroups })}
-        />
-      ))}
-      {!readOnly && <NameInput label="Add an outcome" placeholder="+ Add an outcome" taken={names} onCommit={add} />}
+      {outcomes.map(
+        (outcome, at) =>
+          isShown(outcome.listed) && (
+            <OutcomeTable
+              key={outcome.key}
+              outcome={outcome}
+              previous={outcomes[at - 1]}
+              taken={names}
+              editor={editor}
+              onSubgroups={(subgroups) => setAddedSubgroups({ ...addedSubgroups, [outcome.key]: subgroups })}
+            />
+          ),
+      )}
+      {!readOnly && !only && (
+        <NameInput label="Add an outcome" placeholder="+ Add an outcome" taken={names} onCommit={add} />
+      )}
     </>
   );
 }

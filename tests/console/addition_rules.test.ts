@@ -1,0 +1,51 @@
+// The pure rules for what a later version of a form adds, and the builder's numbering.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { suggestedPolicy } from '../../web/src/pages/forms/changes.js';
+import { questionNumbers } from '../../web/src/pages/forms/numbering.js';
+import { additionsBetween, describeAdditions, showsPlace } from '../../web/src/rules/additions.js';
+import { FormTree, type Question } from '../../web/src/rules/tree.js';
+
+const text = (id: string, more = {}) => ({ id, label: id, kind: 'text', ...more }) as Question;
+const outcome = (id: string, subgroups?: string[]) => ({ id, label: id, outcome: { type: 'events', subgroups } });
+const form = (...options: object[]) => [
+  text('country'),
+  text('outcome', { kind: 'unit' }),
+  text('listed', { kind: 'choice', unit: 'outcome', measures: 'listedOutcome', options }),
+  text('events', { unit: 'outcome' }),
+];
+const BEFORE = form(outcome('death'));
+
+test('new outcomes, subgroups and questions are additions, and new words are not', () => {
+  const added = (after: Question[]) => describeAdditions(additionsBetween(BEFORE, after));
+  assert.equal(added([...form(outcome('death'), outcome('stroke')), text('funder')]), '“stroke” and “funder”');
+  assert.equal(added(form(outcome('death', ['Men']))), '“death”');
+  assert.equal(added([text('country', { required: true }), ...BEFORE.slice(1)]), '“country”');
+  assert.equal(added([text('country', { label: 'Nation' }), ...BEFORE.slice(1)]), '');
+});
+
+test('the additions hide the earlier questions and outcomes', () => {
+  const after = form(outcome('death'), outcome('stroke'));
+  const pathOf = (element: string) => [{ question: 'outcome', element }];
+  const answers = ['death', 'stroke'].map((id) => ({ question: 'listed', path: pathOf(id), value: id }));
+  const shows = (question: string, element?: string) =>
+    showsPlace(new FormTree(after, answers), additionsBetween(BEFORE, after), {
+      question,
+      path: element ? pathOf(element) : [],
+    });
+  assert.deepEqual([shows('country'), shows('events', 'death'), shows('events', 'stroke')], [false, false, true]);
+});
+
+test('additions are asked for, unless required questions replace others', () => {
+  const added = { questionId: 'funder', after: text('funder', { required: true }) };
+  const removed = { questionId: 'country', before: text('country') };
+  const suggested = (...changes: object[]) => suggestedPolicy(changes as Parameters<typeof suggestedPolicy>[0]);
+  assert.equal(suggested(added), 'askAdditions');
+  assert.equal(suggested(removed), 'keepCounted');
+  assert.equal(suggested(added, removed), 'needsUpdating');
+});
+
+test('the question after the folded outcome tables has the next number', () => {
+  const numbers = questionNumbers([...BEFORE, text('funder')]);
+  assert.deepEqual([...numbers.values()], ['1', '2', '2.1', '2.2', '3']);
+});

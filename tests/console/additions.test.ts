@@ -1,0 +1,187 @@
+// A finished review gains an outcome and a question, and corrects a unit.
+import assert from 'node:assert/strict';
+import type { Page } from 'playwright-core';
+import type { Caller, Schemas } from '../http/support/caller.js';
+import { approve } from '../http/support/gold.js';
+import { analyseAll } from '../http/support/grade.js';
+import { read, republish } from '../http/support/publishing.js';
+import { cells, complete, exported, outcomeTables, type OutcomeTable } from '../http/support/results.js';
+import { Review } from '../http/support/review.js';
+import { body } from '../http/support/screening.js';
+import { audit, card, click, question, sees, textbox } from './browser.js';
+import { daemon, open, story } from './stories.js';
+import { cell, LAPTOP, listing } from './tables.js';
+
+const pain = (unit: string) => ({ type: 'meanSd', unit, direction: 'lower' }) as const;
+const DEATH = { type: 'events', direction: 'lower', event: { is: 'unwanted' }, times: ['1 year'] } as const;
+const FUNDER: Schemas['QuestionInput'] = { id: 'funder', label: 'Funder', kind: 'text' };
+const TRIALS = [
+  { authors: 'Abbott', pain: ['3.1', '4.2'], deaths: [5, 10] },
+  { authors: 'Berg', pain: ['3.5', '4.1'], deaths: [8, 12] },
+];
+
+/** Ada leads and compares. She and Ben extracted both trials alike. */
+async function finishedReview(questions: Schemas['QuestionInput'][], { withDeaths = false } = {}) {
+  const review = await Review.create(daemon);
+  const [ada, ben] = [await review.member('admin', 'reviewer', 'reconciler'), await review.member('reviewer')];
+  await review.addForm({ target: 2 }, questions);
+  await body(ada.post(`${review.path}/forms/${review.form}/consensus`, { consensus: true }));
+  await review.addStudies(TRIALS.map(({ authors }) => ({ title: `The trial of ${authors}`, authors, year: 2020 })));
+  for (const [at, trial] of TRIALS.entries()) {
+    const tables: OutcomeTable[] = [
+      [{ listed: 'o0', format: 'meanSd' }, ...trial.pain.map((mean) => ({ mean, sd: '1.5', participants: 100 }))],
+    ];
+    const deaths = trial.deaths.map((events) => ({ events, participants: 100 }));
+    if (withDeaths) tables.push([{ outcome: 'Death', listed: 'o1', format: 'events' }, ...deaths]);
+    for (const person of [ada, ben]) await complete(review, person, review.studies[at]!, outcomeTables(tables));
+  }
+  await approve(review);
+  await analyseAll(review);
+  return { review, ada, ben };
+}
+
+async function plots(review: Review): Promise<string[]> {
+  const lines = [];
+  for (const { id, definition } of (await read(review, '/analyses')).items) {
+    const { pooled } = await read(review, `/analyses/${id}/result`);
+    lines.push(`${definition.outcomes} ${definition.unit ?? ''} ${pooled?.studyCount} ${pooled?.estimate}`);
+  }
+  return lines.sort();
+}
+
+const findings = async (review: Review): Promise<string[]> =>
+  (await read(review, '/checks')).findings.map(({ kind }: Schemas['ReviewFinding']) => kind).sort();
+
+async function effects(review: Review) {
+  const csv = await exported(review, 'effects.csv');
+  return cells(csv, 'outcome', 'unit', 'better', 'yi', 'vi').sort();
+}
+
+async function show(review: Review, person: Caller, path: string) {
+  const page = await open(person, `/projects/${review.project}/${path}`);
+  await page.setViewportSize(LAPTOP);
+  return page;
+}
+
+async function changeOutcomes(page: Page) {
+  await click(page, 'Edit the outcomes');
+  await question(page, 'Outcome 1').getByLabel('Unit or scale').fill('cm');
+  await click(page, 'Add an outcome');
+  const added = question(page, 'Outcome 2');
+  await added.getByRole('textbox', { name: 'Outcome', exact: true }).fill('Death');
+  await added.getByLabel('Usually reported as').selectOption('events');
+  await added.getByLabel('Usual time points').fill('1 year');
+  await added.getByLabel('This event is').selectOption({ label: 'Unwanted' });
+  await click(card(page, 'Outcomes'), 'Save');
+  await sees(page.getByRole('alertdialog'), 'Are the numbers of “Pain” in “cm” already?');
+  await sees(page.getByRole('alertdialog'), 'The label also changes in the plot');
+  await audit(page, 'unit-correction');
+  await click(page, 'Yes, only the label was wrong');
+  await sees(page, 'Edit the outcomes');
+}
+
+async function addQuestion(page: Page) {
+  await page.getByRole('button', { name: 'Add a question', exact: true }).click();
+  await page.keyboard.type('Funder');
+  await click(page, 'Review and publish');
+  const dialog = page.getByRole('dialog');
+  await dialog.getByLabel('Their reviewers must update them').check();
+  await sees(dialog, /2 studies are in the plot .* Each leaves all plots/);
+  await dialog.getByLabel('asked only for what is new').check();
+  await audit(page, 'additions-publish');
+  await click(dialog, 'Publish');
+  await sees(page, 'Version 3');
+}
+
+/** The open study's index, once it is none of those that are `done`. */
+async function nextStudy(page: Page, review: Review, place: string, done: number[]): Promise<number> {
+  const left = review.studies.filter((_, at) => !done.includes(at));
+  await page.waitForURL(new RegExp(`/${place}/.*(${left.join('|')})`));
+  const at = review.studies.findIndex((id) => page.url().includes(id));
+  await sees(page, `The trial of ${TRIALS[at]!.authors}`);
+  await sees(page, 'Added to the form: “Death” and “Funder”.');
+  assert.equal(await question(page, 'Pain').count(), 0);
+  done.push(at);
+  return at;
+}
+
+async function answerAdditions(page: Page, review: Review, funder: string) {
+  await click(page, 'Add what is new');
+  for (const done: number[] = []; done.length < TRIALS.length; ) {
+    const { deaths } = TRIALS[await nextStudy(page, review, 'extract', done)]!;
+    await page.getByRole('checkbox', { name: 'Death' }).check();
+    for (const [at, arm] of ['Drug', 'Placebo'].entries()) {
+      await cell(page, `Death, 1 year, ${arm}: Events`).fill(String(deaths[at]));
+      await cell(page, `Death, 1 year, ${arm}: n`).fill('100');
+    }
+    await textbox(page, 'Funder').fill(funder);
+    if (done.length === 1) await audit(page, 'additions');
+    await click(page, 'Complete');
+  }
+  await click(page, 'Back to the Overview');
+}
+
+async function compareAdditions(page: Page, review: Review) {
+  await click(page, 'Compare');
+  await page.getByRole('main').locator('a[href*="/reconcile/"]').first().click();
+  for (const done: number[] = []; done.length < TRIALS.length; ) {
+    await nextStudy(page, review, 'reconcile', done);
+    await question(page, 'Funder')
+      .getByRole('button', { name: /A charity/ })
+      .click();
+    if (done.length === 1) await audit(page, 'additions-compare');
+    await click(page, 'Finalise');
+  }
+  await sees(page, 'No extractions are waiting');
+}
+
+story('after late changes, the Overview leads to the numbers of a review that began with them', async () => {
+  const { review, ada, ben } = await finishedReview(listing({ Pain: pain('mm') }));
+  const [before, clean] = [await plots(review), await findings(review)];
+  const relabelled = before.map((line) => line.replace('mm', 'cm'));
+  await changeOutcomes(await show(review, ada, 'protocol'));
+  await addQuestion(await show(review, ada, `forms/${review.form}`));
+  assert.deepEqual(await plots(review), relabelled);
+
+  await answerAdditions(await show(review, ben, 'overview'), review, 'Industry');
+  assert.deepEqual(await plots(review), relabelled);
+  const page = await show(review, ada, 'overview');
+  await answerAdditions(page, review, 'A charity');
+  assert.deepEqual(await plots(review), relabelled);
+  await compareAdditions(page, review);
+  assert.deepEqual(await findings(review), clean);
+
+  const questions = [...listing({ Pain: pain('cm'), Death: { ...DEATH, times: [...DEATH.times] } }), FUNDER];
+  const { review: direct } = await finishedReview(questions, { withDeaths: true });
+  assert.deepEqual(await effects(review), await effects(direct));
+  assert.deepEqual(await plots(await analyseAll(review)), await plots(direct));
+});
+
+story('declining the question about a unit changes nothing', async () => {
+  const { review, ada } = await finishedReview(listing({ Pain: pain('mm') }));
+  const before = await effects(review);
+  const page = await show(review, ada, 'protocol');
+  await click(page, 'Edit the outcomes');
+  await question(page, 'Outcome 1').getByLabel('Unit or scale').fill('cm');
+  await click(card(page, 'Outcomes'), 'Save');
+  await click(page.getByRole('alertdialog'), 'Cancel');
+  await page.getByRole('alertdialog').waitFor({ state: 'detached' });
+  assert.equal(await question(page, 'Outcome 1').getByLabel('Unit or scale').inputValue(), 'cm');
+  assert.deepEqual(await effects(review), before);
+});
+
+story('an extracted study shows the unit and the subgroups that were published since', async () => {
+  const { review, ben } = await finishedReview(listing({ Pain: pain('mm') }));
+  await republish(review, listing({ Pain: { ...pain('cm'), subgroups: ['Children'] } }), { correctedUnits: ['o0'] });
+  const page = await show(review, ben, `extract/${review.stage}/${review.studies[0]}`);
+  await sees(question(page, 'Pain'), 'cm, lower is better');
+  await click(page, '+ Children');
+  await cell(page, 'Pain, 1 year, Children, Drug: Mean').waitFor();
+});
+
+story('removing a study names the plot that it leaves', async () => {
+  const { review, ada } = await finishedReview(listing({ Pain: pain('mm') }));
+  const page = await show(review, ada, `studies/${review.studies[0]}`);
+  await click(page, 'Remove');
+  await sees(page.getByRole('dialog'), /This study is in the plot “Pain.*Removing it changes/);
+});

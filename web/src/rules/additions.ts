@@ -1,0 +1,78 @@
+// What a later version of a form adds for a study that is already extracted. Pure.
+import type { Place } from '@evidenced/client';
+import type { FormTree, Option, Question } from './tree';
+
+export type Additions = {
+  /** The questions that are new, or whose earlier answers no longer suffice. */
+  questions: Question[];
+  /** The listed outcomes that are new, or have a new subgroup. */
+  outcomes: Option[];
+};
+
+const isList = ({ measures }: Question) => measures === 'listedOutcome';
+const outcomesOf = (questions: Question[]): Option[] =>
+  questions.filter(isList).flatMap(({ options = [] }) => options.filter(({ outcome }) => outcome));
+
+export const addedOutcomes = (before: Option[], after: Option[]): Option[] =>
+  after.filter(({ id, outcome }) => {
+    const old = before.find((each) => each.id === id);
+    return !old || outcome?.subgroups?.some((name) => !old.outcome?.subgroups?.includes(name));
+  });
+
+const shapeOf = ({ kind, split, target, unit, parent }: Question) =>
+  JSON.stringify([kind, Boolean(split), target, unit, parent]);
+
+export function additionsBetween(before: Question[], after: Question[]): Additions {
+  const earlier = new Map(before.map((question) => [question.id, question]));
+  return {
+    questions: after.filter((question) => {
+      const old = earlier.get(question.id);
+      return !old || shapeOf(old) !== shapeOf(question) || (question.required && !old.required);
+    }),
+    outcomes: addedOutcomes(outcomesOf(before), outcomesOf(after)),
+  };
+}
+
+export const hasAdditions = ({ questions, outcomes }: Additions): boolean => questions.length + outcomes.length > 0;
+
+/** Names a new group, but not the questions inside it. */
+export function describeAdditions({ questions, outcomes }: Additions): string {
+  const outermost = questions.filter(({ unit }) => !questions.some(({ id }) => id === unit));
+  return new Intl.ListFormat('en-GB').format([...outcomes, ...outermost].map(({ label }) => `“${label}”`));
+}
+
+/** The published list's units and subgroups apply to every version, so a form on an earlier one shows them too. */
+export function withPublishedOutcomes(questions: Question[], published: Question[]): Question[] {
+  const latest = new Map(outcomesOf(published).map(({ id, outcome }) => [id, outcome]));
+  const updated = (option: Option) => ({ ...option, outcome: latest.get(option.id) ?? option.outcome });
+  return questions.map((each) => (isList(each) ? { ...each, options: each.options?.map(updated) } : each));
+}
+
+const rootOf = (tree: FormTree, question: Question): string => tree.frame(question)[0] ?? question.id;
+
+/** Whether the top-level question around this one is new, or has a new question inside. It is then shown whole. */
+export const hasNewQuestion = (tree: FormTree, { questions }: Additions, question: Question): boolean =>
+  questions.some((added) => rootOf(tree, added) === rootOf(tree, question));
+
+const listIn = (tree: FormTree, root: string) =>
+  [...tree.questions.values()].find((each) => isList(each) && rootOf(tree, each) === root);
+
+export const showsRoot = (tree: FormTree, additions: Additions, root: Question): boolean =>
+  hasNewQuestion(tree, additions, root) || (additions.outcomes.length > 0 && listIn(tree, root.id) !== undefined);
+
+/** An outcome that the reviewer named is shown too, because it may be the one that was added. */
+export const showsOutcome = ({ outcomes }: Additions, listed?: Option): boolean =>
+  !listed?.outcome || outcomes.some(({ id }) => id === listed.id);
+
+/** Whether a form that shows only the additions shows this place. */
+export function showsPlace(tree: FormTree, additions: Additions, { question: id, path }: Place): boolean {
+  const question = tree.questions.get(id);
+  if (!question || hasNewQuestion(tree, additions, question)) return true;
+  const list = listIn(tree, rootOf(tree, question));
+  if (!list || additions.outcomes.length === 0) return false;
+  const chosen = tree.answerAt({ question: list.id, path: path?.slice(0, tree.frame(list).length) })?.value;
+  return showsOutcome(
+    additions,
+    list.options?.find((option) => option.id === chosen),
+  );
+}
