@@ -72,7 +72,7 @@ async function changeOutcomes(page: Page) {
   await added.getByLabel('Usually reported as').selectOption('events');
   await added.getByLabel('Usual time points').fill('1 year');
   await added.getByLabel('This event is').selectOption({ label: 'Unwanted' });
-  await click(card(page, 'Outcomes'), 'Save');
+  await card(page, 'Outcomes').getByRole('button', { name: 'Save' }).click();
   await sees(page.getByRole('alertdialog'), 'Are the numbers of “Pain” in “cm” already?');
   await sees(page.getByRole('alertdialog'), 'The label also changes in the plot');
   await audit(page, 'unit-correction');
@@ -163,7 +163,7 @@ story('declining the question about a unit changes nothing', async () => {
   const page = await show(review, ada, 'protocol');
   await click(page, 'Edit the outcomes');
   await question(page, 'Outcome 1').getByLabel('Unit or scale').fill('cm');
-  await click(card(page, 'Outcomes'), 'Save');
+  await card(page, 'Outcomes').getByRole('button', { name: 'Save' }).click();
   await click(page.getByRole('alertdialog'), 'Cancel');
   await page.getByRole('alertdialog').waitFor({ state: 'detached' });
   assert.equal(await question(page, 'Outcome 1').getByLabel('Unit or scale').inputValue(), 'cm');

@@ -14,18 +14,14 @@ export function useOwnForms() {
     const stageOf = (form: string) =>
       stages.find(({ formId, status }) => formId === form && status !== 'Completed')?.id;
     return [
-      ...unfinished.map((work) => ({
-        study: work.studyId,
-        stage: work.stageId ?? undefined,
-        title: titleOf(work),
-        status: work.needsUpdating
-          ? 'Needs updating'
-          : work.needsAdditions
-            ? 'New questions'
-            : work.hasDraft
-              ? 'Draft'
-              : 'Saved',
-      })),
+      ...unfinished
+        .filter((work) => !work.needsAdditions)
+        .map((work) => ({
+          study: work.studyId,
+          stage: work.stageId ?? undefined,
+          title: titleOf(work),
+          status: work.needsUpdating ? 'Needs updating' : work.hasDraft ? 'Draft' : 'Saved',
+        })),
       ...requested.map((request) => ({
         study: request.studyId,
         stage: stageOf(request.formId),
