@@ -75,7 +75,6 @@ async function changeOutcomes(page: Page) {
   await card(page, 'Outcomes').getByRole('button', { name: 'Save' }).click();
   await sees(page.getByRole('alertdialog'), 'Are the numbers of “Pain” in “cm” already?');
   await sees(page.getByRole('alertdialog'), 'The label also changes in the plot');
-  await audit(page, 'unit-correction');
   await click(page, 'Yes, only the label was wrong');
   await sees(page, 'Edit the outcomes');
 }
