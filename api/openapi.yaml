@@ -3062,6 +3062,161 @@ paths:
         - InUse
         - Cancelled
         - ValidationFailed
+  /v1/projects/{project}/members/{investigator}/release:
+    post:
+      operationId: releaseMember
+      tags:
+        - Projects
+      summary: Remove a member who leaves, and free their unfinished work
+      description: |-
+        Votes, adjudications, final answers and the completed forms that count all stay. Other forms are withdrawn, drafts
+        become conflict copies, and reviews that were requested of the member are cancelled. It also works for a former
+        member. Counts are in the operation's `result.withdrawal`. Callers cannot remove themselves this way.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Investigator"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/Prefer"
+      requestBody:
+        required: false
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReleaseMemberRequest"
+            example:
+              dryRun: true
+      responses:
+        "200":
+          description: "The finished operation, if the client sent `Prefer: wait`."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: import
+                status: running
+                phase: applying
+                progress:
+                  done: 1000
+                  total: 1200
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: false
+                skipRefused: true
+                source: Embase, 2026-03-01
+                counts:
+                  rows: 1200
+                  added: 990
+                  matched: 8
+                  refused: 2
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "202":
+          description: "Accepted and running. The receipt, or with `Prefer: wait` the current state of the operation."
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+            Location:
+              $ref: "#/components/headers/Location"
+            Retry-After:
+              $ref: "#/components/headers/AskAgain"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OperationView"
+              example:
+                id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910
+                kind: workWithdrawal
+                status: running
+                phase: verifying
+                progress:
+                  done: 0
+                  total: 0
+                requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b
+                requestedAt: 2026-03-01T09:40:00.000Z
+                finishedAt: null
+                dryRun: true
+                skipRefused: false
+                source: null
+                counts:
+                  rows: 0
+                  added: 0
+                  matched: 0
+                  refused: 0
+                  removed: 0
+                  stayed: 0
+                undoes: null
+                undoneBy: null
+                refusal: null
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/WithdrawMemberWorkConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ReleaseMember
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+      x-refusals:
+        - Refused
+        - SizeLimitExceeded
+        - StageCompleted
+        - StudyBusy
+        - NotReady
+        - InUse
+        - Cancelled
+        - ValidationFailed
   /v1/me:
     get:
       operationId: getMe
@@ -26286,7 +26441,7 @@ paths:
         - Progress and notices
       summary: Get the review's steps and what waits in each
       description: |-
-        The steps in order, for the caller's roles. It reads stored counts and does not walk the project, so a step may be
+        The caller's to-do list, and the steps in order for the caller's roles. It reads stored counts and does not walk the project, so a step may be
         `partial`.
 
         Any role in the project may do this.
@@ -26331,6 +26486,15 @@ paths:
                       - kind: conflicts
                         forYou: 3
                         forOthers: 0
+                todo:
+                  - kind: votes
+                    step: screening
+                    count: 12
+                    stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
+                  - kind: conflicts
+                    step: screening
+                    count: 3
+                    stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a
         "304":
           $ref: "#/components/responses/NotModified"
         "400":
@@ -40246,6 +40410,7 @@ components:
         - `reasonNotAllowed`: Only an exclusion has a reason.
         - `quotesNotAllowed`: Only an exclusion has quotes.
         - `unsureNotAllowed`: Only an inclusion can be unsure.
+        - `recheckNotAllowed`: A recheck is chosen when a screening profile is published again, with the policy keepCounted. A revision can only keep or end it.
         - `unknownReason`: The profile does not offer this reason here.
         - `unknownProfileVersion`: The profile has no such published version.
         - `noConflict`: The votes on this study do not conflict.
@@ -40446,6 +40611,7 @@ components:
         - reasonNotAllowed
         - quotesNotAllowed
         - unsureNotAllowed
+        - recheckNotAllowed
         - unknownReason
         - unknownProfileVersion
         - noConflict
@@ -47632,6 +47798,12 @@ components:
         adoption:
           $ref: "#/components/schemas/AdoptionReport"
           description: The summary of an adoption.
+        rechecks:
+          type: array
+          maxItems: 200
+          items:
+            $ref: "#/components/schemas/RecheckCount"
+          description: "Preview of a profile: each recheck that its publication can ask for."
     OperationRowPage:
       type: object
       description: One page of rows.
@@ -48241,16 +48413,23 @@ components:
       required:
         - complete
         - steps
+        - todo
       properties:
         complete:
           type: boolean
-          description: No step is partial.
+          description: No step is partial, and the to-do list is whole.
         steps:
           type: array
           maxItems: 100000
           items:
             $ref: "#/components/schemas/OverviewStep"
           description: In the order of the work.
+        todo:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/TodoItem"
+          description: What the caller can do now, in the same order. Nothing is listed twice.
     OverviewState:
       type: string
       description: |-
@@ -48318,7 +48497,7 @@ components:
           description: In the step `fullTexts`, the studies that are marked as not retrieved. `total` does not count them.
         waiting:
           type: array
-          maxItems: 22
+          maxItems: 24
           items:
             $ref: "#/components/schemas/WaitingWork"
           description: In the order in which to do it.
@@ -50207,6 +50386,9 @@ components:
             - boolean
             - "null"
           description: Forms only, with `keepCounted`. The reviewers of completed sessions are asked for what this version adds.
+        recheck:
+          $ref: "#/components/schemas/RecheckInputOrNull"
+          description: Profiles only, with `keepCounted`. These decisions must be made again, and the others stay.
       additionalProperties: false
     PublicationPolicyOrNull:
       type:
@@ -50232,6 +50414,9 @@ components:
             - boolean
             - "null"
           description: Forms only, with `keepCounted`. The reviewers of completed sessions are asked for what this version adds.
+        recheck:
+          $ref: "#/components/schemas/RecheckInputOrNull"
+          description: Profiles only, with `keepCounted`. These decisions must be made again, and the others stay.
       additionalProperties: false
     PublicationReceipt:
       type: object
@@ -51224,6 +51409,54 @@ components:
         found:
           type: boolean
           description: You sent a command with this key, and it took effect.
+    Recheck:
+      type: object
+      description: The screening decisions that changed criteria put in doubt.
+      required:
+        - decision
+      properties:
+        decision:
+          $ref: "#/components/schemas/Verdict"
+          description: The inclusions, or the exclusions.
+        reason:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The id of an exclusion reason. Only the exclusions with this reason are checked again.
+    RecheckCount:
+      type: object
+      description: What a recheck would do.
+      required:
+        - recheck
+        - studies
+      properties:
+        recheck:
+          $ref: "#/components/schemas/Recheck"
+          description: As in a policy.
+        studies:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The decided studies that it would reopen.
+    RecheckInputOrNull:
+      type:
+        - object
+        - "null"
+      description: The screening decisions that changed criteria put in doubt.
+      required:
+        - decision
+      properties:
+        decision:
+          $ref: "#/components/schemas/Verdict"
+          description: The inclusions, or the exclusions.
+        reason:
+          type:
+            - string
+            - "null"
+          maxLength: 100
+          x-max-bytes: 100
+          description: The id of an exclusion reason. Only the exclusions with this reason are checked again.
+      additionalProperties: false
     ReconcileRequest:
       type: object
       description: A resolution with the bases that the reconciler saw.
@@ -51569,6 +51802,19 @@ components:
           maxLength: 51
           x-max-bytes: 51
           description: The lock's token.
+      additionalProperties: false
+    ReleaseMemberRequest:
+      type: object
+      description: A member who leaves.
+      properties:
+        dryRun:
+          type:
+            - boolean
+            - "null"
+          description: Only count the work.
+        base:
+          $ref: "#/components/schemas/MemberBaseOrNull"
+          description: If given, the request fails with `StaleBase` when the membership has changed since.
       additionalProperties: false
     ReleasePlaceRequest:
       type: object
@@ -56626,6 +56872,37 @@ components:
           x-max-bytes: 40
           description: A study gives its time nearest to this one. By default, its latest.
       additionalProperties: false
+    TodoItem:
+      type: object
+      description: Work of one kind that the caller can do now.
+      required:
+        - kind
+        - step
+        - count
+      properties:
+        kind:
+          $ref: "#/components/schemas/WaitingKind"
+          description: What it is.
+        step:
+          $ref: "#/components/schemas/OverviewStepKind"
+          description: The step that it belongs to.
+        count:
+          type: integer
+          format: int64
+          minimum: 1
+          description: How much of it.
+        stageId:
+          type: string
+          format: uuid
+          description: The step's stage.
+        studyId:
+          type: string
+          format: uuid
+          description: For the caller's own forms, the first study. Left out while a review is requested of the caller.
+        investigatorId:
+          type: string
+          format: uuid
+          description: For `leftForms`, the former member.
     TokenReceipt:
       type: object
       description: A bearer token.
@@ -57333,6 +57610,9 @@ components:
             type: string
             format: uuid
           description: The members who are not asked, because they could not extract when the policy was set.
+        recheck:
+          $ref: "#/components/schemas/Recheck"
+          description: "Profiles: the decisions that must be made again."
     VersionStudy:
       type: object
       description: An included report.
@@ -57412,6 +57692,11 @@ components:
           pattern: ^[0-9]{1,20}$
           description: The stamp of the study's first vote, if Next chose the study in a priority stage. Only such studies enter
             the tails of the stopping test.
+        recheckVersion:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The version whose `recheck` selected this vote. It does not count while that policy is in force.
     WaitingKind:
       type: string
       description: What waits. `docs/api/progress.md` defines each kind.
@@ -57437,6 +57722,8 @@ components:
         - unopened
         - findings
         - missingFiles
+        - leftForms
+        - ratings
     WaitingWork:
       type: object
       description: Work of one kind.
@@ -57687,6 +57974,16 @@ components:
           format: int64
           minimum: 0
           description: Studies with external data of theirs. Adopt it or undo its load first.
+        keptVotes:
+          type: integer
+          format: int64
+          minimum: 0
+          description: If they only leave, their votes that stay.
+        keptForms:
+          type: integer
+          format: int64
+          minimum: 0
+          description: If they only leave, their completed forms that stay. The other counts then cover what is freed.
     WorkPage:
       type: object
       description: One page of the caller's work.

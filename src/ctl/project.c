@@ -147,6 +147,18 @@ const struct evd_ctl_verb evd_ctl_verb_member_unlink = {
     .run = unlink_account,
 };
 
+static enum evd_ctl_exit release(struct evd_ctl *ctl) {
+    return evd_ctl_follow(ctl, EVD_CTL_PATH_RELEASE_MEMBER, ctl->operands[0],
+                          json_pack("{s:b}", "dryRun", evd_ctl_has(ctl, EVD_CTL_OPTION_DRY_RUN)));
+}
+
+const struct evd_ctl_verb evd_ctl_verb_member_release = {
+    EVD_CTL_PROJECT_VERB("member release", "INVESTIGATOR", ID, 1, EVD_CTL_CHANGING | EVD_CTL_TAKES(DRY_RUN), 0),
+    .summary = "Remove a member who leaves. Their finished work stays, and the rest is freed.",
+    .example = "evidencectl member release $PERSON --dry-run",
+    .run = release,
+};
+
 static enum evd_ctl_exit withdraw_work(struct evd_ctl *ctl) {
     bool is_dry_run = evd_ctl_has(ctl, EVD_CTL_OPTION_DRY_RUN);
     if (!is_dry_run && !evd_ctl_has(ctl, EVD_CTL_OPTION_REASON))

@@ -43,10 +43,13 @@ enum evd_ctl_exit evd_ctl_show_items(struct evd_ctl *ctl, struct evd_ctl_call ca
 
 static void show_lists(struct evd_ctl *ctl, const json_t *result) {
     static const struct evd_ctl_column shared[] = {{"SHARED QUESTION", "questionId"}, {"WITH FORM", "formId"}};
+    static const struct evd_ctl_column rechecks[] = {
+        {"RECHECK", "recheck.decision"}, {"REASON", "recheck.reason"}, {"STUDIES", "studies"}};
     static const struct evd_ctl_column blockers[] = {
         {"BLOCKER", "kind"}, {"STUDY", "studyId"}, {"REVIEWER", "reviewerId"}};
     evd_ctl_show_table(ctl, json_object_get(result, "sharedQuestions"), shared, sizeof shared / sizeof *shared);
     evd_ctl_show_table(ctl, json_object_get(result, "blockers"), blockers, sizeof blockers / sizeof *blockers);
+    evd_ctl_show_table(ctl, json_object_get(result, "rechecks"), rechecks, sizeof rechecks / sizeof *rechecks);
     const json_t *listed = json_object_get(result, "blockers");
     for (size_t i = 0; i < json_array_size(listed); i++) {
         if (strcmp(evd_ctl_member(json_array_get(listed, i), "kind"), "reconciliation") != 0) continue;
@@ -67,7 +70,7 @@ enum evd_ctl_exit evd_ctl_follow(struct evd_ctl *ctl, enum evd_ctl_path path, co
                                           evd_ctl_member(response.json, "status"))
                                .bytes);
         if (result != NULL)
-            evd_ctl_show_object(ctl, result, (const char *const[]){"sharedQuestions", "blockers", NULL});
+            evd_ctl_show_object(ctl, result, (const char *const[]){"sharedQuestions", "blockers", "rechecks", NULL});
         show_lists(ctl, result);
     }
     if (strcmp(evd_ctl_member(response.json, "status"), "succeeded") != 0) {
@@ -83,7 +86,7 @@ enum evd_ctl_exit evd_ctl_follow(struct evd_ctl *ctl, enum evd_ctl_path path, co
 }
 
 /* NULL when no policy option is given. */
-static json_t *policy_of(const struct evd_ctl *ctl) {
+static json_t *treatment_of(const struct evd_ctl *ctl) {
     const char *completed = evd_ctl_value(ctl, EVD_CTL_OPTION_POLICY);
     bool incomplete = evd_ctl_has(ctl, EVD_CTL_OPTION_UPDATE_INCOMPLETE),
          overrides = evd_ctl_has(ctl, EVD_CTL_OPTION_OVERRIDE_EARLIER),
@@ -103,6 +106,17 @@ static json_t *corrected_units_of(const struct evd_ctl *ctl) {
         json_array_append_new(ids, json_string(id));
     }
     return ids;
+}
+
+/* The same with a recheck. A reason alone is sent too, so that the service asks for the decision. */
+static json_t *policy_of(const struct evd_ctl *ctl) {
+    const char *decision = evd_ctl_value(ctl, EVD_CTL_OPTION_RECHECK),
+               *reason = evd_ctl_value(ctl, EVD_CTL_OPTION_EXCLUSION_REASON);
+    json_t *policy = treatment_of(ctl);
+    if (decision == NULL && reason == NULL) return policy;
+    if (policy == NULL) policy = json_pack("{s:s}", "completed", "keepCounted");
+    json_object_set_new(policy, "recheck", json_pack("{s:s*, s:s*}", "decision", decision, "reason", reason));
+    return policy;
 }
 
 static bool add_mappings(const struct evd_ctl *ctl, json_t *body) {
@@ -219,7 +233,8 @@ static enum evd_ctl_exit publish_profile(struct evd_ctl *ctl) {
 const struct evd_ctl_verb evd_ctl_verb_profile_publish = {
     EVD_CTL_PROJECT_VERB("profile publish", "PROFILE", ID, 1,
                          EVD_CTL_CHANGING | EVD_CTL_TAKES(BASE_VERSION) | EVD_CTL_TAKES(POLICY) |
-                             EVD_CTL_TAKES(OVERRIDE_EARLIER) | EVD_CTL_TAKES(PREVIEW_DIGEST),
+                             EVD_CTL_TAKES(OVERRIDE_EARLIER) | EVD_CTL_TAKES(PREVIEW_DIGEST) | EVD_CTL_TAKES(RECHECK) |
+                             EVD_CTL_TAKES(EXCLUSION_REASON),
                          0),
     .summary = "Publish a screening profile's draft.",
     .run = publish_profile,

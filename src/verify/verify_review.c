@@ -96,6 +96,10 @@ static void check_screening(struct evd_call *call, const struct evd_study *study
         check_vote(call, study, vote, found->votes[i], false);
         expect(call, EVD_CHECK_SCREENING, study, evd_screening_vote(entry, vote->reviewer) == vote,
                "one vote of reviewer", vote->reviewer);
+        expect(call, EVD_CHECK_SCREENING, study,
+               vote->recheck_seq == 0 ||
+                   (vote->recheck_seq > vote->profile_seq && vote->recheck_seq <= found->profile->published_seq),
+               "a recheck by a later version of vote", vote->decision);
     }
     for (size_t i = 0; i < entry->withdrawals.count; i++)
         check_vote(call, study, &entry->withdrawals.items[i], found->withdrawals[i], true);

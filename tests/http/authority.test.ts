@@ -120,7 +120,7 @@ const rights: [Role[], string[]][] = [
   [['admin', 'reconciler'], ['listTasks', 'listOwnTasks', 'nextTask', 'startTask', 'releaseTask', 'getComparison', 'putReconciliationDraft', 'saveReconciliation', 'completeReconciliation', 'requestReview', 'retractGold']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getGold', 'raiseQuery', 'listQueries']], // further limits: gold.test.ts
   [['admin', 'reconciler', 'queryReviewer'], ['claimQuery', 'resolveQuery']],
-  [['admin'], ['assignTask', 'approveUnanimous', 'withdrawMemberWork', 'setFormConsensus']],
+  [['admin'], ['assignTask', 'approveUnanimous', 'withdrawMemberWork', 'releaseMember', 'setFormConsensus']],
   [['admin', 'reconciler'], ['getFlow', 'getFlowSvg', 'getFlowCsv', 'listFlowStudies', 'listFlowReports', 'listExternalSteps', 'getProfileAgreement']],
   [['admin', 'reconciler'], ['listVersions', 'getVersion', 'getVersionContent', 'exportVersionManuscript', 'getChanges', 'exportChangeSteps', 'getUpdate', 'listSearchedSources', 'exportDroppedCsv', 'exportDroppedXlsx']],
   [['admin'], ['saveVersion', 'startUpdate', 'stopUpdate']],

@@ -193,7 +193,9 @@ for (const mode of ['dual', 'tieBreak'] as const)
       await chain.screen(study, 'include');
       await body(chain.fullText.decide(chain.ben, study, decision));
       await body(chain.fullText.decide(chain.ada, study, 'exclude'));
-      seen.push((await read(chain.review, chain.ada)).steps.map(line));
+      const { steps, todo } = await read(chain.review, chain.ada);
+      assert.deepEqual(todo, []);
+      seen.push(steps.map(line));
     }
     const expected = ['blinded 1/1', 'blinded 0/1', 'blinded 1/1', 'blinded 0/0'];
     assert.deepEqual(seen, [expected, expected]);

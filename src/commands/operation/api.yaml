@@ -50,6 +50,7 @@ types:
       deferred: Records that the latest pass had to skip, such as locked studies. They are tried again.
       impact: "Publication and preview: the work on earlier versions."
       baseVersion: "Preview: the `baseVersion` to publish with."
+      rechecks: "Preview of a profile: each recheck that its publication can ask for."
       blockers: "Stage completion: the first 100 pieces of unfinished work."
       blockerCount: "Stage completion: how many there are in all. Left out: none."
       belowTarget: "Stage completion: studies that still need reviewers. They do not block it."

@@ -3,10 +3,10 @@ operations:
     tag: Progress and notices
     summary: Get the review's steps and what waits in each
     description: |
-      The steps in order, for the caller's roles. It reads stored counts and does not walk the project, so a step may be
+      The caller's to-do list, and the steps in order for the caller's roles. It reads stored counts and does not walk the project, so a step may be
       `partial`.
     query: {complete: "Count whatever would be partial, and run the checks if they are due. This may be a long read."}
-    response: {complete: true, steps: [{kind: screening, stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, stageName: Abstracts, state: yours, done: 100, total: 120, waiting: [{kind: votes, forYou: 12, forOthers: 5}, {kind: conflicts, forYou: 3, forOthers: 0}]}]}
+    response: {complete: true, steps: [{kind: screening, stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, stageName: Abstracts, state: yours, done: 100, total: 120, waiting: [{kind: votes, forYou: 12, forOthers: 5}, {kind: conflicts, forYou: 3, forOthers: 0}]}], todo: [{kind: votes, step: screening, count: 12, stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a}, {kind: conflicts, step: screening, count: 3, stageId: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a}]}
   ReportMissingFiles:
     tag: Imports
     summary: Report search files that could not be imported
@@ -33,7 +33,19 @@ enums:
 types:
   overview:
     description: Where a review stands, for one member.
-    members: {complete: No step is partial., steps: In the order of the work.}
+    members:
+      complete: No step is partial, and the to-do list is whole.
+      steps: In the order of the work.
+      todo: What the caller can do now, in the same order. Nothing is listed twice.
+  todo_item:
+    description: Work of one kind that the caller can do now.
+    members:
+      kind: What it is.
+      step: The step that it belongs to.
+      count: How much of it.
+      stageId: The step's stage.
+      studyId: For the caller's own forms, the first study. Left out while a review is requested of the caller.
+      investigatorId: For `leftForms`, the former member.
   overview_step:
     description: One step of a review.
     members:

@@ -1,9 +1,13 @@
 /* The overview reads stored totals and the heads of a few queues. Only with `complete` may it walk the project. */
+#include "commands/overview/own_forms.h"
 #include "commands/support.h"
 #include "evidenced/domain/checks/project.h"
 #include "evidenced/domain/overview/missing_files.h"
+#include "evidenced/domain/overview/todo.h"
 #include "evidenced/effects/statistics.h"
 #include "evidenced/export/report/open_findings.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
 #include "evidenced/runtime/walk.h"
 #include "evidenced/workflow/analysis_plan.h"
 #include "evidenced/workflow/duplicate_search.h"
@@ -59,6 +63,26 @@ static void read_stages(struct evd_call *call, struct evd_overview_facts *facts)
     }
     facts->stages = stages;
     facts->stage_count = workflow->count;
+    if (evd_authority_has(call->membership, EVD_CAN_EXTRACT))
+        facts->own_forms = evd_own_forms_read(call, workflow, may_walk(call));
+}
+
+static void read_left_members(struct evd_call *call, struct evd_overview_facts *facts) {
+    struct evd_uuids holders = {0};
+    for (const struct evd_overview_stage *stage = facts->stages; stage < facts->stages + facts->stage_count; stage++)
+        for (size_t i = 0; stage->totals != NULL && i < stage->totals->reviewers.count; i++) {
+            const struct evd_reviewer_totals *row = &stage->totals->reviewers.items[i];
+            if (evd_held_form_count(row, stage->rules) > 0 && !evd_uuids_contain(holders, row->reviewer))
+                EVD_LIST_PUT(evd_call_arena(call), holders, NULL, &row->reviewer);
+        }
+    const struct evd_membership **members =
+        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_membership *, holders.count);
+    for (size_t i = 0; i < holders.count; i++)
+        EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, holders.items[i]), &members[i]);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < holders.count; i++)
+        if (members[i] != NULL && members[i]->roles.count == 0)
+            EVD_LIST_PUT(evd_call_arena(call), facts->left, NULL, &holders.items[i]);
 }
 
 /* The records. */
@@ -136,6 +160,7 @@ static void read_records(struct evd_call *call, struct evd_overview_facts *facts
     facts->running_imports = count_running(imports);
     facts->running_searches = count_running(read_newest(call, EVD_OPERATION_DUPLICATE_SEARCH, NEWEST_SEARCHES));
     read_pairs(call, facts);
+    read_left_members(call, facts);
 }
 
 /* An imported review. */

@@ -241,6 +241,7 @@ types:
       incomplete: "For incomplete sessions on earlier versions. Default: `keep`."
       overridesEarlier: "Replaces the policies of earlier publications. Otherwise the strictest applies."
       askAdditions: "Forms only, with `keepCounted`. The reviewers of completed sessions are asked for what this version adds."
+      recheck: "Profiles only, with `keepCounted`. These decisions must be made again, and the others stay."
   version_policy:
     description: "The policy of one publication."
     members:
@@ -250,6 +251,17 @@ types:
       overridesEarlier: "Replaces the policies of earlier publications. Otherwise the strictest applies."
       askAdditions: "Forms only, with `keepCounted`. The reviewers of completed sessions are asked for what this version adds."
       excused: "The members who are not asked, because they could not extract when the policy was set."
+      recheck: "Profiles: the decisions that must be made again."
+  recheck:
+    description: "The screening decisions that changed criteria put in doubt."
+    members:
+      decision: "The inclusions, or the exclusions."
+      reason: "The id of an exclusion reason. Only the exclusions with this reason are checked again."
+  recheck_count:
+    description: "What a recheck would do."
+    members:
+      recheck: "As in a policy."
+      studies: "The decided studies that it would reopen."
   option_mapping:
     description: "A replacement for a removed option."
     members:

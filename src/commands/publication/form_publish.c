@@ -136,6 +136,8 @@ static struct evd_outcome publish_refuse(struct evd_call *call) {
     if (outcome.code == EVD_OK) outcome = evd_policy_refuse_additions(call, state->publication, request->policy);
     if (outcome.code != EVD_OK) return outcome;
     if (state->list_refusal.code != EVD_OK) return state->list_refusal;
+    if (request->policy != NULL && request->policy->recheck != NULL)
+        return evd_invalid(call, "/policy/recheck", EVD_ERROR_RECHECK_NOT_ALLOWED);
     if (next == NULL || (next->version.seq > 1 && next->previous == NULL)) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     if (state->publication->head->form->bound_stages.count == 0) return evd_invalid(call, "", EVD_ERROR_NO_STAGE);
     if (next->previous != NULL && evd_text_equal(evd_definition_version(next->previous)->digest, next->version.digest))

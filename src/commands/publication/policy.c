@@ -50,6 +50,7 @@ struct evd_version_policy *evd_policy_set(struct evd_call *call, const struct ev
         set->asks_additions = policy->asks_additions;
         set->excused = publication->excused;
         if (policy->incomplete.value != 0) set->incomplete = policy->incomplete;
+        set->recheck = policy->recheck;
     }
     if (head->form != NULL) {
         struct evd_form *form = head->form;
@@ -85,6 +86,8 @@ static struct evd_outcome revise_refuse(struct evd_call *call) {
         return evd_stale_number(call, "policy", request->base_generation, generation_of(head));
     struct evd_outcome additions = evd_policy_refuse_additions(call, publication, request->policy);
     if (additions.code != EVD_OK) return additions;
+    if (!evd_recheck_is_revisable(head, request))
+        return evd_invalid(call, "/policy/recheck", EVD_ERROR_RECHECK_NOT_ALLOWED);
     struct evd_outcome locked = evd_bulk_lock_refuse_project(call);
     return locked.code != EVD_OK ? locked : evd_bound_stages_refuse(call, publication->workflow, head->record->id);
 }

@@ -6,9 +6,11 @@
  * still hold, without comparing clocks.
  */
 #include "commands/publication/publication.h"
+#include "evidenced/domain/screening/recheck.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/sessions/draft.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/level.h"
 
 /* Editing the draft and previewing again both change the head's version. */
 static evd_uuid digest_of(const struct evd_record *head) {
@@ -97,6 +99,7 @@ bool evd_impact_count(struct evd_call *call, struct evd_phase_step *step) {
 }
 
 static bool count_usage(struct evd_call *call, struct evd_phase_step *step) {
+    evd_rechecks_count(call, step);
     if (!evd_impact_count(call, step)) return false;
     const struct evd_operation_result *result = step->operation->result;
     struct evd_preview_usage usage = {.base.id = result->preview_digest, .impact = result->impact};
@@ -114,6 +117,7 @@ const struct evd_operation_plan evd_plan_publication_preview = {
 struct preview {
     const struct evd_publication *publication;
     const struct evd_next_version *next; /* of a form */
+    const struct evd_profile_version *criteria;
 };
 
 static void preview_read(struct evd_call *call) {
@@ -121,6 +125,7 @@ static void preview_read(struct evd_call *call) {
     state->publication = evd_publication_read(call, evd_uuid_nil());
     const struct evd_head *head = state->publication->head;
     if (head != NULL && head->form != NULL) state->next = evd_next_version_read(call, head->form);
+    if (evd_call_level(call) >= EVD_LEVEL_RECHECKS) state->criteria = evd_published_criteria_read(call, head);
 }
 
 static struct evd_outcome preview_refuse(struct evd_call *call) {
@@ -142,6 +147,9 @@ static void preview_derive(struct evd_call *call) {
         result.shared.items = state->next->shared;
         result.shared.count = state->next->shared_count;
     }
+    if (state->criteria != NULL)
+        result.rechecks.items =
+            evd_rechecks_offered(state->criteria->definition, evd_call_arena(call), &result.rechecks.count);
     struct evd_operation_start start = {.state = &change, .result = &result};
     evd_receipt_of_operation(call, evd_operation_begin(call, &evd_plan_publication_preview, start));
 }

@@ -6,8 +6,10 @@
 #include "evidenced/records/keys.h"
 
 static void publish_read(struct evd_call *call) {
-    call->state =
-        evd_publication_read(call, ((const struct evd_publish_profile_request *)call->request)->preview_digest);
+    const struct evd_publish_profile_request *request = call->request;
+    struct evd_publication *publication = call->state = evd_publication_read(call, request->preview_digest);
+    if (request->policy != NULL && request->policy->recheck != NULL)
+        publication->criteria = evd_published_criteria_read(call, publication->head);
 }
 
 static struct evd_outcome publish_refuse(struct evd_call *call) {
@@ -15,8 +17,9 @@ static struct evd_outcome publish_refuse(struct evd_call *call) {
     const struct evd_publication *publication = call->state;
     struct evd_outcome outcome = evd_publication_refuse(call, publication, request->base_version);
     if (outcome.code == EVD_OK) outcome = evd_policy_refuse_additions(call, publication, request->policy);
-    if (outcome.code != EVD_OK || publication->head->profile->draft != NULL) return outcome;
-    return evd_invalid(call, "", EVD_ERROR_DRAFT_UNCHANGED);
+    if (outcome.code != EVD_OK) return outcome;
+    if (publication->head->profile->draft == NULL) return evd_invalid(call, "", EVD_ERROR_DRAFT_UNCHANGED);
+    return evd_recheck_refuse(call, publication->criteria, request->policy);
 }
 
 static void publish_derive(struct evd_call *call) {

@@ -20,8 +20,9 @@ struct evd_publication {
     evd_uuid preview_digest;
     const struct evd_preview_usage *usage; /* NULL without a finished preview */
     bool preview_is_stale;
-    bool hides_votes;         /* which the impact on the form's sessions would give away */
-    struct evd_uuids excused; /* set by evd_policy_read */
+    bool hides_votes;                           /* which the impact on the form's sessions would give away */
+    struct evd_uuids excused;                   /* set by evd_policy_read */
+    const struct evd_profile_version *criteria; /* the published ones; only read for a recheck */
 };
 
 /** For the form or profile of the call's path; its cost does not depend on the sessions. preview_digest: nil for none.
@@ -64,6 +65,21 @@ struct evd_next_version {
 
 /** Fetches. NULL when the form's draft record is missing. */
 struct evd_next_version *evd_next_version_read(struct evd_call *call, const struct evd_form *form);
+
+/* Rechecks. */
+
+/** Fetches. NULL for a form, and before the first publication. */
+const struct evd_profile_version *evd_published_criteria_read(struct evd_call *call, const struct evd_head *head);
+
+/** Refuses a publication's recheck unless `published` offers it. Either may be NULL. */
+struct evd_outcome evd_recheck_refuse(struct evd_call *call, const struct evd_profile_version *published,
+                                      const struct evd_publication_policy *policy);
+
+/** A recheck selects its votes at publication, so a revision can only keep or end it. */
+bool evd_recheck_is_revisable(const struct evd_head *head, const struct evd_revise_policy_request *request);
+
+/** For a preview's step over studies: add them to the result's `rechecks`. */
+void evd_rechecks_count(struct evd_call *call, struct evd_phase_step *step);
 
 /* Phases. */
 void evd_impact_read(struct evd_call *call, struct evd_phase_step *step);

@@ -166,6 +166,7 @@ types:
       reason: The id of the primary exclusion reason.
       profileVersion: The version it was made under.
       origin: Only adjudications have one.
+      recheckVersion: The version whose `recheck` selected this vote. It does not count while that policy is in force.
   screening_outcome:
     description: The collective result of the votes that count.
     members:

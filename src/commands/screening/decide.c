@@ -4,6 +4,7 @@
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/screening/independence.h"
 #include "evidenced/domain/screening/ranking.h"
+#include "evidenced/domain/screening/recheck.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/effects/notice.h"
 #include "evidenced/workflow/study_event.h"
@@ -107,7 +108,7 @@ static struct evd_outcome refuse_decision(struct evd_call *call, const struct de
     if (closed.code != EVD_OK) return closed;
     const struct evd_profile *profile = state->at.rules->profile;
     if (state->version == NULL) return invalid(call, state, "profileVersion", EVD_ERROR_UNKNOWN_PROFILE_VERSION);
-    if (state->version->seq < profile->counted_from_seq)
+    if (state->version->seq < evd_oldest_current_seq(profile))
         return evd_stale_number(call, "profileVersion", state->version->seq, profile->published_seq);
     return evd_decision_check(&state->decision, state->version->definition, state->pointer, evd_call_arena(call));
 }

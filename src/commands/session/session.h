@@ -138,6 +138,9 @@ struct evd_session_receipt *evd_session_write(struct evd_call *call, const struc
 /** Withdraw somebody else's session if it holds a slot. What its draft holds becomes a conflict copy. */
 void evd_session_release(struct evd_call *call, const struct evd_session_reads *read);
 
+/** The same for its draft alone. */
+void evd_session_release_draft(struct evd_call *call, const struct evd_session_reads *read);
+
 /* Save and Complete as parts of another command. They own call->state; the command keeps its own in `extra`. */
 struct evd_save_options {
     const struct evd_save_request *request;

@@ -195,5 +195,9 @@ void evd_session_release(struct evd_call *call, const struct evd_session_reads *
     if (evd_session_has_place(read->session))
         (void)evd_session_write(call, read, &outcome, NULL, 0);
     else
-        (void)write_draft(call, read, read->session->current_version);
+        evd_session_release_draft(call, read);
+}
+
+void evd_session_release_draft(struct evd_call *call, const struct evd_session_reads *read) {
+    (void)write_draft(call, read, read->session->current_version);
 }

@@ -12,20 +12,28 @@ struct batch {
     struct evd_outcome outcome;
 };
 
-/* Ends the batch at the member's first session that holds a slot or a draft. */
+static bool stays(const struct evd_work_withdrawal *state, const struct evd_form_session *session,
+                  const struct evd_form *form) {
+    return state->keeps_finished && form != NULL && evd_withdrawal_is_finished(session, form);
+}
+
+/* Ends the batch at the member's first session that has a slot to free, or a draft. */
 static void find_session(struct evd_call *call, struct evd_phase_step *step, struct evd_session_reads *read) {
     const struct evd_work_withdrawal *state = step->state;
     const struct evd_session_draft *drafts[BATCH] = {0};
+    const struct evd_form *forms[BATCH] = {0};
     evd_sweep_read(call, step, (struct evd_scan){.index = EVD_INDEX_sessions_of_study, .limit = BATCH});
     const struct evd_form_session *const *sessions = (const struct evd_form_session *const *)step->records;
-    for (size_t i = 0; i < step->count; i++)
-        if (evd_uuid_equal(sessions[i]->author, state->member))
-            EVD_WANT(call, SESSION_DRAFT, sessions[i]->base.id, &drafts[i]);
+    for (size_t i = 0; i < step->count; i++) {
+        if (!evd_uuid_equal(sessions[i]->author, state->member)) continue;
+        EVD_WANT(call, SESSION_DRAFT, sessions[i]->base.id, &drafts[i]);
+        if (state->keeps_finished) EVD_WANT(call, FORM, sessions[i]->form, &forms[i]);
+    }
     evd_reader_fetch(call);
     for (size_t i = 0; i < step->count; i++) {
         if (!evd_uuid_equal(sessions[i]->author, state->member)) continue;
-        if (!evd_session_has_place(sessions[i]) && (drafts[i] == NULL || evd_draft_places(drafts[i]->content) == 0))
-            continue;
+        bool frees_slot = evd_session_has_place(sessions[i]) && !stays(state, sessions[i], forms[i]);
+        if (!frees_slot && (drafts[i] == NULL || evd_draft_places(drafts[i]->content) == 0)) continue;
         read->session = sessions[i];
         read->draft = drafts[i];
         step->count = i + 1;
@@ -35,12 +43,14 @@ static void find_session(struct evd_call *call, struct evd_phase_step *step, str
 void evd_withdrawal_sessions_read(struct evd_call *call, struct evd_phase_step *step) {
     struct batch *batch = EVD_PHASE_READS(call, step, batch);
     struct evd_session_reads *read = &batch->read;
+    const struct evd_work_withdrawal *state = step->state;
     if (step->operation->dry_run) return;
     find_session(call, step, read);
     if (read->session == NULL) return;
     batch->outcome = evd_session_read_stored(call, read);
     if (batch->outcome.code != EVD_OK) return;
     const struct evd_study_withdrawal change = {.member = read->author,
+                                                .keeps_finished = state->keeps_finished,
                                                 .workflow = read->update->workflow,
                                                 .before = read->update->study,
                                                 .after = read->update->study};
@@ -57,6 +67,9 @@ bool evd_withdrawal_sessions_write(struct evd_call *call, struct evd_phase_step 
     if (step->operation->dry_run) return true;
     if (read->session == NULL) return evd_withdrawal_advance(call, step, 0, 0);
     if (read->study->bulk_lock != NULL) return evd_withdrawal_advance(call, step, 0, 1);
-    evd_session_release(call, read);
+    if (stays(step->state, read->session, read->form))
+        evd_session_release_draft(call, read);
+    else
+        evd_session_release(call, read);
     return evd_withdrawal_advance(call, step, 1, 0);
 }

@@ -18,6 +18,7 @@ struct item {
     const struct evd_gold_snapshot *gold[EVD_LIMIT_SUMMARY_FORMS];
     struct evd_gold_publication **retractions; /* parallel to change.retracted */
     bool is_screened;
+    struct evd_uuids requested; /* the forms whose review was requested of the member */
 };
 
 struct batch {
@@ -28,6 +29,7 @@ struct batch {
 
 static void want_sources(struct evd_call *call, const struct evd_study *study, struct item *item) {
     const struct evd_canonical_summary *summary = evd_summary_of(study);
+    if (item->change.keeps_finished) return;
     for (size_t i = 0; i < summary->profiles.count; i++) {
         const struct evd_profile_summary *entry = &summary->profiles.items[i];
         const struct evd_vote *vote = evd_screening_vote(entry, item->change.member);
@@ -41,15 +43,21 @@ static void want_sources(struct evd_call *call, const struct evd_study *study, s
 }
 
 static bool has_decisions(const struct item *item) {
-    return item->is_screened || item->change.retracted.count > 0;
+    return item->is_screened || item->change.retracted.count > 0 || item->requested.count > 0;
 }
 
-/* Lists the gold to retract, and returns whether the member has any work on the study. */
+/* Lists the gold to retract and the reviews to cancel, and returns whether the member has any work on the study. */
 static bool find_work(const struct evd_study *study, struct item *item, struct evd_arena *arena) {
     const struct evd_canonical_summary *summary = evd_summary_of(study);
-    for (size_t i = 0; i < summary->tasks.count; i++)
+    for (size_t i = 0; i < summary->tasks.count; i++) {
+        const struct evd_gold_task *task = &summary->tasks.items[i];
         if (evd_withdrawal_retracts(item->gold[i], item->change.member))
-            EVD_LIST_PUT(arena, item->change.retracted, NULL, &summary->tasks.items[i].form);
+            EVD_LIST_PUT(arena, item->change.retracted, NULL, &task->form);
+        if (task->review != NULL && evd_uuid_equal(task->review->reviewer, item->change.member))
+            EVD_LIST_PUT(arena, item->requested, NULL, &task->form);
+    }
+    for (size_t i = 0; i < summary->profiles.count; i++)
+        if (evd_withdrawal_affects(&summary->profiles.items[i], item->change.member)) return true;
     for (size_t i = 0; i < summary->forms.count; i++)
         if (evd_withdrawal_has_session(study, summary->forms.items[i].form, item->change.member)) return true;
     return has_decisions(item);
@@ -106,7 +114,8 @@ void evd_withdrawal_studies_read(struct evd_call *call, struct evd_phase_step *s
     assert(step->count <= BATCH);
     struct item *items = EVD_NEW_ARRAY(evd_call_arena(call), struct item, step->count);
     for (size_t i = 0; i < step->count; i++) {
-        items[i].change = (struct evd_study_withdrawal){.member = state->member, .workflow = workflow};
+        items[i].change = (struct evd_study_withdrawal){
+            .member = state->member, .keeps_finished = state->keeps_finished, .workflow = workflow};
         want_sources(call, step->records[i], &items[i]);
     }
     evd_reader_fetch(call);
@@ -121,7 +130,7 @@ void evd_withdrawal_studies_read(struct evd_call *call, struct evd_phase_step *s
         item->update = &updates[i];
         item->change.before = EVD_CHANGE(call, study, updates[i].study);
         item->change.after = updates[i].study;
-        batch->outcome = apply_screening(call, item, state->reason);
+        if (!state->keeps_finished) batch->outcome = apply_screening(call, item, state->reason);
     }
 }
 
@@ -137,7 +146,7 @@ bool evd_withdrawal_studies_count(struct evd_call *call, struct evd_phase_step *
     struct evd_withdrawal_counts *counts = step->operation->result->withdrawal;
     for (size_t i = 0; i < batch->count; i++)
         evd_withdrawal_count(&batch->items[i]->change, counts, evd_call_arena(call));
-    for (size_t i = 0; i < step->count; i++)
+    for (size_t i = 0; i < step->count && !state->keeps_finished; i++)
         counts->external += evd_withdrawal_has_external_work(step->records[i], state->member);
     return evd_sweep_advance(call, step, 0, 0);
 }
@@ -183,6 +192,8 @@ static void write_study(struct evd_call *call, const struct item *item) {
         const struct evd_task_reads read = task_of(call, item, i);
         evd_gold_write(call, &read, item->retractions[i]);
     }
+    for (size_t i = 0; i < item->requested.count; i++)
+        evd_task_change(item->update->study, item->requested.items[i], evd_call_arena(call))->review = NULL;
     evd_study_update_write(call, item->update);
 }
 
@@ -192,7 +203,7 @@ bool evd_withdrawal_decisions_write(struct evd_call *call, struct evd_phase_step
     if (step->operation->dry_run) return true;
     for (size_t i = 0; i < batch->count; i++) {
         const struct item *item = batch->items[i];
-        if (!has_decisions(item)) continue;
+        if (!has_decisions(item) && !(item->change.keeps_finished && item->update->stale)) continue;
         if (item->update->before->bulk_lock != NULL) {
             deferred++;
             continue;

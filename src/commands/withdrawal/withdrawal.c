@@ -1,11 +1,12 @@
 /*
- * WithdrawMemberWork: count the work, remove the member, wait for their last commands, and sweep. The sweeps look only
- * at what is left, so a second operation finishes one that was stopped.
+ * WithdrawMemberWork and ReleaseMember, which keeps the finished work: count the work, remove the member, wait for
+ * their last commands, and sweep. The sweeps look only at what is left, so a second operation finishes a stopped one.
  */
 #include "commands/withdrawal/withdrawal.h"
 
 #include "commands/project/members.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/workload.h"
 
 #include <assert.h>
@@ -46,17 +47,26 @@ static bool count_derive(struct evd_call *call, struct evd_phase_step *step) {
     return true;
 }
 
+struct removal {
+    struct evd_member_change change;
+    const struct evd_workflow *workflow; /* only if the finished work stays */
+};
+
 static void remove_read(struct evd_call *call, struct evd_phase_step *step) {
     const struct evd_work_withdrawal *state = step->state;
-    struct evd_member_change *change = EVD_PHASE_READS(call, step, evd_member_change);
+    struct removal *removal = EVD_PHASE_READS(call, step, removal);
+    struct evd_member_change *change = &removal->change;
     if (step->operation->dry_run) return;
+    if (state->keeps_finished) removal->workflow = evd_workflow_read(call);
     evd_member_change_read(change, call, state->member);
     change->revocation = evd_revocation_read(call, change->before, (struct evd_texts){0});
 }
 
 /* An administrator remains: this step runs only while the requester is one. */
 static bool remove_derive(struct evd_call *call, struct evd_phase_step *step) {
-    const struct evd_member_change *change = step->reads;
+    const struct removal *removal = step->reads;
+    const struct evd_member_change *change = &removal->change;
+    if (removal->workflow != NULL) evd_withdrawal_excuse(call, removal->workflow, change->investigator);
     if (change->before == NULL || change->before->roles.count == 0) return true;
     assert(!evd_uuid_equal(change->investigator, step->operation->requested_by));
     (void)evd_member_change_write(change, call, (struct evd_texts){0});
@@ -72,7 +82,8 @@ static void mark_read(struct evd_call *call, struct evd_phase_step *step) {
 /* The member's account may now be linked to another member. */
 static bool mark_derive(struct evd_call *call, struct evd_phase_step *step) {
     const struct evd_membership *before = step->reads;
-    if (step->operation->dry_run || before == NULL || before->roles.count > 0) return true;
+    const struct evd_work_withdrawal *state = step->state;
+    if (step->operation->dry_run || state->keeps_finished || before == NULL || before->roles.count > 0) return true;
     struct evd_membership *member = EVD_CHANGE(call, membership, before);
     member->is_withdrawn = true;
     EVD_REPLACE_RECORD(call, membership, member);
@@ -116,13 +127,17 @@ static struct evd_outcome begin_refuse(struct evd_call *call) {
     return evd_member_refuse_stale(call, membership, request->base);
 }
 
-static void begin_derive(struct evd_call *call) {
-    const struct evd_withdraw_work_request *request = call->request;
-    const struct evd_work_withdrawal state = {.member = call->ids.investigator, .reason = request->reason};
+static void begin(struct evd_call *call, struct evd_work_withdrawal state, bool dry_run) {
     struct evd_operation_result *result = EVD_NEW(evd_call_arena(call), struct evd_operation_result);
     result->withdrawal = EVD_NEW(evd_call_arena(call), struct evd_withdrawal_counts);
-    const struct evd_operation_start start = {.state = &state, .dry_run = request->dry_run, .result = result};
+    const struct evd_operation_start start = {.state = &state, .dry_run = dry_run, .result = result};
     evd_receipt_of_operation(call, evd_operation_begin(call, &evd_plan_work_withdrawal, start));
+}
+
+static void begin_derive(struct evd_call *call) {
+    const struct evd_withdraw_work_request *request = call->request;
+    begin(call, (struct evd_work_withdrawal){.member = call->ids.investigator, .reason = request->reason},
+          request->dry_run);
 }
 
 const struct evd_command evd_command_withdraw_member_work = {
@@ -133,4 +148,29 @@ const struct evd_command evd_command_withdraw_member_work = {
     .read = begin_read,
     .refuse = begin_refuse,
     .derive = begin_derive,
+};
+
+static struct evd_outcome release_refuse(struct evd_call *call) {
+    const struct evd_release_member_request *request = call->request;
+    const struct evd_membership *membership = call->state;
+    if (membership == NULL) return evd_outcome_of(EVD_NOT_FOUND);
+    if (evd_uuid_equal(membership->investigator, call->caller))
+        return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("Only another administrator can do this for you."));
+    struct evd_outcome stale = evd_member_refuse_stale(call, membership, request->base);
+    return stale.code != EVD_OK ? stale : evd_call_require_level(call, EVD_LEVEL_LEAVING);
+}
+
+static void release_derive(struct evd_call *call) {
+    const struct evd_release_member_request *request = call->request;
+    begin(call, (struct evd_work_withdrawal){.member = call->ids.investigator, .keeps_finished = true},
+          request->dry_run);
+}
+
+const struct evd_command evd_command_release_member = {
+    EVD_DEFINITION_COMMAND("ReleaseMember", "/members/{investigator}/release", release_member_request, operation_view),
+    .commit = EVD_COMMIT_OPERATION,
+    .outcomes = EVD_OUTCOMES(EVD_STALE_BASE),
+    .read = begin_read,
+    .refuse = release_refuse,
+    .derive = release_derive,
 };

@@ -22,6 +22,9 @@ void evd_withdrawal_sessions_read(struct evd_call *call, struct evd_phase_step *
 struct evd_outcome evd_withdrawal_sessions_refuse(struct evd_call *call, struct evd_phase_step *step);
 bool evd_withdrawal_sessions_write(struct evd_call *call, struct evd_phase_step *step);
 
+/** Write the forms that ask the member for additions, so that they no longer do. The sweep re-evaluates the studies. */
+void evd_withdrawal_excuse(struct evd_call *call, const struct evd_workflow *workflow, evd_uuid member);
+
 /**
  * For a read hook: may the study be changed now? Fenced while a definition changes, StageCompleted if a stage was
  * completed since the count, and Cancelled if the member has a role again, as their new work must stay.

@@ -1,5 +1,6 @@
 #include "evidenced/domain/overview/overview.h"
 
+#include "evidenced/domain/overview/todo.h"
 #include "evidenced/domain/people/authority.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/stages/position.h"
@@ -376,5 +377,6 @@ struct evd_overview evd_overview_of(const struct evd_overview_facts *facts, stru
     }
     add_stages(&builder);
     if (may(&builder, EVD_CAN_EXPORT)) add_results(&builder);
+    evd_todo_list(&builder.view, facts, arena);
     return builder.view;
 }

@@ -24,6 +24,18 @@ bool evd_withdrawal_has_session(const struct evd_study *study, evd_uuid form, ev
     return session->version_seq > 0 && session->state.value != EVD_SESSION_WITHDRAWN;
 }
 
+bool evd_withdrawal_is_finished(const struct evd_form_session *session, const struct evd_form *form) {
+    return evd_standing_qualifies(evd_standing_of((enum evd_session_state)session->state.value,
+                                                  session->pinned_form_version, form->published_seq,
+                                                  form->policies.items, form->policies.count));
+}
+
+static bool frees_session(const struct evd_study_withdrawal *change, evd_uuid form) {
+    int standing = evd_task_reviewer(change->before, form, change->member)->standing.value;
+    return evd_withdrawal_has_session(change->before, form, change->member) &&
+           !(change->keeps_finished && evd_standing_qualifies((enum evd_standing)standing));
+}
+
 bool evd_withdrawal_has_external_work(const struct evd_study *study, evd_uuid member) {
     for (size_t i = 0; i < study->external_decisions.count; i++)
         if (evd_uuid_equal(study->external_decisions.items[i].reviewer, member)) return true;
@@ -58,6 +70,10 @@ void evd_withdrawal_apply(struct evd_study *study, const struct evd_profile *pro
 
 static void count_screening(const struct evd_study_withdrawal *change, const struct evd_profile_summary *entry,
                             struct evd_withdrawal_counts *counts) {
+    if (change->keeps_finished) {
+        counts->kept_votes += evd_screening_vote(entry, change->member) != NULL;
+        return;
+    }
     int result = entry->outcome->final.value;
     counts->votes += evd_screening_vote(entry, change->member) != NULL;
     counts->adjudications += is_adjudicator(entry, change->member) && !evd_uuid_is_nil(entry->outcome->adjudication);
@@ -70,10 +86,11 @@ static void count_form(const struct evd_study_withdrawal *change, evd_uuid form,
     const struct evd_membership blinded = {.roles = {roles, sizeof roles / sizeof *roles}};
     const struct evd_study *study = change->before;
     if (!evd_form_work_is_visible(&blinded, change->workflow, study, form)) return;
-    bool has_session = evd_withdrawal_has_session(study, form, change->member);
+    bool is_freed = frees_session(change, form);
     int standing = evd_task_reviewer(study, form, change->member)->standing.value;
-    bool is_candidate = has_session && evd_standing_qualifies((enum evd_standing)standing);
-    counts->forms += has_session;
+    bool is_candidate = is_freed && evd_standing_qualifies((enum evd_standing)standing);
+    counts->forms += is_freed;
+    counts->kept_forms += !is_freed && evd_withdrawal_has_session(study, form, change->member);
     counts->gold += evd_uuids_contain(change->retracted, form) ||
                     (is_candidate && evd_task_state_of(study, form) == EVD_TASK_RECONCILED);
 }
@@ -99,8 +116,9 @@ static bool changes_stage(const struct evd_study_withdrawal *change, const struc
                           struct evd_arena *arena) {
     const struct evd_study *study = change->before;
     if (!evd_position_counts(evd_study_stage_position(rules, study, arena))) return false;
+    if (frees_session(change, rules->settings->form)) return true;
+    if (change->keeps_finished) return false;
     return evd_withdrawal_affects(evd_screening_find(study, rules->settings->profile), change->member) ||
-           evd_withdrawal_has_session(study, rules->settings->form, change->member) ||
            evd_uuids_contain(change->retracted, rules->settings->form) ||
            evd_move_classify(rules, study, change->after, arena) != EVD_MOVE_FREE;
 }

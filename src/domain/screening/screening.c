@@ -1,6 +1,7 @@
 #include "evidenced/domain/screening/screening.h"
 
 #include "evidenced/domain/error_codes.h"
+#include "evidenced/domain/screening/recheck.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/quote.h"
 #include "evidenced/records/keys.h"
@@ -37,7 +38,7 @@ const struct evd_vote *evd_screening_withdrawal(const struct evd_profile_summary
 }
 
 bool evd_vote_counts(const struct evd_vote *vote, const struct evd_profile *profile) {
-    return vote != NULL && vote->profile_seq >= profile->counted_from_seq;
+    return vote != NULL && vote->profile_seq >= profile->counted_from_seq && !evd_vote_is_rechecked(vote, profile);
 }
 
 static bool is_split(const struct evd_screening_outcome *tally) {
@@ -117,6 +118,7 @@ static bool is_adjudicated(const struct evd_profile_summary *entry, const struct
     if (entry->merge_conflict != NULL && entry->adjudication != NULL &&
         evd_uuid_equal(entry->adjudication->decision, entry->merge_conflict->void_adjudication))
         return false;
+    if (entry->adjudication != NULL && evd_vote_is_rechecked(entry->adjudication, profile)) return false;
     size_t counted = 0;
     for (size_t i = 0; i < entry->votes.count; i++) {
         if (!evd_vote_counts(&entry->votes.items[i], profile)) continue;
@@ -171,9 +173,9 @@ static bool follows_profile(const struct evd_profile_summary *entry, const struc
 static bool follows_overrule(const struct evd_profile_summary *entry, const struct evd_profile *profile) {
     const struct evd_screening_outcome *stored = entry->outcome;
     enum evd_screening_result candidate = (enum evd_screening_result)stored->candidate.value;
-    if (!evd_uuid_is_nil(stored->adjudication) || candidate == EVD_SCREENING_PENDING ||
-        candidate == EVD_SCREENING_CONFLICT)
-        return true;
+    if (!evd_uuid_is_nil(stored->adjudication))
+        return entry->adjudication == NULL || !evd_vote_is_rechecked(entry->adjudication, profile);
+    if (candidate == EVD_SCREENING_PENDING || candidate == EVD_SCREENING_CONFLICT) return true;
     return (stored->final.value == EVD_SCREENING_CONFLICT) == contradicts_overrule(entry, profile, candidate);
 }
 
@@ -253,8 +255,10 @@ static void add_decision(struct evd_profile_summary *entry, const struct evd_dec
                             .unsure = decision->unsure,
                             .drawn_at = decision->drawn_at};
     if (evd_decision_is_vote(decision)) {
-        const struct evd_vote *withdrawal = evd_screening_withdrawal(entry, vote.reviewer);
-        EVD_LIST_PUT(arena, entry->votes, evd_screening_vote(entry, vote.reviewer), decision->withdrawn ? NULL : &vote);
+        const struct evd_vote *withdrawal = evd_screening_withdrawal(entry, vote.reviewer),
+                              *previous = evd_screening_vote(entry, vote.reviewer);
+        if (decision->withdrawn && previous != NULL) vote.recheck_seq = previous->recheck_seq;
+        EVD_LIST_PUT(arena, entry->votes, previous, decision->withdrawn ? NULL : &vote);
         if (decision->withdrawn || withdrawal != NULL)
             EVD_LIST_PUT(arena, entry->withdrawals, withdrawal, decision->withdrawn ? &vote : NULL);
         return;
@@ -291,6 +295,7 @@ void evd_screening_apply(struct evd_study *study, const struct evd_profile *prof
     const struct evd_profile_summary *before = evd_screening_find(study, profile->base.id);
     struct evd_profile_summary entry = *before;
     entry.profile = profile->base.id;
+    evd_rechecks_select(&entry, profile, arena);
     if (decision != NULL) {
         carry_merge_conflict(&entry, profile, decision, arena);
         add_decision(&entry, decision, arena);

@@ -1,6 +1,7 @@
 #include "evidenced/domain/screening/stopping.h"
 
 #include "evidenced/base/arena.h"
+#include "evidenced/domain/screening/recheck.h"
 
 #include <assert.h>
 #include <float.h>
@@ -120,7 +121,7 @@ struct evd_text evd_stopping_statement(const struct evd_ranking_tally *tally, st
 
 bool evd_closure_is_outdated(const struct evd_stage_rules *rules) {
     const struct evd_screening_closure *closure = rules->settings->closure;
-    return closure != NULL && rules->profile != NULL && closure->profile_seq < rules->profile->counted_from_seq;
+    return closure != NULL && rules->profile != NULL && closure->profile_seq < evd_oldest_current_seq(rules->profile);
 }
 
 bool evd_closure_is_unsupported(const struct evd_stage_rules *rules, const struct evd_ranking *ranking) {

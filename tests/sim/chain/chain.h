@@ -31,7 +31,7 @@ enum treatment { KEEP, NEEDS_UPDATING, NOT_COUNTED, TREATMENTS };
 /* What a published version does to the work on earlier ones. */
 struct policy {
     enum treatment completed, incomplete;
-    bool overrides_earlier;
+    bool overrides_earlier, rechecks;
 };
 
 struct chain_stage {

@@ -17,8 +17,16 @@ static struct policy policy_for(const struct chain_stage *stage, int64_t version
     return strictest;
 }
 
+/* step_recheck checks which votes are selected. */
+static bool is_rechecked(const struct chain_stage *stage, const struct evd_vote *vote) {
+    if (vote->recheck_seq == 0) return false;
+    for (unsigned later = stage->published; later > vote->recheck_seq; later--)
+        if (stage->policies[later].overrides_earlier) return false;
+    return stage->policies[vote->recheck_seq].rechecks;
+}
+
 static bool counts(const struct chain_stage *stage, const struct evd_vote *vote) {
-    return policy_for(stage, vote->profile_seq).completed == KEEP;
+    return policy_for(stage, vote->profile_seq).completed == KEEP && !is_rechecked(stage, vote);
 }
 
 static struct tally count_votes(const struct chain_stage *stage, const struct evd_profile_summary *entry) {
@@ -45,7 +53,8 @@ static enum result result_of(const struct chain_stage *stage, const struct evd_p
     bool is_split = tally.includes > 0 && tally.excludes > 0;
     enum result ruled = ruling != NULL && ruling->verdict.value == EVD_VERDICT_INCLUDE ? INCLUDED : EXCLUDED;
     *ret_missing_votes = 0;
-    if (ruling != NULL && tally.adjudicated == votes && votes == entry->adjudicated_inputs.count &&
+    if (ruling != NULL && !is_rechecked(stage, ruling) && tally.adjudicated == votes &&
+        votes == entry->adjudicated_inputs.count &&
         (merge == NULL || !evd_uuid_equal(merge->void_adjudication, ruling->decision)))
         return ruled;
     size_t wanted = needed + (stage->mode == TIE_BREAK && is_split);

@@ -74,6 +74,27 @@ bool step_republish_profile(struct chain *chain, struct target at) {
     return true;
 }
 
+bool step_recheck(struct chain *chain, struct target at) {
+    struct chain_stage *stage = &chain->stages[at.stage];
+    const bool of_inclusions = below(chain, 2) == 0;
+    const struct expected before = chain_expected(chain);
+    if (stage->published == MAX_VERSIONS ||
+        !chain_try(chain, &evd_command_edit_profile, ADMIN,
+                   json_of("{'baseVersion':%lld,'definition':%s}", head_version(chain, &evd_command_get_profile),
+                           definition(chain, stage->mode))) ||
+        !chain_try(chain, &evd_command_publish_profile, ADMIN,
+                   json_of("{'baseVersion':%lld,'policy':{'completed':'keepCounted','recheck':{'decision':'%s'}}}",
+                           head_version(chain, &evd_command_get_profile), of_inclusions ? "include" : "exclude")))
+        return false;
+    stage->policies[++stage->published] = (struct policy){.completed = KEEP, .incomplete = KEEP, .rechecks = true};
+    const struct expected after = chain_expected(chain);
+    const study_set *was = before.stages[at.stage].results, *is = after.stages[at.stage].results;
+    const enum result reopened = of_inclusions ? INCLUDED : EXCLUDED, kept = of_inclusions ? EXCLUDED : INCLUDED;
+    expect_set(chain, "rechecked studies with a vote that counts", was[reopened] & before.present & ~is[UNTOUCHED], 0);
+    expect_set(chain, "other decisions that a recheck undid", was[kept] & before.present & ~is[kept], 0);
+    return true;
+}
+
 static bool publish_form(struct chain *chain, unsigned option, const char *mappings) {
     struct chain_stage *stage = &chain->stages[EXTRACTION];
     struct policy policy = draw_policy(chain);
@@ -190,6 +211,24 @@ bool step_leave(struct chain *chain, struct target at) {
     if (at.who != chain->first_reviewer + chain->team - 1 || at.who == ADMIN || chain->has_left[at.who]) return false;
     set_roles(chain, at.who, "");
     return chain->has_left[at.who] = true;
+}
+
+/* Also of a member who has left already. */
+bool step_release_member(struct chain *chain, struct target at) {
+    if (at.who != chain->first_reviewer + chain->team - 1 || at.who == ADMIN) return false;
+    const struct expected before = chain_expected(chain);
+    chain->ids.investigator = person(at.who);
+    if (!chain_try(chain, &evd_command_release_member, ADMIN, json_of("{}"))) return false;
+    chain->has_left[at.who] = true;
+    const struct expected after = chain_expected(chain);
+    expect_set(chain, "forms that a leaving member still holds",
+               after.incomplete[at.who] | after.discounted[at.who] | after.drafted[at.who], 0);
+    expect_set(chain, "a leaving member's finished forms", after.completed[at.who] & ~after.discounted[at.who],
+               before.completed[at.who] & ~before.discounted[at.who]);
+    for (unsigned stage = 0; stage < PROFILES; stage++)
+        expect_set(chain, "the decided studies after a member left", after.stages[stage].done,
+                   before.stages[stage].done);
+    return true;
 }
 
 /* Until the job has run, progress counts the studies instead of adding up the commands' changes. */

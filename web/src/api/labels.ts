@@ -40,6 +40,7 @@ export const POST_LABELS = {
   '/invitations/{invitation}/revoke': 'Revoke an invitation',
   '/link-suggestions/dismissal': 'Decide on a suggested link',
   '/members': 'Change a member’s roles',
+  '/members/{investigator}/release': 'Remove a member who leaves',
   '/members/{investigator}/withdraw-work': 'Withdraw a member’s work',
   '/missing-files': 'Record a file that could not be read',
   '/missing-files/dismiss': 'Dismiss files that were not imported',

@@ -34,6 +34,7 @@ const ACTIONS: Record<string, string | null> = {
   SetMember: 'Changed a member’s roles',
   LinkMember: 'Linked an account to a member',
   UnlinkMember: 'Unlinked a member’s account',
+  ReleaseMember: 'Began freeing the unfinished work of a member who leaves',
   WithdrawMemberWork: 'Began withdrawing a member’s work',
   CreateInvitation: 'Created an invitation',
   DeleteFile: 'Deleted a colleague’s file',

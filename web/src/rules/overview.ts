@@ -30,6 +30,8 @@ const WORK: Record<Kind, (n: number, step: Step) => string> = {
   frozen: (n, { kind }) => `${studies(n)} ${kind === 'screening' ? 'undecided' : 'unfinished'} in a completed stage`,
   unopened: (n) => `${studies(n)} in no batch yet`,
   findings: (n) => `${count(n, 'problem')} to fix`,
+  leftForms: (n) => `${count(n, 'form')} left unfinished by a former member`,
+  ratings: (n) => `${count(n, 'rating is', 'ratings are')} outdated`,
 };
 
 /** Empty if nothing waits for them. */
@@ -137,6 +139,8 @@ function actionFor(kind: Kind, { stageId }: Step, { unfinished }: Viewer): Actio
     frozen: { label: 'Reopen the stage', path: 'stages' },
     unopened: { label: 'Open a batch', path: `stages/${stageId}` },
     findings: checks,
+    leftForms: { label: 'Open the team', path: 'team' },
+    ratings: { label: 'Review the ratings', path: 'findings' },
   };
   return actions[kind];
 }

@@ -28,13 +28,28 @@ struct evd_overview_stage {
     int64_t change_requests;               /* open ones; only for administrators */
 };
 
+/* A study whose form the viewer has begun, must update, or was asked to fill in. */
+struct evd_own_form {
+    evd_uuid form, study;
+    evd_uuid stage; /* that it was last worked on through; nil: a requested review */
+    bool is_completed;
+};
+
+struct evd_own_forms {
+    struct evd_own_form *items;
+    size_t count;
+    bool has_more;
+};
+
 struct evd_overview_facts {
     const struct evd_membership *viewer;
     const struct evd_overview_stage *stages;
     size_t stage_count;
     bool has_studies;
     bool is_as_imported; /* the review came from a file, and has had no new study and no vote since */
+    struct evd_own_forms own_forms;
     /* Only for administrators. */
+    struct evd_uuids left; /* the former members who have unfinished forms */
     int64_t running_imports, running_searches;
     struct evd_texts missing_files;
     int64_t unsearched; /* studies */
@@ -49,7 +64,7 @@ struct evd_overview_facts {
 /**
  * The steps that the viewer's roles can read. A step is done only if nothing waits in it, it is fully counted, and the
  * steps that supply it are done. Findings are not missed, and make no step partial, until there are final answers or
- * analyses, or nothing else is left.
+ * analyses, or nothing else is left. Also the viewer's to-do list.
  */
 struct evd_overview evd_overview_of(const struct evd_overview_facts *facts, struct evd_arena *arena);
 

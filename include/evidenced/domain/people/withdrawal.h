@@ -1,4 +1,4 @@
-/* What withdrawing all of a member's work does to one study. Pure. */
+/* What withdrawing a member's work, or only its unfinished part, does to one study. Pure. */
 #ifndef EVIDENCED_DOMAIN_WITHDRAWAL_H
 #define EVIDENCED_DOMAIN_WITHDRAWAL_H
 
@@ -9,6 +9,9 @@ bool evd_withdrawal_affects(const struct evd_profile_summary *entry, evd_uuid me
 
 /** Has the member a saved or completed session on the study's form? */
 bool evd_withdrawal_has_session(const struct evd_study *study, evd_uuid form, evd_uuid member);
+
+/** Is the session completed, and does it count? One that needs an update would hold its slot for ever. */
+bool evd_withdrawal_is_finished(const struct evd_form_session *session, const struct evd_form *form);
 
 /** Does the study hold work that the member did in another tool, and that an adoption would still make count? */
 bool evd_withdrawal_has_external_work(const struct evd_study *study, evd_uuid member);
@@ -25,6 +28,7 @@ void evd_withdrawal_apply(struct evd_study *study, const struct evd_profile *pro
 
 struct evd_study_withdrawal {
     evd_uuid member;
+    bool keeps_finished; /* the member only leaves */
     const struct evd_workflow *workflow;
     const struct evd_study *before, *after; /* evd_withdrawal_apply for each profile */
     struct evd_uuids retracted;             /* the forms whose gold the member reconciled */

@@ -77,4 +77,33 @@ START_TEST(a_step_is_done_only_if_nothing_in_or_before_it_is_open_or_unknown) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: overview", a_step_is_done_only_if_nothing_in_or_before_it_is_open_or_unknown)
+static const struct {
+    struct row review;
+    enum evd_waiting_kind only; /* 0: the list is empty */
+} lists[] = {
+    {.review = {.is_importing = true}},
+    {.review = {.is_open = true}},
+    {.review = {.is_open = true, .has_finding = true, .finding = EVD_CHECKLIST_NO_GOLD}},
+    {.review = {.has_finding = true, .finding = EVD_CHECKLIST_LIKELY_SLIP, .is_archived = true}},
+    {{.is_open = true, .is_completed = true}, EVD_WAITING_FROZEN},
+    {{.has_finding = true, .finding = EVD_CHECKLIST_NO_GOLD}, EVD_WAITING_FINDINGS},
+    {{.has_finding = true, .finding = EVD_CHECKLIST_ANALYSIS}, EVD_WAITING_FINDINGS},
+    {{.has_finding = true, .finding = EVD_CHECKLIST_GOLD_OUTDATED}, EVD_WAITING_OUTDATED},
+    {{.has_finding = true, .finding = EVD_CHECKLIST_UNFINISHED_CORRECTION}, EVD_WAITING_CORRECTIONS},
+    {{.has_finding = true, .finding = EVD_CHECKLIST_OUTDATED_RATING}, EVD_WAITING_RATINGS},
+};
+
+START_TEST(the_todo_list_has_the_viewers_own_work_and_nothing_twice) {
+    struct evd_arena arena;
+    evd_arena_init(&arena, 1 << 20);
+    for (size_t i = 0; i < sizeof lists / sizeof *lists; i++) {
+        const struct evd_overview view = overview_of(&lists[i].review, &arena);
+        ck_assert_msg(view.todo.count == (lists[i].only != 0), "row %zu has %zu items", i, view.todo.count);
+        if (view.todo.count > 0) ck_assert_int_eq(view.todo.items[0].kind.value, lists[i].only);
+    }
+    evd_arena_done(&arena);
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: overview", a_step_is_done_only_if_nothing_in_or_before_it_is_open_or_unknown,
+              the_todo_list_has_the_viewers_own_work_and_nothing_twice)

@@ -1,0 +1,160 @@
+#include "evidenced/domain/overview/todo.h"
+
+#include "evidenced/domain/people/authority.h"
+#include "evidenced/records/list.h"
+
+#include <assert.h>
+
+#define WORK(kind) (UINT32_C(1) << EVD_WAITING_##kind)
+_Static_assert(EVD_END_OF_waiting_kind <= 32, "a set of kinds has 32 bits");
+
+#define OBSTACLES  (WORK(UNPUBLISHED) | WORK(EXTERNAL) | WORK(FROZEN) | WORK(UNOPENED))
+#define EXTRACTION (WORK(UNFINISHED) | WORK(ADDITIONS) | WORK(FORMS) | WORK(COMPARISONS))
+
+/* The work that settles each kind of finding. */
+static const uint32_t settled_by[EVD_CHECKLIST_KINDS] = {
+    [EVD_CHECKLIST_DUPLICATES_NOT_SEARCHED] = WORK(UNSEARCHED),
+    [EVD_CHECKLIST_DUPLICATES] = WORK(PAIRS),
+    [EVD_CHECKLIST_UNDECIDED] = WORK(VOTES) | OBSTACLES,
+    [EVD_CHECKLIST_CONFLICT] = WORK(CONFLICTS) | WORK(FROZEN),
+    [EVD_CHECKLIST_CHANGE_REQUESTS] = WORK(CHANGE_REQUESTS),
+    [EVD_CHECKLIST_NO_GOLD] = EXTRACTION | OBSTACLES,
+    [EVD_CHECKLIST_ADDITIONS] = EXTRACTION,
+    [EVD_CHECKLIST_UNCOUNTED_SESSIONS] = EXTRACTION,
+    [EVD_CHECKLIST_UNFINISHED_CORRECTION] = WORK(CORRECTIONS),
+    [EVD_CHECKLIST_GOLD_OUTDATED] = WORK(OUTDATED) | WORK(ADDITIONS) | WORK(COMPARISONS) | WORK(FROZEN),
+    [EVD_CHECKLIST_GOLD_QUERIED] = WORK(OUTDATED) | WORK(QUERIES),
+};
+
+struct list {
+    struct evd_overview *view;
+    const struct evd_overview_facts *facts;
+    struct evd_arena *arena;
+};
+
+static void add(const struct list *list, const struct evd_overview_step *step, enum evd_waiting_kind kind,
+                struct evd_todo_item item) {
+    if (item.count <= 0) return;
+    item.kind = evd_name_of(kind);
+    item.step = step->kind;
+    item.stage = step->stage;
+    EVD_LIST_PUT(list->arena, list->view->todo, NULL, &item);
+}
+
+static const struct evd_overview_stage *stage_of(const struct list *list, const struct evd_overview_step *step) {
+    const struct evd_overview_stage *stage = list->facts->stages;
+    while (!evd_uuid_equal(stage->rules->stage->base.id, step->stage)) {
+        stage++;
+        assert(stage < list->facts->stages + list->facts->stage_count);
+    }
+    return stage;
+}
+
+/* Forms. */
+
+static bool takes_form(const struct evd_stage_rules *rules, evd_uuid form) {
+    return evd_uuid_equal(rules->settings->form, form) && rules->stage->status.value != EVD_STAGE_STATUS_COMPLETED &&
+           evd_stage_refuse_external(rules->stage).code == EVD_OK;
+}
+
+/* Its own stage, or else the first that takes it. Nil: it cannot be worked on. */
+static evd_uuid stage_for(const struct list *list, const struct evd_own_form *own) {
+    evd_uuid chosen = evd_uuid_nil();
+    for (size_t i = 0; i < list->facts->stage_count; i++) {
+        const struct evd_stage_rules *rules = list->facts->stages[i].rules;
+        if (takes_form(rules, own->form) &&
+            (evd_uuid_is_nil(chosen) || evd_uuid_equal(rules->stage->base.id, own->stage)))
+            chosen = rules->stage->base.id;
+    }
+    return chosen;
+}
+
+/* Drafts are in no total, so these are counted one by one. */
+static void add_own_forms(const struct list *list, const struct evd_overview_step *step) {
+    struct evd_todo_item item = {0};
+    bool has_request = false;
+    for (size_t i = 0; i < list->facts->own_forms.count; i++) {
+        const struct evd_own_form *own = &list->facts->own_forms.items[i];
+        if (!evd_uuid_equal(stage_for(list, own), step->stage)) continue;
+        if (item.count++ == 0) item.study = own->study;
+        has_request |= evd_uuid_is_nil(own->stage);
+    }
+    if (has_request) item.study = evd_uuid_nil(); /* the request's message must be read first */
+    add(list, step, EVD_WAITING_UNFINISHED, item);
+}
+
+/* A draft on a completed form is also a correction that the checks find. */
+static int64_t count_own_corrections(const struct list *list, const struct evd_overview_step *step) {
+    int64_t count = 0;
+    for (size_t i = 0; i < list->facts->own_forms.count; i++) {
+        const struct evd_own_form *own = &list->facts->own_forms.items[i];
+        count += own->is_completed && evd_uuid_equal(stage_for(list, own), step->stage);
+    }
+    return count;
+}
+
+int64_t evd_held_form_count(const struct evd_reviewer_totals *reviewer, const struct evd_stage_rules *rules) {
+    if (!takes_form(rules, rules->settings->form) || rules->form == NULL) return 0;
+    /* In a stage with both, outdated votes are counted with the outdated forms. */
+    return reviewer->incomplete + (rules->profile == NULL ? reviewer->needs_updating : 0);
+}
+
+static void add_left_forms(const struct list *list, const struct evd_overview_step *step) {
+    const struct evd_overview_stage *stage = stage_of(list, step);
+    if (step->is_blinded || stage->totals == NULL) return;
+    for (size_t i = 0; i < stage->totals->reviewers.count; i++) {
+        const struct evd_reviewer_totals *row = &stage->totals->reviewers.items[i];
+        if (evd_uuids_contain(list->facts->left, row->reviewer))
+            add(list, step, EVD_WAITING_LEFT_FORMS,
+                (struct evd_todo_item){.count = evd_held_form_count(row, stage->rules), .member = row->reviewer});
+    }
+}
+
+/* Findings. */
+
+static uint32_t listed_work(const struct evd_overview *view) {
+    uint32_t kinds = 0;
+    for (size_t i = 0; i < view->steps.count; i++)
+        for (size_t at = 0; at < view->steps.items[i].waiting.count; at++)
+            kinds |= UINT32_C(1) << view->steps.items[i].waiting.items[at].kind.value;
+    return kinds;
+}
+
+static void add_findings(const struct list *list, const struct evd_overview_step *step) {
+    const uint32_t listed = listed_work(list->view);
+    struct evd_todo_item findings = {0}, ratings = {0};
+    for (size_t i = 0; i < list->facts->findings.count; i++) {
+        enum evd_checklist_kind kind = list->facts->findings.items[i].kind;
+        if (kind == EVD_CHECKLIST_OUTDATED_RATING)
+            ratings.count++;
+        else if ((settled_by[kind] & listed) == 0)
+            findings.count++;
+    }
+    add(list, step, EVD_WAITING_FINDINGS, findings);
+    add(list, step, EVD_WAITING_RATINGS, ratings);
+}
+
+/* The whole. */
+
+static void add_step(const struct list *list, const struct evd_overview_step *step) {
+    if (step->kind.value == EVD_OVERVIEW_CHECKS) add_findings(list, step);
+    if (step->kind.value == EVD_OVERVIEW_EXTRACTION) {
+        add_left_forms(list, step);
+        add_own_forms(list, step);
+    }
+    for (size_t i = 0; i < step->waiting.count; i++) {
+        enum evd_waiting_kind kind = (enum evd_waiting_kind)step->waiting.items[i].kind.value;
+        struct evd_todo_item item = {.count = step->waiting.items[i].for_you};
+        if (kind == EVD_WAITING_CORRECTIONS) item.count -= count_own_corrections(list, step);
+        if (kind != EVD_WAITING_FINDINGS && kind != EVD_WAITING_UNFINISHED) add(list, step, kind, item);
+    }
+}
+
+void evd_todo_list(struct evd_overview *view, const struct evd_overview_facts *facts, struct evd_arena *arena) {
+    assert(facts->left.count == 0 || evd_authority_has(facts->viewer, EVD_CAN_ADMINISTER));
+    const struct list list = {.view = view, .facts = facts, .arena = arena};
+    if (facts->viewer->archived) return;
+    for (size_t i = 0; i < view->steps.count; i++)
+        add_step(&list, &view->steps.items[i]);
+    view->is_complete &= !facts->own_forms.has_more;
+}

@@ -1,0 +1,151 @@
+// A member leaves, and changed criteria have some decisions checked again.
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+import { askForAdditions } from './support/additions.js';
+import { idle } from './support/adoption.js';
+import type { Caller, Schemas } from './support/caller.js';
+import { Chain } from './support/chain.js';
+import { Daemon } from './support/daemon.js';
+import { approve, start, taskPath } from './support/gold.js';
+import { ctl, dataOf } from './support/integrity.js';
+import { operate } from './support/merging.js';
+import { Review } from './support/review.js';
+import { body, Screening } from './support/screening.js';
+import { Tab } from './support/tab.js';
+import { verified } from './support/upgrade.js';
+
+let daemon: Daemon;
+before(async () => {
+  daemon = await Daemon.start();
+});
+after(() => daemon.done());
+
+async function todo(review: Review, person: Caller): Promise<string[]> {
+  const overview: Schemas['Overview'] = await body(person.get(`${review.path}/overview?complete=true`));
+  return overview.todo.filter(({ kind }) => kind !== 'fullTexts').map(({ kind, count }) => `${kind} ${count}`);
+}
+
+function asAdmin(review: Review, ...words: string[]): string {
+  const token = `${dataOf(daemon)}/admin.token`;
+  writeFileSync(token, review.admin.token, { mode: 0o600 });
+  return ctl([...words, '--project', review.project, '--server', daemon.api, '--token-file', token], 0);
+}
+
+test('a member who leaves keeps her finished work, and her successor gets the rest', async () => {
+  const chain = await Chain.ready(daemon, 2);
+  const { review, ada, ben } = chain;
+  const [finished, begun] = review.studies as [string, string];
+  const cleo = await review.member('reviewer');
+  for (const study of review.studies) await chain.include(study);
+  for (const study of review.studies) await chain.extract(ben, study, 'complete');
+  await chain.extract(ada, finished, 'complete');
+  await chain.extract(ada, begun, 'save');
+  const tab = new Tab(review, ada, finished);
+  tab.base = (await body(ada.get(review.session(finished)))).versionId;
+  tab.etag = (await body(ada.get(tab.at))).etag;
+  await tab.put({ participants: 2 });
+  assert.deepEqual(await todo(review, ada), ['unfinished 2']);
+  assert.deepEqual(await todo(review, cleo), []);
+
+  const untouched = { votes: 0, adjudications: 0, outcomes: 0, gold: 0 };
+  const { withdrawal } = await operate(review, `members/${ada.id}/release`, { dryRun: true });
+  assert.deepEqual(withdrawal, { ...untouched, studies: 1, forms: 1, keptVotes: 4, keptForms: 1 });
+  assert.deepEqual(await todo(review, cleo), []);
+
+  asAdmin(review, 'member', 'release', ada.id);
+  assert.equal((await ada.get(`${review.path}/overview`)).status >= 403, true);
+  assert.deepEqual(await todo(review, cleo), ['forms 1']);
+  await chain.extract(cleo, begun, 'complete');
+  assert.deepEqual(await todo(review, review.admin), ['comparisons 2']);
+  assert.deepEqual(
+    (await chain.readiness()).blockers.filter(({ reviewerId }) => reviewerId === ada.id),
+    [],
+  );
+  await verified(review);
+});
+
+test('the forms of a member who was only removed are a to-do, and a review that was asked of her ends', async () => {
+  const chain = await Chain.ready(daemon, 2);
+  const { review, ada, ben } = chain;
+  const [compared, begun] = review.studies as [string, string];
+  const cleo = await review.member('reviewer');
+  for (const study of review.studies) await chain.include(study);
+  for (const person of [ada, ben]) await chain.extract(person, compared, 'complete');
+  await chain.extract(cleo, begun, 'save');
+  const path = taskPath(review, compared);
+  const { generation } = (await start(review.admin, path)).bases;
+  await body(review.admin.post(`${path}/task/request-review`, { generation, reviewerId: cleo.id, message: 'Look' }));
+  await body(review.admin.post(`${review.path}/members`, { investigatorId: cleo.id, roles: [] }));
+  assert.deepEqual(await todo(review, review.admin), ['leftForms 1', 'comparisons 1']);
+
+  await operate(review, `members/${cleo.id}/release`, {});
+  assert.deepEqual(await todo(review, review.admin), ['comparisons 1']);
+  await body(review.admin.post(`${review.path}/members`, { investigatorId: cleo.id, roles: ['reviewer'] }));
+  assert.deepEqual((await body(cleo.get(`${review.path}/requested-reviews`))).items, []);
+  const own = await review.admin.post(`${review.path}/members/${review.admin.id}/release`, {});
+  assert.equal(own.json.outcome, 'Refused');
+  await verified(review);
+});
+
+test('a member who leaves is no longer asked for what the form gained', async () => {
+  const review = await Review.ready(daemon, 1, { target: 1 });
+  const ada = await review.member('reviewer');
+  await body(ada.post(`${review.session()}/complete`, review.body({ randomised: false })));
+  await approve(review);
+  await askForAdditions(review);
+  assert.deepEqual(await todo(review, ada), ['additions 1']);
+
+  await operate(review, `members/${ada.id}/release`, {});
+  assert.deepEqual(await todo(review, review.admin), ['comparisons 1']);
+  await verified(review);
+});
+
+test('a recheck reopens only the exclusions with its reason, until it is revised away', async () => {
+  const review = await Review.create(daemon);
+  const exclusionReasons = ['age', 'design'].map((id) => ({ id, label: id }));
+  const definition = { agreement: { mode: 'single' as const }, exclusionReasons };
+  const stage = await Screening.add(review, definition);
+  await review.addStudies(['Included', 'Children', 'Cohort'].map((title) => ({ title })));
+  const ada = await review.member('reviewer');
+  const [included, children, cohort] = review.studies as [string, string, string];
+  await body(stage.decide(ada, included, 'include'));
+  const { decisionId } = await body(stage.decide(ada, children, 'exclude', { reason: 'age' }));
+  await body(stage.decide(ada, cohort, 'exclude', { reason: 'design' }));
+  const results = () =>
+    Promise.all(review.studies.map(async (study) => (await stage.read(review.admin, study)).outcome!.finalResult));
+  const profile = `${review.path}/profiles/${stage.profile}`;
+  const head = () => body(review.admin.get(profile));
+  const draft = { baseVersion: (await head()).version, definition: { ...definition, criteria: 'Any age' } };
+  await body(review.admin.post(`${profile}/draft`, draft));
+
+  const { rechecks } = (await body(review.admin.finish(`${profile}/previews`))).result;
+  assert.deepEqual(rechecks, [
+    { recheck: { decision: 'include' }, studies: 1 },
+    { recheck: { decision: 'exclude' }, studies: 2 },
+    { recheck: { decision: 'exclude', reason: 'age' }, studies: 1 },
+    { recheck: { decision: 'exclude', reason: 'design' }, studies: 1 },
+  ]);
+  for (const [completed, recheck, code] of [
+    ['needsUpdating', { decision: 'include' }, 'recheckNotAllowed'],
+    ['keepCounted', { decision: 'include', reason: 'age' }, 'reasonNotAllowed'],
+    ['keepCounted', { decision: 'exclude', reason: 'language' }, 'unknownReason'],
+  ]) {
+    const request = { baseVersion: (await head()).version, policy: { completed, recheck } };
+    assert.equal((await review.admin.post(`${profile}/publications`, request)).json.errors[0].code, code);
+  }
+
+  asAdmin(review, 'profile', 'publish', stage.profile, '--recheck', 'exclude', '--exclusion-reason', 'age');
+  await idle(review);
+  assert.deepEqual(await results(), ['Included', 'Pending', 'Excluded']);
+  assert.deepEqual(await todo(review, ada), ['votes 1']);
+  assert.equal((await stage.decide(ada, children, 'include', { baseDecision: decisionId })).json.outcome, 'StaleBase');
+  await verified(review);
+
+  const revision = (policy: object) => ({ publishedVersion: 2, baseGeneration: 1, policy });
+  const other = revision({ completed: 'keepCounted', recheck: { decision: 'include' } });
+  assert.equal((await review.admin.post(`${profile}/policy`, other)).json.errors[0].code, 'recheckNotAllowed');
+  await body(review.admin.finish(`${profile}/policy`, { body: revision({ completed: 'keepCounted' }) }));
+  assert.deepEqual(await results(), ['Included', 'Excluded', 'Excluded']);
+  await verified(review);
+});
