@@ -41,8 +41,12 @@ static bool is_bias(enum evd_column_role role) {
     return role == EVD_HOLDS_BIAS_DOMAIN || role == EVD_HOLDS_BIAS_OVERALL;
 }
 
+static bool names_bias(struct evd_text name) {
+    return contains(name, "bias") || begins(name, "rob") || ends(name, " rob");
+}
+
 static bool names_risk(struct evd_text name) {
-    return contains(name, "risk") || contains(name, "bias") || begins(name, "rob") || ends(name, " rob");
+    return contains(name, "risk") || names_bias(name);
 }
 
 static bool names_other_rating(const struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
@@ -156,7 +160,9 @@ static void find_lone_judgement(struct evd_sheet_reader *reader, struct evd_resu
         if (!is_named && !may_be) continue;
         const struct evd_text quoted =
             evd_text_print(reader->arena, "“" EVD_TEXT_FMT "”", EVD_TEXT_ARG(evd_sheet_name(reader, name)));
-        if (!is_named && !ask_if_risk(reader, sheet, quoted, "other", "risk")) return;
+        const bool is_of_bias = names_bias(name);
+        column->is_rating_in_doubt = !is_named;
+        if (!is_named && !ask_if_risk(reader, sheet, quoted, "other", is_of_bias ? "risk" : "other")) return;
         column->role = EVD_HOLDS_BIAS_OVERALL;
         column->is_lone_judgement = true;
         return;

@@ -52,8 +52,8 @@ static bool stands_for_nothing(struct evd_sheet_reader *reader, const struct evd
     (void)snprintf(name, sizeof name, "code:" EVD_TEXT_FMT, EVD_TEXT_ARG(code));
     const struct evd_text id = evd_text_from(name), *asked = evd_sheet_asked(reader, id);
     const double number = evd_sheet_double(code);
-    if (asked != NULL && number < 0) return equals(*asked, "missing");
-    /* A trial can have 999 participants, in a file that also uses 999 as a code. */
+    if (asked != NULL && number < -10) return equals(*asked, "missing");
+    /* A mean can be -9 and a trial can have 999 participants, in a file that also uses these as codes. */
     if (!is_out_of_line(number, others)) return false;
     if (asked != NULL) return equals(*asked, "missing");
     const struct evd_text where = evd_sheet_where(reader, place->sheet, place->row, column);

@@ -147,7 +147,7 @@ static struct suspect *find_suspects(const struct evd_sheet_reader *reader, cons
             if (reasons != 0 && suspect->outcome_count++ == 0) suspect->first = difference;
             suspect->reasons |= reasons;
         }
-        if (!only_describes(column)) continue;
+        if (!only_describes(column) && column->role != EVD_HOLDS_UNIT) continue;
         suspect->proposal = evd_text_from(
             evd_sheet_propose_role(sheet, column, suspect->reasons != 0, (suspect->reasons & TELLS_ROWS_APART) != 0));
         if (!is_listed(suspect->proposal, "characteristic|ignore")) suspect->reasons |= HAS_PROPOSAL;
@@ -235,7 +235,8 @@ static void ask_about_suspects(struct evd_sheet_reader *reader, const struct evd
     for (unsigned reasons = 2 * HAS_PROPOSAL - 1; reasons > 0; reasons--)
         for (size_t i = 0; i < sheet->column_count; i++) {
             const struct evd_sheet_column *column = &sheet->columns[i];
-            if (suspects[i].reasons != reasons || !only_describes(column) || evd_sheet_describes_design(column))
+            if (suspects[i].reasons != reasons || (!only_describes(column) && reasons < HAS_PROPOSAL) ||
+                column->is_rating_in_doubt || evd_sheet_describes_design(column))
                 continue;
             if (reasons >= HAS_PROPOSAL || (asked++ < ASKED_COLUMNS && !is_settled))
                 doubt_column(reader, sheet, column, &suspects[i]);

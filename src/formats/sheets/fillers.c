@@ -21,10 +21,19 @@ static void clear_zeros(const struct evd_result_sheet *sheet, const struct evd_s
             row->cells[block->columns[group][roles[i]]->index].text = EVD_TEXT("");
 }
 
-static bool is_dated(const struct evd_result_sheet *sheet, const struct evd_sheet_row *row) {
-    const struct evd_text name = evd_sheet_text(row, sheet->by_role[EVD_HOLDS_STUDY]);
-    return span_digits(tail(name, find_any(name, "12"))) == strlen("2020") ||
-           evd_sheet_text(row, sheet->by_role[EVD_HOLDS_YEAR]).size_bytes > 0;
+/* A row without a name continues a study, and one with a year is a study. */
+static bool has_undated_name(const struct evd_result_sheet *sheet, const struct evd_sheet_row *row) {
+    const struct evd_sheet_column *study = sheet->by_role[EVD_HOLDS_STUDY];
+    const struct evd_text name = evd_sheet_text(row, study != NULL ? study : sheet->by_role[EVD_HOLDS_AUTHOR]);
+    return name.size_bytes > 0 && span_digits(tail(name, find_any(name, "12"))) != strlen("2020") &&
+           evd_sheet_text(row, sheet->by_role[EVD_HOLDS_YEAR]).size_bytes == 0;
+}
+
+/* The sizes alone can add up by chance, as 40 does above 20 and 20. */
+static bool has_events(const struct evd_sheet_place *place) {
+    for (size_t i = 0; i < place->row->count; i++)
+        if (place->sheet->columns[i].role == EVD_HOLDS_EVENTS && place->row->cells[i].text.size_bytes > 0) return true;
+    return false;
 }
 
 static bool is_taken_as_total(struct evd_sheet_reader *reader, const struct evd_sheet_place *place) {
@@ -39,9 +48,9 @@ static bool is_taken_as_total(struct evd_sheet_reader *reader, const struct evd_
                                EVD_TEXT_ARG(where)),
         .options = options,
         .option_count = sizeof options / sizeof *options,
-        .answer = options[0].value,
+        .answer = options[1].value,
         .is_doubt = true,
-        .proposal = options[0].value};
+        .proposal = has_events(place) ? options[0].value : EVD_TEXT("")};
     return equals(evd_sheet_ask(reader, question), "total");
 }
 
@@ -51,7 +60,7 @@ static bool *find_totals(struct evd_sheet_reader *reader, struct evd_result_shee
     struct evd_sheet_sums all = evd_sheet_sums_new(reader, sheet), section = evd_sheet_sums_new(reader, sheet);
     for (size_t at = sheet->row_count; at-- > sheet->first_data_row;) {
         const struct evd_sheet_place place = {.sheet = sheet, .row = &sheet->rows[at]};
-        const bool may_be_total = !is_dated(sheet, place.row);
+        const bool may_be_total = has_undated_name(sheet, place.row);
         const bool ends_section = may_be_total && evd_sheet_sums_match(&section, &place);
         const bool ends_all = may_be_total && !ends_section && evd_sheet_sums_match(&all, &place);
         is_total[at] = ends_section || ends_all;

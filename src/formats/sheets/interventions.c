@@ -52,6 +52,8 @@ static struct evd_text ask_how_to_group(struct evd_sheet_reader *reader, const s
         {EVD_TEXT_INIT("treatments"), EVD_TEXT_INIT("All interventions together, against each control")},
         {EVD_TEXT_INIT("controls"), EVD_TEXT_INIT("Each intervention against all controls")}};
     const struct kind *kinds = survey->kinds;
+    /* Pooling is never proposed, because a name does not say whether a comparator is active. */
+    const bool are_own_words = 4 * survey->comparison_count > 3 * survey->study_count;
     return evd_sheet_ask(
         reader, (struct evd_imported_question){
                     .id = EVD_TEXT("arms"),
@@ -65,7 +67,7 @@ static struct evd_text ask_how_to_group(struct evd_sheet_reader *reader, const s
                     .option_count = sizeof options / sizeof *options,
                     .answer = options[0].value,
                     .is_doubt = survey->comparison_count > 1,
-                    .proposal = options[2 * survey->comparison_count > survey->study_count].value});
+                    .proposal = are_own_words ? EVD_TEXT("") : options[0].value});
 }
 
 /* A name that is as often the control as the treatment stays apart: either group could reverse a study. */

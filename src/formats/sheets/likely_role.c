@@ -29,7 +29,7 @@ static struct survey survey_of(const struct evd_result_sheet *sheet, const struc
         survey.times += evd_follow_up_of(text).kind == EVD_FOLLOW_UP_DAYS;
         survey.scores += score.size_bytes > 0;
         survey.baselines += equals(score, "baseline");
-        survey.directions += *evd_sheet_plain_meaning(EVD_HOLDS_DIRECTION, text) != '\0' && ends(text, "better");
+        survey.directions += *evd_sheet_plain_meaning(EVD_HOLDS_DIRECTION, text) != '\0' && contains(text, " ");
         survey.exclusions += *evd_sheet_plain_meaning(EVD_HOLDS_EXCLUSION, text) != '\0';
         survey.flags += is_listed(text, "yes|y|true|1|x|no|n|false|0");
     }
@@ -50,20 +50,25 @@ static uint64_t numbers_in(const struct evd_result_sheet *sheet) {
     return roles;
 }
 
-static const char *by_heading(const struct evd_result_sheet *sheet, struct evd_text name, const struct survey *survey,
-                              bool has_means) {
-    const bool has_flags = survey->flags == survey->filled;
+/* NULL if the heading suggests nothing. One click confirms all proposals, so a mere hint gives none. */
+static const char *by_heading(const struct evd_result_sheet *sheet, const struct evd_sheet_column *column,
+                              const struct survey *survey, bool has_means, bool tells_rows_apart) {
+    const struct evd_text name = column->name;
+    const enum evd_column_role named = column->heading.role;
+    const bool has_flags = survey->flags == survey->filled, has_exclusions = survey->exclusions == survey->filled;
     if (has_flags && contains(name, "better") && (contains(name, "high") || contains(name, "low"))) return "direction";
-    if (has_flags && (is_listed(name, "include|included|exclude|excluded") ||
-                      ((begins(name, "inclu") || begins(name, "exclu")) && contains(name, "analys"))))
+    if ((has_flags || has_exclusions) &&
+        is_listed(name, "include|included|exclude|excluded|include in analysis|exclude from analysis"))
         return "exclusion";
-    if (has_flags) return NULL;
-    if (sheet->by_role[EVD_HOLDS_OUTCOME] == NULL &&
-        is_listed(name, "outcome type|outcome_type|type of outcome|outcome category|adverse event"))
-        return "outcome";
-    if (has_means && sheet->by_role[EVD_HOLDS_UNIT] == NULL && is_listed(name, "instrument|scale|questionnaire"))
-        return "unit";
-    return NULL;
+    if (has_exclusions || (has_flags && (begins(name, "inclu") || begins(name, "exclu")))) return "";
+    if (contains(name, "direction") || contains(name, "revers")) return "";
+    if (has_flags || column->shape != EVD_SHAPE_TEXT) return NULL;
+    if (named >= EVD_HOLDS_OUTCOME && named <= EVD_HOLDS_SCORE) return "";
+    if (sheet->by_role[EVD_HOLDS_OUTCOME] == NULL && (contains(name, "outcome") || contains(name, "adverse event")))
+        return tells_rows_apart ? "outcome" : "";
+    if (!has_means || sheet->by_role[EVD_HOLDS_UNIT] != NULL) return NULL;
+    if (is_listed(name, "instrument|scale|questionnaire")) return "unit";
+    return contains(name, "instrument") || contains(name, "scale") || contains(name, "tool") ? "" : NULL;
 }
 
 const char *evd_sheet_propose_role(const struct evd_result_sheet *sheet, const struct evd_sheet_column *column,
@@ -80,13 +85,16 @@ const char *evd_sheet_propose_role(const struct evd_result_sheet *sheet, const s
             return has_means ? "spreadKind" : "";
     }
     if (!differs || survey.filled == 0) return unchanged;
-    if (survey.time_units == survey.filled && has_time && sheet->by_role[EVD_HOLDS_TIME]->shape == EVD_SHAPE_NUMBER &&
-        sheet->by_role[EVD_HOLDS_TIME_UNIT] == NULL)
-        return "timeUnit";
+    if (survey.time_units == survey.filled && sheet->by_role[EVD_HOLDS_TIME_UNIT] == NULL) {
+        const bool completes_time = has_time && sheet->by_role[EVD_HOLDS_TIME]->shape == EVD_SHAPE_NUMBER;
+        /* Means can be in days or hours themselves. */
+        if (column->role == EVD_HOLDS_UNIT) return !completes_time ? unchanged : has_means ? "" : "timeUnit";
+        return completes_time ? "timeUnit" : "";
+    }
+    if (column->role == EVD_HOLDS_UNIT) return unchanged;
     if (survey.directions == survey.filled) return "direction";
-    if (survey.exclusions == survey.filled) return "exclusion";
     if (survey.scores == survey.filled && (has_means || tells_rows_apart)) return "score";
     if (tells_rows_apart && !has_time && survey.times + survey.baselines == survey.filled) return "time";
-    const char *named = by_heading(sheet, column->name, &survey, has_means);
+    const char *named = by_heading(sheet, column, &survey, has_means, tells_rows_apart);
     return named != NULL ? named : unchanged;
 }

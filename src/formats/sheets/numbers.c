@@ -163,7 +163,13 @@ static bool take_spread(const struct reading *reading, size_t at, enum evd_colum
     static struct evd_imported_option options[] = {{EVD_TEXT_INIT("sd"), EVD_TEXT_INIT("Standard deviation (SD)")},
                                                    {EVD_TEXT_INIT("se"), EVD_TEXT_INIT("Standard error (SE)")}};
     if (is_spread(reading->cell.says)) return take(reading, at, reading->cell.says);
-    if (at == 0 && reading->cell.says != 0) return reject(reading, "is another kind of spread than its column");
+    if (at == 0 && reading->cell.says != 0) {
+        struct evd_sheet_place place = *reading->place;
+        place.is_lenient = true;
+        evd_sheet_reject(reading->reader, &place, reading->column, "is another kind of spread than its column");
+        evd_sheet_use(&place, reading->column);
+        return true;
+    }
     const struct evd_text kind = reading->has_several_spreads
                                      ? EVD_TEXT("heading")
                                      : evd_sheet_spread_kind(reading->reader, reading->place, reading->column);

@@ -46,9 +46,16 @@ static const char *plain_spread(struct evd_text text) {
     return is_listed(text, "var|variance") ? "variance" : "";
 }
 
+static const char *plain_direction(struct evd_text text) {
+    if (is_listed(text, "lower|lower is better|lower better|higher is worse|higher worse")) return "lower";
+    return is_listed(text, "higher|higher is better|higher better|lower is worse|lower worse") ? "higher" : "";
+}
+
 static const char *plain_score(struct evd_text text) {
     if (begins(text, "change")) return "change";
-    if (begins(text, "final") || begins(text, "post") || is_listed(text, "end|endpoint|end point|after|follow-up"))
+    if (contains(text, "change") || contains(text, "diff")) return "";
+    if (is_listed(text, "final|final score|final value|post|post-test|posttest|post-treatment|post-intervention|end|"
+                        "endpoint|end point|after|follow-up"))
         return "final";
     return span_letters(text) > 0 && evd_follow_up_of(text).kind == EVD_FOLLOW_UP_BASELINE ? "baseline" : "";
 }
@@ -56,7 +63,7 @@ static const char *plain_score(struct evd_text text) {
 const char *evd_sheet_plain_meaning(enum evd_column_role role, struct evd_text text) {
     if (role == EVD_HOLDS_SPREAD_KIND) return plain_spread(text);
     if (role == EVD_HOLDS_SCORE) return plain_score(text);
-    if (role == EVD_HOLDS_DIRECTION) return begins(text, "lower") ? "lower" : begins(text, "higher") ? "higher" : "";
+    if (role == EVD_HOLDS_DIRECTION) return plain_direction(text);
     if (role == EVD_HOLDS_IS_CONTROL)
         return is_listed(text, "yes|y|true|1") ? "control" : is_listed(text, "no|n|false|0") ? "treatment" : "";
     if (is_listed(text, "exclude|excluded|left out|leave out")) return "leaveOut";
@@ -70,6 +77,7 @@ static const char *likely_meaning(const struct evd_sheet_column *column, struct 
     if (column->role == EVD_HOLDS_IS_CONTROL) return evd_name_is_control(text, EVD_CONTEXT_HEADING) ? "control" : "";
     if (column->role == EVD_HOLDS_EXCLUSION && contains(name, "exclu") && !contains(name, "inclu"))
         return is_yes ? "leaveOut" : is_no || text.size_bytes == 0 ? "keep" : "";
+    if (column->role == EVD_HOLDS_SCORE && contains(text, "change")) return "change";
     if (!is_yes && !is_no) return "";
     if (column->role == EVD_HOLDS_EXCLUSION && begins(name, "inclu") && !contains(name, "exclu"))
         return is_yes ? "keep" : "leaveOut";
@@ -105,6 +113,10 @@ static struct evd_text ask_about_value(struct evd_sheet_reader *reader, const st
     } else {
         if (text != NULL) question.proposal = evd_text_from(likely_meaning(column, *text));
         if (question.answer.size_bytes == 0) question.answer = question.proposal;
+        for (size_t i = 0; text != NULL && equals(question.answer, "none") && i < question.option_count; i++)
+            if (evd_text_equal_ignoring_case(head(*text, question.options[i].value.size_bytes),
+                                             question.options[i].value))
+                question.answer = question.options[i].value;
         question.is_doubt = question.answer.size_bytes > 0;
     }
     return evd_sheet_ask(reader, question);

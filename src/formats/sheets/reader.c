@@ -130,14 +130,14 @@ void evd_sheet_omit_column(struct evd_sheet_reader *reader, const struct evd_res
 void evd_sheet_reject(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                       const struct evd_sheet_column *column, const char *problem) {
     struct evd_imported_omission *listed = add_omission(reader), omission = {.row = place->row->number};
-    if (reader->bad_cells++ > 0 && listed == NULL) return;
+    if ((place->is_lenient || reader->bad_cells++ > 0) && listed == NULL) return;
     const struct evd_text text = evd_text_cut(evd_sheet_text(place->row, column), SHOWN_BYTES);
     omission.where = evd_sheet_where(reader, place->sheet, place->row, column);
     omission.reason = text.size_bytes == 0
                           ? evd_text_print(reader->arena, "The cell %s.", problem)
                           : evd_text_print(reader->arena, "“" EVD_TEXT_FMT "” %s.", EVD_TEXT_ARG(text), problem);
     if (listed != NULL) *listed = omission;
-    if (reader->bad_cells == 1)
+    if (reader->bad_cells == 1 && !place->is_lenient)
         reader->first_bad_cell = evd_text_print(reader->arena, EVD_TEXT_FMT ": " EVD_TEXT_FMT,
                                                 EVD_TEXT_ARG(omission.where), EVD_TEXT_ARG(omission.reason));
 }

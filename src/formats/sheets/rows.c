@@ -168,7 +168,9 @@ static size_t read_results(struct evd_sheet_reader *reader, const struct evd_she
         const struct evd_sheet_block *block = &place->sheet->blocks[at];
         struct evd_sheet_result results[EVD_SHEET_GROUPS];
         if (has_pair && block->outcome.size_bytes == 0 && !block->stands_apart && has_only_estimate(block)) continue;
-        size_t count = evd_sheet_read_block(reader, place, block, results);
+        struct evd_sheet_place here = *place;
+        here.is_lenient = has_pair && block->stands_apart && !block->columns[0][EVD_HOLDS_ESTIMATE]->is_chosen;
+        size_t count = evd_sheet_read_block(reader, &here, block, results);
         has_pair |= count > 1 && block->outcome.size_bytes == 0;
         if (count > 0) taker = evd_sheet_store(reader, place, study, results, count);
     }

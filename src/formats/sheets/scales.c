@@ -43,12 +43,13 @@ static void add_result(struct survey *survey, size_t study, const struct evd_imp
     survey->greatest_sd = fmax(survey->greatest_sd, sd);
 }
 
-/* Is a person about to say that a column holds the scales or their directions? */
-static bool expects_scales(const struct evd_imported_review *review, struct evd_text outcome) {
+/* Is a column of the outcome in doubt, with one of these proposals, or with none if they are ""? */
+static bool has_doubted_column(const struct evd_imported_review *review, struct evd_text outcome,
+                               const char *proposals) {
     for (size_t i = 0; i < review->question_count; i++) {
         const struct evd_imported_question *question = &review->questions[i];
         if (question->is_doubt && question->topic == EVD_IMPORTED_ASKS_COLUMN &&
-            is_listed(question->proposal, "unit|direction") &&
+            (question->proposal.size_bytes == 0 ? *proposals == '\0' : is_listed(question->proposal, proposals)) &&
             (question->outcome.size_bytes == 0 || evd_text_equal_ignoring_case(question->outcome, outcome)))
             return true;
     }
@@ -69,7 +70,10 @@ static enum evd_effect_measure ask_for_measure(struct evd_sheet_reader *reader, 
         : are_far_apart ? evd_text_print(reader->arena, "No column names a unit, and the SDs run from %.3g to %.3g.",
                                          survey->least_sd, survey->greatest_sd)
                         : EVD_TEXT("No column names a unit.");
-    const bool proposes_smd = are_several || are_far_apart || survey->has_smd || expects_scales(&reader->review, name);
+    const bool proposes_smd =
+        are_several || survey->has_smd || has_doubted_column(&reader->review, name, "unit|direction");
+    /* Lengths of stay can have such SDs on one scale. */
+    const bool is_unclear = !proposes_smd && (are_far_apart || has_doubted_column(&reader->review, name, ""));
     const struct evd_text answer = evd_sheet_ask(
         reader, (struct evd_imported_question){
                     .id = id,
@@ -81,7 +85,7 @@ static enum evd_effect_measure ask_for_measure(struct evd_sheet_reader *reader, 
                     .answer = options[are_several].value,
                     .is_doubt = true,
                     .outcome = name,
-                    .proposal = options[proposes_smd].value});
+                    .proposal = is_unclear ? EVD_TEXT("") : options[proposes_smd].value});
     if (answer.size_bytes == 0 || evd_sheet_choice(reader, id).size_bytes == 0) return 0;
     return equals(answer, "MD") ? EVD_EFFECT_MD : EVD_EFFECT_SMD;
 }

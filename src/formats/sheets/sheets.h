@@ -41,6 +41,7 @@ struct evd_sheet_column {
     bool is_chosen;            /* a person gave its role */
     bool has_unclear_fraction; /* its heading does not call the second number of `5/95` the participants */
     bool is_unclear;           /* the heading above it may be another arm's, so a person must give its role */
+    bool is_rating_in_doubt;   /* the question `ratings` asks about it */
     bool is_lone_judgement;    /* the sheet's only risk of bias, which its heading or values showed */
     size_t item;               /* its characteristic or bias domain in the model, or EVD_IMPORTED_NONE */
 
@@ -113,6 +114,7 @@ struct evd_sheet_place {
     const struct evd_sheet_row *lead; /* the latest row that names a study, an outcome or a time */
     struct evd_text label, outcome, time, arm;
     int64_t year;
+    bool is_lenient; /* a cell that cannot be read is only listed, because release 0.6.0 imported such a file */
 };
 
 /** Append a zeroed element to an array of the arena, and return it. Earlier pointers into the array become stale. */

@@ -112,8 +112,8 @@ START_TEST(totals_above_their_rows_and_filling_zeros_are_left_out) {
     static const char file[] =
         "Name,Events 1,Mean 1,SD 1,Total 1,Events 2,Mean 2,SD 2,Total 2\nFalls,12,,,110,20,,,120\n"
         "Ek 2019,5,0,0,50,9,0,0,50\nMoe 2020,7,0,0,60,11,0,0,70";
-    expect(file, LOWER "|control=Group 2", "!Falls:\nevents Group 1 n=50 5;\nRow 2: The row is a total\ndoubt totals");
-    expect(file, LOWER "|control=Group 2|totals=data", "Falls:");
+    expect(file, LOWER "|control=Group 2|totals=total", "!Falls:\nevents Group 1 n=50 5;\nRow 2: The row is a total");
+    expect(file, LOWER "|control=Group 2", "Falls:\ndoubt totals");
 }
 END_TEST
 

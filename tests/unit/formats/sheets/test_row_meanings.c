@@ -63,7 +63,16 @@ START_TEST(a_differing_column_is_doubted_under_any_heading) {
         {COUNTS ",Zq\nA,1,9,2,9,41.5\nB,1,9,3,9,38\nC,2,9,3,9,52", LOWER, ""},
         {COUNTS ",Outcome,Zq\nA,1,9,2,9,Falls,p\nB,1,9,3,9,Falls,p\nA,2,9,3,9,Death,q", LOWER, ""},
         {COUNTS ",Time,Zq\nA,1,9,2,9,12,weeks\nB,1,9,3,9,12,months", LOWER, "column:7=timeUnit"},
-        {COUNTS ",Zq\nA,1,9,2,9,included\nB,1,9,3,9,excluded", LOWER, "column:6=exclusion"},
+        {COUNTS ",Zq\nA,1,9,2,9,included\nB,1,9,3,9,excluded", LOWER, "column:6"},
+        {COUNTS ",Include\nA,1,9,2,9,yes\nB,1,9,3,9,no", LOWER, "column:6=exclusion"},
+        {COUNTS ",Time,Unit\nA,1,9,2,9,12,weeks\nB,1,9,3,9,12,months", LOWER, "column:7=timeUnit"},
+        /* One click must not confirm a column whose heading or values hint at a meaning. */
+        {COUNTS ",Direction\nA,1,9,2,9,normal\nB,1,9,3,9,reversed", LOWER, "column:6"},
+        {COUNTS ",Zq\nA,1,9,2,9,weeks\nB,1,9,3,9,months", LOWER, "column:6"},
+        {COUNTS ",Outcome type\nA,1,9,2,9,Primary\nB,1,9,3,9,Secondary", LOWER, "column:6"},
+        {COUNTS ",Cardiovascular risk\nA,1,9,2,9,High\nB,1,9,3,9,Low", LOWER, "ratings=other"},
+        {COUNTS ",Cochrane risk of bias\nA,1,9,2,9,High\nB,1,9,3,9,Low", LOWER, "ratings=risk"},
+        {MEANS ",Assessment tool\nA,1,4,9,2,5,9,HAM-D\nB,1,6,9,2,5,9,BDI", LOWER, "column:8 scales:Pain"},
         {COUNTS ",Zq\nA,1,9,2,9,Baseline\nA,3,9,4,9,8 weeks", LOWER, "column:6=time"},
         {SPREAD ",Zq\nA,1,1,9,2,1,9,SEM\nB,1,3,9,2,3,9,SD", LOWER, "column:8=spreadKind"},
         /* The same word in each row contradicts the heading, or only says what the SDs were computed from. */
@@ -100,8 +109,8 @@ START_TEST(a_spread_is_what_its_cell_or_its_row_calls_it) {
     static const struct example examples[] = {
         {MEANS "\nA,1,0.5 (SE),9,2,0.5 SEM,9", LOWER,
          "A: Pain meanSe Intervention n=9 1 0.5; Pain meanSe Control* n=9 2 0.5;\n"},
-        {MEANS "\nA,1,4 (IQR),9,2,3,9", LOWER "|unreadable=skip",
-         "A: Pain meanSd Control* n=9 2 3;\n"
+        {MEANS "\nA,1,4 (IQR),9,2,3,9", LOWER,
+         "A: Pain meanSd Intervention n=9 1; Pain meanSd Control* n=9 2 3;\n"
          "- Row 2, column 3 (sd1i): “4 (IQR)” is another kind of spread than its column.\n"},
         {MEANS ",Zq\nA,1,4,9,2,9,9,1\nB,1,4,9,2,9,9,2", LOWER "|column:Zq=spreadKind",
          "A:\nB:\n? value:8:1\n? value:8:2\n"},
@@ -136,10 +145,33 @@ START_TEST(a_person_can_make_any_column_a_time_an_outcome_or_an_exclusion) {
 }
 END_TEST
 
+START_TEST(a_direction_is_read_from_the_whole_value) {
+    struct evd_arena arena;
+    evd_arena_init(&arena, 192 * EVD_MIB);
+    static const char file[] = COUNTS ",Zq\nA,1,9,2,9,Higher is worse\nB,1,9,3,9,Lower is better";
+    const struct evd_imported_review review = review_of(file, "column:Zq=direction", &arena);
+    ck_assert_uint_eq(review.outcome_count, 1);
+    ck_assert_int_eq(review.outcomes[0].better, EVD_BENEFIT_LOWER);
+    ck_assert_str_eq(doubts_of(COUNTS ",Zq\nA,1,9,2,9,Higher pain", "column:Zq=direction", &arena),
+                     "value:6:Higher pain");
+    evd_arena_done(&arena);
+}
+END_TEST
+
+START_TEST(a_bad_estimate_beside_counts_does_not_hold_up_a_script) {
+    static const struct example examples[] = {
+        {COUNTS ",HR,Lower,Upper\nA,0,9,2,9,0,0,1.1", LOWER,
+         "A: Pain events Intervention n=9 0; Pain events Control* n=9 2;\n"
+         "- Row 2, column 6 (HR): “0” cannot be a ratio with these limits. If it is a logarithm, put “log” in the "
+         "heading.\n"}};
+    EXPECT_ALL(studies_of, examples);
+}
+END_TEST
+
 START_TEST(the_measure_of_means_is_asked_unless_one_unit_is_named) {
     static const struct example examples[] = {
         {MEANS "\nA,1,4,9,2,5,9\nB,1,6,9,2,5,9", LOWER, "scales:Pain=MD"},
-        {MEANS "\nA,1,4,9,2,5,9\nB,10,60,9,20,50,9", LOWER, "scales:Pain=SMD"},
+        {MEANS "\nA,1,4,9,2,5,9\nB,10,60,9,20,50,9", LOWER, "scales:Pain"},
         {MEANS ",Unit\nA,1,4,9,2,5,9,mm\nB,1,6,9,2,5,9,cm", LOWER, "scales:Pain=SMD"},
         {MEANS ",Unit\nA,1,4,9,2,5,9,mm\nB,10,60,9,20,50,9,mm", LOWER, ""},
         {MEANS ",Scale\nA,1,4,9,2,5,9,VAS\nB,1,6,9,2,5,9,NRS", LOWER, "column:8=unit scales:Pain=SMD"},
@@ -159,8 +191,16 @@ START_TEST(codes_marks_and_repeated_people_are_doubts) {
         {COUNTS "\nA,1*,9,2,9", LOWER, "marks=ignore"},
         {COUNTS "\nA,1,9,2,8\nA,5,9,2,8", LOWER, "sharedControl"},
         {COUNTS "\nA,1,9,2,8\nA,5,10,2,8", LOWER, ""},
+        /* The second placebo arm is the sum of the rows below by chance. */
+        {"Study,Arm,Events,N\nAas 2020,Drug,5,50\n,Placebo,9,50\nBerg 2019,Drug,7,100\n,Placebo,12,100\n"
+         "Chen 2018,Drug,4,50\n,Placebo,8,50",
+         LOWER, ""},
+        {MEANS "\nA,1,4,40,2,5,40\nB,1,6,20,2,5,20\nC,1,6,20,2,5,20", LOWER "|scales=MD", "totals"},
     };
     static const struct example studies[] = {
+        {"Study,Arm,Mean,SD,N\nA,Drug,-8,-9,9\nA,Control,-9,2,9\nB,Drug,-12,2,9", LOWER "|code=missing",
+         "A: Pain meanSd Drug n=9 -8; Pain meanSd Control* n=9 -9 2;\nB: Pain meanSd Drug n=9 -12 2;\n"
+         "- Row 2: -9 in column 4 stands for a missing value.\n"},
         {"Study,Cases,N\nA,1,9\nB,-99,9", LOWER "|code=missing",
          "A: Pain proportion n=9 1;\nB:\n- Row 3: -99 in column 2 stands for a missing value.\n"
          "- Row 3: The row has no result.\n"},
@@ -193,7 +233,8 @@ static const char *interventions_of(const char *file, const char *answers, struc
 
 START_TEST(arms_in_each_studys_own_words_can_be_grouped) {
     static const struct example doubts[] = {
-        {OWN_WORDS, LOWER, "arms=together"},
+        {OWN_WORDS, LOWER, "arms"},
+        {OWN_WORDS "\nC,1,9,4,9,Dance,Waiting", LOWER, "arms=apart"},
         {COUNTS ",Treatment,Comparator\nA,1,9,2,9,Drug 5 mg,Placebo\nB,1,9,3,9,Drug 10 mg,Placebo", LOWER, ""},
     };
     static const struct example groups[] = {
@@ -352,4 +393,5 @@ EVD_TEST_MAIN("formats: the meaning of rows", a_differing_column_is_doubted_unde
               columns_are_ranked_by_their_values_and_few_are_asked_about, a_spread_is_what_its_cell_or_its_row_calls_it,
               a_person_can_make_any_column_a_time_an_outcome_or_an_exclusion,
               the_measure_of_means_is_asked_unless_one_unit_is_named, codes_marks_and_repeated_people_are_doubts,
-              arms_in_each_studys_own_words_can_be_grouped, every_cell_is_used_kept_or_listed)
+              arms_in_each_studys_own_words_can_be_grouped, every_cell_is_used_kept_or_listed,
+              a_direction_is_read_from_the_whole_value, a_bad_estimate_beside_counts_does_not_hold_up_a_script)
