@@ -43,7 +43,7 @@ bool evd_operation_shows_sessions(const struct evd_call *call, const struct evd_
 struct evd_outcome evd_hidden_votes_refusal(void) {
     return evd_refused(EVD_REASON_BLINDED,
                        EVD_TEXT("This would show how your colleagues voted on studies that still need a vote. "
-                                "Wait until those are settled, or ask to see the stage."));
+                                "Wait until those are decided, or ask to see the stage."));
 }
 
 static struct evd_past_access read_access(struct evd_call *call, evd_uuid member) {

@@ -272,7 +272,7 @@ test('a scoping review has fewer sections, and shows what is unfinished', async 
     idsOf(manuscript).filter((id) => /bias|analys|measures|certainty/.test(id)),
     [],
   );
-  assert.match(textOf(manuscript, 'open-findings'), /\[Undecided studies \(1 open finding\)\./);
+  assert.match(textOf(manuscript, 'open-findings'), /\[Undecided studies \(1 open problem\)\./);
   assert.match(
     textOf(manuscript, 'criteria'),
     /as follows\.\nGhana\nThe listed reasons for exclusion of full texts were: Population\.$/,

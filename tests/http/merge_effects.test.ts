@@ -82,7 +82,7 @@ test('a merge is refused while any form has gold on the duplicate alone', async 
   assert.match(await refusal(), /other direction/);
   await publish(a, review);
   const { name } = await body(review.admin.get(`${review.path}/forms/${second.form}`));
-  assert.match(await refusal(), new RegExp(`"${name}". Reconcile that form`));
+  assert.match(await refusal(), new RegExp(`"${name}". Finalise that form`));
   await publish(a, second);
   await merge(review, b, a);
 });

@@ -64,7 +64,7 @@ test('the page of an update has the changes, the quotes, the data and an outdate
   assert.match(words, /The rating of certainty is outdated/);
   assert.match(words, /One study is new: Author3 2003/);
   assert.match(words, /3331“Mean pain at 8 weeks” \(p\. 4\)/);
-  assert.doesNotMatch(words, /To settle before submission|PRISMA 2020 checklist|confirm or change it/);
+  assert.doesNotMatch(words, /To fix before submission|PRISMA 2020 checklist|confirm or change it/);
   const numbers = parseRecords(csvOf(html, 'extracted-numbers.csv'));
   assert.deepEqual(
     numbers

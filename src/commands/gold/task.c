@@ -19,7 +19,7 @@ static struct evd_outcome refuse_stages(struct evd_call *call, const struct evd_
         struct evd_outcome outcome =
             evd_slot_open((struct evd_slot){rules, EVD_SLOT_FORM}, workflow, update->study, arena);
         if (outcome.code == EVD_STAGE_COMPLETED)
-            outcome.detail = EVD_TEXT("This stage is completed. Reopen it to reconcile.");
+            outcome.detail = EVD_TEXT("This stage is completed. Reopen it to compare.");
         return outcome;
     }
     return evd_outcome_of(EVD_STEP_LOCKED);

@@ -92,10 +92,10 @@ static struct evd_outcome refuse_gold(struct evd_call *call, const struct evd_st
     if (head == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     const char *advice = evd_uuid_is_nil(form_with_sole_gold(primary, duplicate))
                              ? "Merge in the other direction to keep them."
-                             : "Reconcile that form on the other study first.";
+                             : "Finalise that form on the other study first.";
     return evd_refused(EVD_REASON_ADMISSION,
                        evd_text_print(evd_call_arena(call),
-                                      "Only the duplicate has reconciled answers for the form \"" EVD_TEXT_FMT "\". %s",
+                                      "Only the duplicate has final answers for the form \"" EVD_TEXT_FMT "\". %s",
                                       EVD_TEXT_ARG(head->name), advice));
 }
 

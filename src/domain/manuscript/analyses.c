@@ -288,7 +288,7 @@ static void add_analysis(const struct evd_written_analyses *analyses, size_t at,
     if (analysis->open_findings > 0)
         evd_builder_gap_at(builder, EVD_PLACE_ANALYSES, analysis->id,
                            "The checks have %s on this analysis, so its result may change.",
-                           evd_prose_count(builder, analysis->open_findings, "open finding", "open findings"));
+                           evd_prose_count(builder, analysis->open_findings, "open problem", "open problems"));
     evd_prose_lines(
         builder, (struct evd_text){analysis->results.bytes + first_bytes, analysis->results.size_bytes - first_bytes});
     add_plot(analysis, EVD_FIGURE_FOREST, builder);

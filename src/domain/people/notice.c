@@ -12,7 +12,7 @@ const char *evd_notice_message(const struct evd_notice_content *content) {
         [EVD_NOTICE_INPUTS_CHANGED] = "The reviews that you are reconciling have changed",
         [EVD_NOTICE_REVIEW_REQUESTED] = "You were asked for an extra review",
         [EVD_NOTICE_REVIEW_RETURNED] = "A review that you requested is complete",
-        [EVD_NOTICE_QUERY_RAISED] = "An accepted answer was queried",
+        [EVD_NOTICE_QUERY_RAISED] = "A final answer was queried",
         [EVD_NOTICE_QUERY_RESOLVED] = "Your query was resolved",
         [EVD_NOTICE_QUERY_ADDRESSED] = "A queried answer has changed",
         [EVD_NOTICE_CHANGE_REQUESTED] = "A change request needs a decision",
@@ -33,7 +33,7 @@ const char *evd_notice_message(const struct evd_notice_content *content) {
     if (content->consensus != NULL && content->consensus->is_reopened)
         return "A colleague reopened your consensus on a study";
     if (content->consensus != NULL && evd_uuid_is_nil(content->consensus->decision))
-        return "A colleague settled or corrected the final answers of a study. Reopen them if you disagree";
+        return "A colleague finalised or corrected the final answers of a study. Reopen them if you disagree";
     if (content->consensus != NULL) return "A colleague recorded your consensus on a study. Reopen it if you disagree";
     struct evd_name kind = content->kind;
     bool known = (size_t)kind.value < sizeof messages / sizeof *messages && messages[kind.value] != NULL;

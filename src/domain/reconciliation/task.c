@@ -137,12 +137,14 @@ struct evd_outcome evd_task_refuse_reviewer(const struct evd_study *study, const
                                             evd_uuid person) {
     if (evd_task_reviewer(study, form->base.id, person)->version_seq == 0) return evd_ok();
     if (!form->consensus)
-        return evd_refused(EVD_REASON_REVIEWED_THE_STUDY,
-                           EVD_TEXT("A reviewer of a study cannot reconcile it. An administrator can allow that by "
-                                    "turning on consensus for the form."));
+        return evd_refused(
+            EVD_REASON_REVIEWED_THE_STUDY,
+            EVD_TEXT("A reviewer of a study cannot compare its extractions. An administrator can allow that by "
+                     "turning on consensus for the form."));
     if (are_sessions_in(study, form->base.id)) return evd_ok();
-    return evd_refused(EVD_REASON_REVIEWED_THE_STUDY,
-                       EVD_TEXT("A reviewer of a study can reconcile it once all its reviewers have finished."));
+    return evd_refused(
+        EVD_REASON_REVIEWED_THE_STUDY,
+        EVD_TEXT("A reviewer of a study can compare its extractions once all its reviewers have finished."));
 }
 
 bool evd_query_casts_doubt(const struct evd_gold_query *query, const struct evd_gold_snapshot *gold, evd_stamp stamp) {

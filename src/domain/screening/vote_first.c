@@ -59,5 +59,5 @@ struct evd_outcome evd_admit_member(const struct evd_membership *member, struct 
         return outcome;
     return (struct evd_outcome){
         .code = EVD_STEP_LOCKED,
-        .detail = EVD_TEXT("This study is still being screened. Vote on it first, or wait until it is settled.")};
+        .detail = EVD_TEXT("This study is still being screened. Vote on it first, or wait until it is decided.")};
 }

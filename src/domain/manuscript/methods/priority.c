@@ -66,7 +66,7 @@ static void write_closure(struct evd_builder *builder, const struct evd_stopping
     if (report->closure->is_met && !retest.can_stop)
         evd_builder_gap(
             builder, EVD_PLACE_OVERVIEW,
-            "The stopping test no longer shows a recall of %g%%. Settle any undecided records, or reopen screening. ",
+            "The stopping test no longer shows a recall of %g%%. Decide any undecided records, or reopen screening. ",
             evd_recall_target_percent(retest.target_permille));
 }
 

@@ -88,7 +88,7 @@ static void add_screening(const struct evd_methods *methods, const struct evd_me
     evd_prose_counted(builder, "On some records a reviewer could see a colleague's vote before voting",
                       screening->informed, "The agreement leaves those votes out. ");
     evd_prose_counted_gap(builder, EVD_PLACE_CONFLICTS, "The agreement includes records without a final decision",
-                          screening->undecided, "Settle them.");
+                          screening->undecided, "Decide them.");
     add_settlements(screening, style, builder);
 }
 

@@ -18,7 +18,7 @@ static const char *text_of(const struct evd_open_finding_kind *kinds, size_t cou
 START_TEST(the_section_exists_only_while_something_is_open) {
     const struct evd_open_finding_kind kind = {.title = EVD_TEXT("Conflicts"), .effect = EVD_TEXT("Why."), .count = 2};
     ck_assert_str_eq(text_of(NULL, 0, true), "no section");
-    ck_assert_str_eq(text_of(&kind, 1, true), "- [Conflicts (2 open findings). Why.]\n");
+    ck_assert_str_eq(text_of(&kind, 1, true), "- [Conflicts (2 open problems). Why.]\n");
     ck_assert_ptr_nonnull(strstr(text_of(NULL, 0, false), "still being saved"));
 }
 END_TEST

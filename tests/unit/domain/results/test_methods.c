@@ -42,7 +42,7 @@ START_TEST(the_methods_say_how_each_study_was_decided) {
         {"", "i", -1, "were screened [no decision is final yet].\n"},
         {"ii", "ii", -1, "100.0% (kappa is undefined, because all votes were the same).\n"},
         {"ie", "ie", -1, "[no decision is final yet]. Where reviewers voted independently (n = 1)"},
-        {"ie", "ie", -1, "[The agreement includes records without a final decision (n = 1). Settle them.]\n"},
+        {"ie", "ie", -1, "[The agreement includes records without a final decision (n = 1). Decide them.]\n"},
         {"i", "i", -1, "were screened [no decision is final yet].\n"},
         {"ie", "ii", -1, "settled by a reviewer changing their vote (n = 1).\n"},
         {"ie", "iee", -1, "(Cohen's kappa = 0.00). Disagreements were settled by majority vote (n = 1).\n"},
