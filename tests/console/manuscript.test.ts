@@ -1,5 +1,6 @@
 // The Manuscript page and its files, for a long review with names in many scripts.
 import assert from 'node:assert/strict';
+import type { Page } from 'playwright-core';
 import { strFromU8, unzipSync } from 'fflate';
 import UTIF from 'utif2';
 import { body, Screening } from '../http/support/screening.js';
@@ -17,6 +18,18 @@ function trials(): Record<string, Trial> {
     { arms: { Ibuprofen: 27 + ((at * 7) % 13), Placebo: 40 }, n: 20 + ((at * 11) % 90) },
   ]);
   return Object.fromEntries(entries);
+}
+
+/** From the end of the text, where the outline must still be in view. */
+async function jumpOnPhone(page: Page) {
+  await page.setViewportSize({ width: 375, height: 720 });
+  await page.evaluate('scrollTo(0, document.body.scrollHeight)');
+  const outline = page.locator('.manuscript-outline');
+  assert.ok((await outline.boundingBox())!.y >= 0);
+  await outline.getByRole('link', { name: 'Methods', exact: true }).click();
+  const heading = (await page.locator('h3:focus', { hasText: 'Methods' }).boundingBox())!;
+  const { y, height } = (await outline.boundingBox())!;
+  assert.ok(y + height <= heading.y && heading.y < 200, `the outline ends at ${y + height}, above ${heading.y}`);
 }
 
 story('the manuscript leads to its gaps, and downloads with its figures', async () => {
@@ -40,6 +53,7 @@ story('the manuscript leads to its gaps, and downloads with its figures', async 
   await page.locator('h3:focus', { hasText: 'References' }).waitFor();
   assert.match(page.url(), /\/manuscript$/);
   assert.equal(await page.evaluate('document.documentElement.scrollWidth'), 1366);
+  await jumpOnPhone(page);
   await audit(page, 'manuscript');
   await page.locator('.manuscript mark a[href*="/protocol"]').first().press('Enter');
   await page.getByRole('heading', { name: 'Protocol', level: 1 }).waitFor();

@@ -140,6 +140,7 @@ test('the list keeps its filters and place for Back, and a study is managed from
 
   await visit(page, 'Exports');
   await unfoldExports(page);
+  await page.getByText('An earlier day', { exact: true }).click();
   await page.getByLabel('As of an earlier day').fill('2020-01-01');
   await sees(page, 'The downloads have the votes and answers of that day');
   const [request] = await Promise.all([
@@ -150,6 +151,7 @@ test('the list keeps its filters and place for Back, and a study is managed from
 
   await visit(page, 'PRISMA');
   await page.getByRole('heading', { name: 'PRISMA', level: 1 }).waitFor();
+  await page.getByText('An earlier day', { exact: true }).click();
   await page.getByLabel('As of an earlier day').fill('2999-01-01');
   await sees(page, 'That day has not ended yet');
   await page.getByText('The numbers as a table').click();

@@ -91,6 +91,7 @@ test('findings lead to their remedy, and the paper’s files say which were acce
   assert.equal(png.toString('latin1', 1, 4), 'PNG');
   assert.ok(png.readUInt32BE(16) > 1800, 'wide enough to print');
 
+  await page.getByText('An earlier day', { exact: true }).click();
   await page.getByLabel('As of an earlier day').fill('2020-01-01');
   await sees(page, 'answers of that day');
   assert.match(strFromU8((await paper())['README.txt']!), /as of 2020-01-01(?!.*effects\.xlsx)/s);

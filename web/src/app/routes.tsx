@@ -168,7 +168,6 @@ export const MENU: MenuEntry[] = [
         name: 'Queries',
         path: 'queries',
         page: QueriesPage,
-        isRare: true,
         isNeeded: (review) => extracts(review) || (review.hasForms && review.hasRole('queryReviewer')),
         below: [{ path: 'queries/:stage/:study', page: RaiseQueryPage }],
       },
@@ -197,7 +196,7 @@ export const MENU: MenuEntry[] = [
       },
       { name: 'Summary of findings', path: 'findings', page: FindingsPage, roles: UNBLINDED, isNeeded: hasForms },
       { name: 'Checks', path: 'checks', page: ChecksPage, roles: UNBLINDED },
-      { name: 'Agreement', path: 'agreement', page: AgreementPage, roles: UNBLINDED, isRare: true },
+      { name: 'Agreement', path: 'agreement', page: AgreementPage, roles: UNBLINDED },
     ],
   },
   {
@@ -218,7 +217,7 @@ export const MENU: MenuEntry[] = [
           { path: 'versions/:id/changes/:study', page: CorrectionPage },
         ],
       },
-      { name: 'Steps done elsewhere', path: 'steps', page: PrismaStepsPage, roles: ADMIN, isRare: true },
+      { name: 'Steps done elsewhere', path: 'steps', page: PrismaStepsPage, roles: ADMIN },
     ],
   },
   {
@@ -230,7 +229,6 @@ export const MENU: MenuEntry[] = [
         name: 'Change requests',
         path: 'changes',
         page: ChangeRequestsPage,
-        isRare: true,
         below: [{ path: 'changes/:stage/:study', page: RequestChangePage }],
       },
     ],
@@ -252,7 +250,7 @@ export const MENU: MenuEntry[] = [
         ],
       },
       { name: 'Project', path: 'settings', page: SettingsPage, roles: ADMIN },
-      { name: 'Audit log', path: 'audit', page: AuditPage, roles: ADMIN, isRare: true },
+      { name: 'Audit log', path: 'audit', page: AuditPage, roles: ADMIN },
     ],
   },
 ];

@@ -2,12 +2,17 @@ import { count } from '../../rules/format';
 import { anchorOf, JumpLink } from './jump-link';
 import { gapsOf, shownText, type Manuscript } from './model';
 
-/** On a narrow screen it is above the text, and starts closed. */
+/** On a narrow screen it stays above the text, and is closed except while a section is chosen. */
 const isBesideText = () => matchMedia('(min-width: 68.01rem)').matches;
+
+function closeAfterJump({ currentTarget, target }: MouseEvent) {
+  if (isBesideText() || !(target as Element).closest('a')) return;
+  (currentTarget as HTMLDetailsElement).open = false;
+}
 
 export function Outline({ document: { sections } }: { document: Manuscript }) {
   return (
-    <details class="manuscript-outline" open={isBesideText()}>
+    <details class="manuscript-outline" open={isBesideText()} onClickCapture={closeAfterJump}>
       <summary>Outline</summary>
       <ul>
         {sections.map((section) => {

@@ -15,7 +15,8 @@ import {
   type DownloadRow,
   type FormScope,
 } from '../../components/exports/downloads';
-import { FlowScope, useAsOf } from '../../components/prisma/flow-scope';
+import { EarlierDay } from '../../components/prisma/earlier-day';
+import { useAsOf } from '../../components/prisma/flow-scope';
 import { WithheldNote } from './withheld-note';
 import { Fold } from './fold';
 import { PaperCard } from './paper-card';
@@ -71,7 +72,7 @@ export function ExportsPage() {
   return (
     <Page title="Exports">
       {!asOf && <UpdateNote />}
-      <FlowScope />
+      <EarlierDay />
       <PaperCard day={asOf} />
       <Card
         title="Single files"

@@ -5,7 +5,8 @@ import { ManuscriptDocument } from '../../components/manuscript/document';
 import { ManuscriptDownloads } from '../../components/manuscript/manuscript-downloads';
 import { Outline } from '../../components/manuscript/outline';
 import { useDraft } from '../../components/manuscript/use-draft';
-import { FlowScope, useAsOf } from '../../components/prisma/flow-scope';
+import { EarlierDay } from '../../components/prisma/earlier-day';
+import { useAsOf } from '../../components/prisma/flow-scope';
 import { UpdateNote } from '../../components/versions/update-note';
 import { withheldText } from '../../rules/blinding';
 import { Loaded, Note, Page } from '../../ui/layout';
@@ -62,10 +63,7 @@ export function ManuscriptPage() {
       }
     >
       {!asOf && <UpdateNote />}
-      <details open={!!asOf || undefined}>
-        <summary>An earlier day</summary>
-        <FlowScope />
-      </details>
+      <EarlierDay />
       <Draft key={asOf} asOf={asOf} />
     </Page>
   );

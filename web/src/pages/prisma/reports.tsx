@@ -5,7 +5,8 @@ import { useGet } from '../../api/query';
 import { ChecksNote } from '../../components/checks/checks-note';
 import { FlowDiagram } from '../../components/prisma/flow-diagram';
 import { FlowDownloads } from '../../components/prisma/flow-downloads';
-import { FlowScope, useAsOf } from '../../components/prisma/flow-scope';
+import { EarlierDay } from '../../components/prisma/earlier-day';
+import { useAsOf } from '../../components/prisma/flow-scope';
 import { ChainRepair } from '../../components/stages/chain-repair';
 import { UpdateNote } from '../../components/versions/update-note';
 import { Card, Loaded, Page } from '../../ui/layout';
@@ -27,7 +28,7 @@ export function PrismaPage() {
     >
       {!asOf && <ChecksNote />}
       {!asOf && <UpdateNote />}
-      <FlowScope />
+      <EarlierDay />
       <Loaded from={page}>
         {({ flow, diagram = '' }) => (
           <>
