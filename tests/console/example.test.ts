@@ -52,10 +52,10 @@ async function withExample(page: Page, directory: string, use: (commands: string
 const run = (commands: string) =>
   JSON.parse(execFileSync('sh', ['-c', commands], { encoding: 'utf8', env: { ...process.env, no_proxy: '*' } }));
 
-/** Takes the overview's first open step, which must have this button. */
+/** Takes the first item of the to-do list, which must have this button. */
 async function follow(page: Page, button: string) {
   await visit(page, 'Overview');
-  await page.locator('.step .button.primary').first().filter({ hasText: button }).click();
+  await page.locator('.todo .button.primary').first().filter({ hasText: button }).click();
 }
 
 /** Drags over the printed text and presses Enter. */

@@ -51,7 +51,7 @@ story('a review looks finished only once it is checked, and not while a correcti
   const own = await open(ada, `/projects/${review.project}/conflicts`);
   await sees(own, 'Reconciler');
   await visit(own, 'Overview');
-  await sees(own, 'For you: 1 form to finish');
+  await sees(own, '1 form to finish');
   await audit(own, 'overview-of-reviewer');
   await click(own, 'Finish your form');
   await own.waitForURL(new RegExp(`extract/${review.stage}/${study}`));
@@ -85,7 +85,7 @@ story('completing a stage, and approving a change in it, say what is then open',
   await click(page, 'Reopen');
   await page.getByLabel('Reason for reopening').waitFor({ state: 'detached' });
   await visit(page, 'Overview');
-  await sees(page, 'For you: 1 conflict to resolve');
+  await sees(page, '1 conflict to resolve');
 });
 
 story('an import is not done while files are missing, in this browser or another', async () => {

@@ -216,7 +216,8 @@ async function changeForm(page: Page) {
 /** By keyboard alone. */
 async function updateForms(page: Page) {
   for (const [index, start] of included.entries()) {
-    await press(page.getByRole('navigation'), 'Overview');
+    await tabTo(page.getByRole('navigation').getByRole('link', { name: 'Extraction' }));
+    await page.keyboard.press('Enter');
     await sees(row(page, start), 'Needs updating');
     if (index === 0) await look(page, 'my-work');
     await press(page, await row(page, start).getByRole('link').innerText());

@@ -97,7 +97,8 @@ story('an update shows what moved the result, and a correction leads to its quot
   await seeTheUpdateEverywhere(page);
 
   await visit(page, 'Overview');
-  await sees(page, `${(await published.get('checks')).open} problems to fix`);
+  const { todo } = await published.get('overview?complete=true');
+  await sees(page, `${todo.find(({ kind }: { kind: string }) => kind === 'findings').count} problem`);
   await click(page, 'See the changes');
   await sees(card(page, 'No longer included'), 'Not randomised');
   await sees(card(page, 'Added'), 'Newman 2026');

@@ -31,7 +31,7 @@ story('a conflict that nobody may settle is announced, and two people become a p
   await audit(lead, 'no-third-person');
   await click(lead, 'Work as a pair');
   await lead.getByText('expects a third person').waitFor({ state: 'detached' });
-  await sees(lead, 'For you: 1 conflict to resolve');
+  await sees(lead, '1 conflict to resolve');
   await sees(card(lead, 'Full text'), '2 of 2 decided');
   assert.equal(
     (await body(ben.get(`${review.path}/profiles/${fullTexts.profileId}`))).definition.agreement.consensus,

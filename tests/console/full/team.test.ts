@@ -267,7 +267,7 @@ async function correctErrors() {
   await click(cleo, 'Save');
   await sees(cleo, /^Saved$/);
   await click(cleo, 'Menu');
-  await visit(cleo, 'Overview');
+  await visit(cleo, 'Extraction');
   await sees(card(cleo, 'Unfinished forms'), TRIAL);
   await audit(cleo, 'work');
   await click(cleo, TRIAL);

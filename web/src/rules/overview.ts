@@ -1,4 +1,4 @@
-// The overview's steps in a reviewer's words, and the one button of each.
+// The overview's steps in a reviewer's words.
 import type { Schemas } from '@evidenced/client';
 import { count, dateTime } from './format';
 
@@ -8,7 +8,7 @@ export type Action = { label: string; path: string };
 
 const studies = (n: number) => count(n, 'study', 'studies');
 
-const WORK: Record<Kind, (n: number, step: Step) => string> = {
+export const WORK: Record<Kind, (n: number, step: Pick<Step, 'kind' | 'partial'>) => string> = {
   firstImport: () => 'your search results to import',
   missingFiles: (n) => `${count(n, 'file')} to import`,
   operation: (_, { kind }) => (kind === 'import' ? 'an import is running' : 'the search for duplicates is running'),
@@ -99,96 +99,42 @@ export function idleText(step: Step, skippedRecords = 0): string {
   return total > 0 ? 'Earlier steps may change this' : 'After the earlier steps';
 }
 
-/** Drafts are in no total, so the reviewer's own list says how many of their forms are unfinished. */
-export function withUnfinished(step: Step, forYou: number): Step {
-  if (forYou === 0) return step;
-  const rest = step.waiting.filter(({ kind }) => kind !== 'unfinished');
-  return { ...step, state: 'yours', waiting: [{ kind: 'unfinished', forYou, forOthers: 0 }, ...rest] };
-}
-
 export type Viewer = {
   isReviewer: boolean;
   /** They have the role, and the step's stage takes work. */
   mayReview: boolean;
   seesConflicts: boolean;
-  /** The study of their first unfinished form in the step. */
-  unfinished?: string;
 };
 
-function actionFor(kind: Kind, { stageId }: Step, { unfinished }: Viewer): Action | undefined {
-  const checks = { label: 'See the checks', path: 'checks' };
-  const actions: Record<Kind, Action | undefined> = {
-    firstImport: { label: 'Import a search', path: 'import' },
-    missingFiles: { label: 'Import a search', path: 'import' },
-    operation: undefined,
-    unsearched: { label: 'Find duplicates', path: 'duplicates' },
-    pairs: { label: 'Check the pairs', path: 'duplicates' },
-    unpublished: { label: 'Open forms and criteria', path: 'forms' },
-    external: { label: 'Finish moving in', path: `move-in/${stageId}` },
-    votes: { label: 'Screen studies', path: `next/${stageId}` },
-    conflicts: { label: 'Resolve conflicts', path: 'conflicts' },
-    fullTexts: { label: 'Add full texts', path: 'full-texts' },
-    unfinished: unfinished ? { label: 'Finish your form', path: `extract/${stageId}/${unfinished}` } : undefined,
-    additions: { label: 'Add what is new', path: `additions/${stageId}` },
-    forms: { label: 'Extract data', path: `next/${stageId}` },
-    comparisons: { label: 'Compare', path: 'comparisons' },
-    queries: { label: 'See the queries', path: 'queries' },
-    corrections: checks,
-    outdated: checks,
-    changeRequests: { label: 'See the requests', path: 'changes' },
-    frozen: { label: 'Reopen the stage', path: 'stages' },
-    unopened: { label: 'Open a batch', path: `stages/${stageId}` },
-    findings: checks,
-    leftForms: { label: 'Open the team', path: 'team' },
-    ratings: { label: 'Review the ratings', path: 'findings' },
-  };
-  return actions[kind];
-}
-
-function idleAction(step: Step, viewer: Viewer): Action | undefined {
+/** The page of a step that has nothing in the viewer's to-do list. */
+export function idleAction(step: Step, viewer: Viewer): Action | undefined {
   const conflicts = viewer.seesConflicts ? { label: 'See the conflicts', path: 'conflicts' } : undefined;
   const list = { label: 'See the studies', path: `studies?stage=${step.stageId}` };
+  const next = `next/${step.stageId}`;
   const mayReview = viewer.mayReview && step.state !== 'done';
   switch (step.kind) {
     case 'import':
       return { label: 'Import more', path: 'import' };
     case 'duplicates':
-      return actionFor('unsearched', step, viewer);
+      return { label: 'Find duplicates', path: 'duplicates' };
     case 'screening':
       if (step.waiting.some(({ kind }) => kind === 'conflicts')) return conflicts;
       if (step.asImported) return list;
       if (viewer.isReviewer && step.done > 0) return { label: 'My votes', path: `votes/${step.stageId}` };
-      return mayReview ? actionFor('votes', step, viewer) : list;
+      return mayReview ? { label: 'Screen studies', path: next } : list;
     case 'fullTexts':
       return { label: 'See the full texts', path: 'full-texts' };
     case 'extraction':
-      return mayReview && (step.total === 0 || step.done < step.total) ? actionFor('forms', step, viewer) : list;
+      return mayReview && (step.total === 0 || step.done < step.total) ? { label: 'Extract data', path: next } : list;
     case 'comparison':
       return step.waiting.length > 0 && viewer.seesConflicts
         ? { label: 'See the comparisons', path: 'comparisons' }
         : list;
     case 'checks':
-      return actionFor('findings', step, viewer);
+      return { label: 'See the checks', path: 'checks' };
     case 'analyses':
       return { label: step.total > 0 ? 'See the forest plot' : 'Create an analysis', path: 'analyses' };
   }
-}
-
-/** Leads to the first work that waits for the viewer, or else to the step's page. An analysis shows its own findings. */
-export function stepAction(step: Step, viewer: Viewer): Action | undefined {
-  const first = step.kind !== 'analyses' && step.waiting.find(({ forYou }) => forYou > 0);
-  return (first && actionFor(first.kind, step, viewer)) || idleAction(step, viewer);
-}
-
-/** The stage, if votes in it are all the screening that waits for the viewer. One with a form would open that too. */
-export function onlyQueue(steps: Step[]): string | undefined {
-  const [first, ...others] = steps
-    .filter(({ kind }) => kind === 'screening')
-    .flatMap(({ stageId, waiting }) =>
-      waiting.filter(({ forYou }) => forYou > 0).map(({ kind }) => ({ stageId, kind })),
-    );
-  const hasForm = steps.some(({ kind, stageId }) => kind === 'extraction' && stageId === first?.stageId);
-  return first?.kind === 'votes' && others.length === 0 && !hasForm ? first.stageId : undefined;
 }
 
 /** The unfinished steps of a stage, and those before it that can still change its studies. */
@@ -233,7 +179,7 @@ export function importedStep(origin: Schemas['ProjectOrigin'], mayImport: boolea
 }
 
 /** An outdated rating is a finding, so this is done only while the checks are clean. */
-export function findingsStep(tables: Schemas['GradeTable'][], areChecksClean: boolean, outdatedCount = 0): PlainStep {
+export function findingsStep(tables: Schemas['GradeTable'][], areChecksClean: boolean): PlainStep {
   const rows = tables.flatMap(({ definition, ratings }) =>
     definition.rows.map(({ id }) => ratings.some(({ rowId }) => rowId === id)),
   );
@@ -241,16 +187,6 @@ export function findingsStep(tables: Schemas['GradeTable'][], areChecksClean: bo
   const isRated = rated > 0 && rated === rows.length;
   const isDone = isRated && areChecksClean;
   const progress = rows.length > 0 ? `${rated} of ${count(rows.length, 'outcome')} rated` : '';
-  if (outdatedCount > 0) {
-    const text = `${count(outdatedCount, 'rating is', 'ratings are')} outdated`;
-    return {
-      title: 'Summary of findings',
-      progress,
-      text,
-      isDone: false,
-      action: { label: 'Review the ratings', path: 'findings' },
-    };
-  }
   return {
     title: 'Summary of findings',
     progress,

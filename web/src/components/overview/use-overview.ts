@@ -1,10 +1,22 @@
 import type { Schemas } from '@evidenced/client';
+import { useEffect } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import type { ProjectApi } from '../../api/project-api';
-import { useGet, useRead, type Loading } from '../../api/query';
+import { queryClient, useGet, useRead, type Loading } from '../../api/query';
 
 /** A busy project is checked again each time. */
 const REFRESH_MS = 60_000;
+
+const TODO = 'to-do list';
+
+/**
+ * For the badges. It never starts the long read, or every change on any page would run the checks again. It has a key
+ * of its own, so that a page does not begin with the overview as it was when the last page opened.
+ */
+export function useTodo(): Loading<Schemas['TodoItem'][]> {
+  const { api } = useProject();
+  return useRead([TODO], async () => (await api.get('/overview', {})).todo, { refetchInterval: REFRESH_MS });
+}
 
 /** As a download, which has no time limit. */
 const readComplete = async (api: ProjectApi): Promise<Schemas['Overview']> =>
@@ -21,8 +33,10 @@ export function useOverview(): Loading<Schemas['Overview']> {
     refetchInterval: REFRESH_MS,
     meta: { isSnapshot: true },
   });
+  const checked = complete.value?.basis === basis ? complete.value?.overview : undefined;
+  const todo = (isPartial ? checked : quick.value)?.todo;
+  useEffect(() => void (todo && queryClient.setQueryData([api.project, TODO], todo)), [api.project, todo]);
   if (!isPartial || quick.error) return quick;
   // The value of an earlier key stays while the next loads, and may call a step done that no longer is.
-  const isCurrent = complete.value?.basis === basis && !complete.error;
-  return { ...complete, value: isCurrent ? complete.value?.overview : quick.value };
+  return { ...complete, value: checked && !complete.error ? checked : quick.value };
 }

@@ -4,20 +4,23 @@ import { Form } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
 import { namesOf } from './criteria';
 import type { Preview } from './criteria-publication';
-import { PolicyField } from './policy-field';
+import { VotesPolicyField } from './votes-policy-field';
 
 type Props = { previews: Preview[]; onPublish: (data: FormData) => Promise<void>; onClose: () => void };
+
+/** An imported decision has no votes. */
+const hasDecisions = ({ votes, rechecks }: Preview) => votes > 0 || rechecks.some(({ studies }) => studies > 0);
 
 export function CriteriaDialog({ previews, onPublish, onClose }: Props) {
   return (
     <Dialog title={`Publish the criteria of ${namesOf(previews)}`} onClose={onClose}>
       <Form submit="Publish" onSubmit={onPublish}>
-        {previews.map(({ view: { id, name }, votes }) => (
-          <div key={id} class="stack tight" role="group" aria-label={name}>
+        {previews.map((preview) => (
+          <div key={preview.view.id} class="stack tight" role="group" aria-label={preview.view.name}>
             <p>
-              “{name}” has {count(votes, 'vote')}.
+              “{preview.view.name}” has {count(preview.votes, 'vote')}.
             </p>
-            {votes > 0 && <PolicyField work="votes" name={id} />}
+            {hasDecisions(preview) && <VotesPolicyField preview={preview} />}
           </div>
         ))}
       </Form>

@@ -1,12 +1,18 @@
 // Publishes the criteria of several stages. Each is stored and previewed before any is published.
-import type { OperationView } from '@evidenced/client';
+import type { OperationView, Schemas } from '@evidenced/client';
 import { BRIEFLY, problemOf, type ProjectApi } from '../../api/project-api';
 import { refreshReads } from '../../api/query';
 import { listedIfCutOff } from '../../api/unfinished';
 import { isSame, tidied, type Edited, type Profile } from './criteria';
-import { policyOf } from './policy-field';
+import { votesPolicyOf } from './votes-policy-field';
 
-export type Preview = { view: Profile; votes: number; baseVersion: number; previewDigest?: string };
+export type Preview = {
+  view: Profile;
+  votes: number;
+  rechecks: Schemas['RecheckCount'][];
+  baseVersion: number;
+  previewDigest?: string;
+};
 type OnProgress = (operation: OperationView) => void;
 
 const PUBLISHING = { label: 'Change the criteria', advice: 'Check that every screening stage has the change.' };
@@ -32,8 +38,8 @@ export async function previewCriteria(api: ProjectApi, edits: Edited[], onProgre
     const ids = { profile: view.id };
     await api.post('/profiles/{profile}/draft', ids, { baseVersion: bases[at]!, definition }, { refresh: false });
     const { id } = await api.post('/profiles/{profile}/previews', ids);
-    const { impact, baseVersion, previewDigest } = (await api.succeeded(id, onProgress)).result!;
-    previews.push({ view, votes: impact?.completed ?? 0, baseVersion: baseVersion!, previewDigest });
+    const { impact, rechecks = [], baseVersion, previewDigest } = (await api.succeeded(id, onProgress)).result!;
+    previews.push({ view, votes: impact?.completed ?? 0, rechecks, baseVersion: baseVersion!, previewDigest });
   }
   return previews;
 }
@@ -46,9 +52,10 @@ export async function publishCriteria(
   onPublished: (operation?: string) => void,
 ): Promise<void> {
   async function publishEach() {
-    for (const [at, { view, votes, baseVersion, previewDigest }] of previews.entries()) {
+    for (const [at, preview] of previews.entries()) {
+      const { view, votes, baseVersion, previewDigest } = preview;
       const send = (digest?: string) => {
-        const request = { baseVersion, previewDigest: digest, policy: policyOf(data, view.id) };
+        const request = { baseVersion, previewDigest: digest, policy: votesPolicyOf(data, preview) };
         return api.post('/profiles/{profile}/publications', { profile: view.id }, request, { refresh: false });
       };
       const { operationId } = await send(previewDigest).catch((error: unknown) => {

@@ -149,11 +149,7 @@ export function PublishDialog({ draft, onClose, onPublished }: Props) {
         </PlotWarning>
       )}
       {Boolean(preview.impact?.completed) && (
-        <PolicyField
-          work="forms"
-          form={{ id: form, hasAdditions: preview.adds }}
-          suggested={suggestedPolicy(preview.items)}
-        />
+        <PolicyField form={{ id: form, hasAdditions: preview.adds }} suggested={suggestedPolicy(preview.items)} />
       )}
     </Form>
   );

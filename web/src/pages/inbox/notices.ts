@@ -13,7 +13,10 @@ const NOTICES: Partial<Record<Schemas['NoticeKind'], (stage: string) => NoticeTe
   assignmentExpiring: () => ({ sentence: 'A comparison that is assigned to you is due soon', path: 'comparisons' }),
   assignmentExpired: () => ({ sentence: 'A comparison was not begun in time, and is open to others again' }),
   inputsChanged: () => ({ sentence: 'A reviewer changed an extraction that you are comparing', path: 'comparisons' }),
-  reviewRequested: () => ({ sentence: 'You were asked to extract a study, or to look at it again', path: 'overview' }),
+  reviewRequested: () => ({
+    sentence: 'You were asked to extract a study, or to look at it again',
+    path: 'extraction',
+  }),
   reviewReturned: () => ({ sentence: 'The extraction that you asked for is complete', path: 'comparisons' }),
   queryRaised: () => ({ sentence: 'A final answer was queried', path: 'queries' }),
   queryResolved: () => ({ sentence: 'Your query was answered', path: 'queries' }),

@@ -1,5 +1,5 @@
+import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../api/context';
-import { useGradeSummary } from '../../components/grade/use-summary';
 import { PartnerNote } from '../../components/members/partner-note';
 import { useOverview } from '../../components/overview/use-overview';
 import { UpdateNote } from '../../components/versions/update-note';
@@ -7,20 +7,20 @@ import { findingsStep, importedStep, MANUSCRIPT_STEP, protocolStep, stepTitle, t
 import { Loaded, Note, Page } from '../../ui/layout';
 import { BlindingNote } from './blinding-note';
 import { InvitePartner } from './invite-partner';
-import { OwnForms } from './own-forms';
 import { PlainRow } from './plain-row';
 import { RestoreNote } from './restore-note';
 import { StepRow } from './step-row';
 import { TeamNotes } from './team-notes';
+import { TodoList } from './todo-list';
 import { useHasEffects } from './use-has-effects';
-import { useOwnForms, type OwnForm } from './use-own-forms';
 import { usePlainStepFacts, type PlainStepFacts } from './use-plain-step-facts';
 import { useSkippedRecords } from './use-skipped-records';
 
-type Props = { steps: Step[]; ownForms: OwnForm[]; facts: PlainStepFacts; skippedRecords: number };
+type Props = { overview: Schemas['Overview']; facts: PlainStepFacts; skippedRecords: number };
 
-function Steps({ steps, ownForms, facts: { statements, origin, tables }, skippedRecords }: Props) {
+function Steps({ overview, facts: { statements, origin, tables }, skippedRecords }: Props) {
   const { archived, link, hasRole } = useProject();
+  const { steps, todo } = overview;
   const unused = steps.find(({ kind, total }) => kind === 'analyses' && total === 0);
   const poolsNothing = useHasEffects(Boolean(unused)) === false && Boolean(unused);
   const imported = steps.some(({ asImported }) => asImported) ? origin : undefined;
@@ -30,19 +30,23 @@ function Steps({ steps, ownForms, facts: { statements, origin, tables }, skipped
   const shown = steps.filter((step) => !cameWithFile(step) && !(poolsNothing && step === unused));
   const mayExport = hasRole('admin', 'reconciler');
   const mayEdit = hasRole('admin') && !archived;
-  const isFinished = ownForms.length === 0 && steps.some(({ kind, state }) => kind === 'checks' && state === 'done');
-  const mayBeOutdated = !isFinished && tables.some(({ ratings }) => ratings.length > 0);
-  const summary = useGradeSummary(mayBeOutdated).value;
-  const outdatedCount = mayBeOutdated ? summary?.outdatedCount : 0;
+  const isFinished = todo.length === 0 && steps.some(({ kind, state }) => kind === 'checks' && state === 'done');
   const rows = [
     ...(mayEdit || statements.question ? [protocolStep(statements, mayEdit)] : []),
     ...(imported ? [importedStep(imported, mayEdit)] : []),
     ...shown,
-    ...(mayExport && (!poolsNothing || tables.length > 0) ? [findingsStep(tables, isFinished, outdatedCount)] : []),
+    ...(mayExport && (!poolsNothing || tables.length > 0) ? [findingsStep(tables, isFinished)] : []),
     ...(mayExport ? [MANUSCRIPT_STEP] : []),
   ];
   return (
     <>
+      {!archived && !isFinished && <TodoList items={todo} overview={overview} />}
+      {isFinished && (
+        <Note tone="good">
+          <span class="grow">Nothing is waiting, and the checks are clean.</span>
+          <a href={link('exports')}>Download the files for your paper</a>
+        </Note>
+      )}
       {rows.length > 0 && (
         <ol class="card steps">
           {rows.map((step, at) =>
@@ -52,7 +56,7 @@ function Steps({ steps, ownForms, facts: { statements, origin, tables }, skipped
                   step={step}
                   number={at + 1}
                   title={stepTitle(step, steps)}
-                  ownForms={ownForms}
+                  todo={todo}
                   skippedRecords={skippedRecords}
                 />
               </li>
@@ -64,15 +68,8 @@ function Steps({ steps, ownForms, facts: { statements, origin, tables }, skipped
           )}
         </ol>
       )}
-      {isFinished && (
-        <Note tone="good">
-          <span class="grow">Nothing is waiting, and the checks are clean.</span>
-          <a href={link('exports')}>Download the files for your paper</a>
-        </Note>
-      )}
       {hasRole('admin') && !archived && <TeamNotes steps={steps} />}
       {hasRole('admin') && !archived && <BlindingNote steps={steps} />}
-      {ownForms.length > 0 && <OwnForms forms={ownForms} />}
     </>
   );
 }
@@ -80,7 +77,6 @@ function Steps({ steps, ownForms, facts: { statements, origin, tables }, skipped
 export function OverviewPage() {
   const { stages, archived, link, hasRole } = useProject();
   const overview = useOverview();
-  const ownForms = useOwnForms();
   const skipped = useSkippedRecords();
   const plain = usePlainStepFacts();
   return (
@@ -96,15 +92,11 @@ export function OverviewPage() {
         </Note>
       )}
       <Loaded from={overview}>
-        {({ steps }) => (
-          <Loaded from={ownForms}>
-            {(forms) => (
-              <Loaded from={plain}>
-                {(facts) => (
-                  <Loaded from={skipped}>
-                    {({ count }) => <Steps steps={steps} ownForms={forms} facts={facts} skippedRecords={count} />}
-                  </Loaded>
-                )}
+        {(value) => (
+          <Loaded from={plain}>
+            {(facts) => (
+              <Loaded from={skipped}>
+                {({ count }) => <Steps overview={value} facts={facts} skippedRecords={count} />}
               </Loaded>
             )}
           </Loaded>

@@ -1,32 +1,28 @@
 import { useProject } from '../../api/context';
-import { idleText, progressText, stepAction, waitingText, withUnfinished, type Step } from '../../rules/overview';
+import { idleAction, idleText, progressText, waitingText, type Step } from '../../rules/overview';
+import { isOfStep, type Todo } from '../../rules/todo';
 import { Button } from '../../ui/controls';
 import { useAction } from '../../ui/hooks';
 import { ErrorNote } from '../../ui/layout';
-import type { OwnForm } from './use-own-forms';
 
-type Props = { step: Step; number: number; title: string; ownForms: OwnForm[]; skippedRecords?: number };
+type Props = { step: Step; number: number; title: string; todo: Todo[]; skippedRecords?: number };
 
-export function StepRow({ step: counted, number, title, ownForms, skippedRecords }: Props) {
+export function StepRow({ step, number, title, todo, skippedRecords }: Props) {
   const { api, stages, archived, link, hasRole } = useProject();
   const dismissal = useAction();
-  const stage = stages.find(({ id }) => id === counted.stageId);
+  const stage = stages.find(({ id }) => id === step.stageId);
   const mayReview = hasRole('reviewer') && !archived && stage?.status === 'Active' && stage.source !== 'external';
-  const own = mayReview && counted.kind === 'extraction' ? ownForms.filter((form) => form.stage === stage.id) : [];
-  const step = withUnfinished(counted, new Set(own.map(({ study }) => study)).size);
-  const action = stepAction(step, {
-    isReviewer: hasRole('reviewer'),
-    mayReview,
-    seesConflicts: hasRole('admin', 'reconciler'),
-    unfinished: own[0]?.study,
-  });
-  const yours = waitingText(step, 'forYou');
+  const isYours = todo.some((item) => isOfStep(item, step));
+  const viewer = { isReviewer: hasRole('reviewer'), mayReview, seesConflicts: hasRole('admin', 'reconciler') };
+  const action = isYours ? undefined : idleAction(step, viewer);
+  // A draft is in the to-do list, but in no step's totals.
+  const state = isYours ? 'yours' : step.state === 'yours' ? 'later' : step.state;
   const { missingFiles = [] } = step;
   const others = waitingText(step, 'forOthers');
   return (
-    <section class={`step is-${step.state}`}>
+    <section class={`step is-${state}`}>
       <span class="step-mark" aria-hidden="true">
-        {step.state === 'done' ? '✓' : number}
+        {state === 'done' ? '✓' : number}
       </span>
       <h2>{title}</h2>
       <div class="step-progress">
@@ -41,11 +37,7 @@ export function StepRow({ step: counted, number, title, ownForms, skippedRecords
         )}
       </div>
       <div class="step-work">
-        {yours && (
-          <p>
-            <b>For you:</b> {yours}
-          </p>
-        )}
+        {isYours && <p>In your to-do list</p>}
         {missingFiles.length > 0 && (
           <p>
             <b>Not imported:</b> {missingFiles.join(', ')}{' '}
@@ -66,10 +58,14 @@ export function StepRow({ step: counted, number, title, ownForms, skippedRecords
             {stage ? 'For others' : 'Waiting'}: {others}
           </p>
         )}
-        {step.waiting.length === 0 && <p class="muted">{idleText(step, skippedRecords)}</p>}
+        {!isYours && !others && (
+          <p class="muted">
+            {step.state === 'yours' ? 'After the work in your to-do list' : idleText(step, skippedRecords)}
+          </p>
+        )}
       </div>
       {action && (
-        <a class={`button ${yours ? 'primary' : ''}`} href={link(action.path)}>
+        <a class="button" href={link(action.path)}>
           {action.label}
         </a>
       )}

@@ -1,14 +1,18 @@
 // The menu's Screening and Extraction: those steps of the overview, with the ways into each stage.
+import type { Schemas } from '@evidenced/client';
 import { useRef } from 'preact/hooks';
 import { Redirect } from 'wouter-preact';
 import { useProject } from '../../api/context';
 import { useOverview } from '../../components/overview/use-overview';
-import { onlyQueue, stepTitle, type Step } from '../../rules/overview';
+import { stepTitle, type Step } from '../../rules/overview';
+import { onlyQueue } from '../../rules/todo';
 import { Card, Empty, Loaded, Note, Page } from '../../ui/layout';
 import { OwnForms } from './own-forms';
 import { StepRow } from './step-row';
+import { TodoList } from './todo-list';
 import { useOwnForms, type OwnForm } from './use-own-forms';
 
+type Overview = Schemas['Overview'];
 type Kind = 'screening' | 'extraction';
 
 const SHOWN: Record<Kind, Step['kind'][]> = {
@@ -30,8 +34,10 @@ function StageLinks({ step: { kind, stageId, waiting } }: { step: Step }) {
   );
 }
 
-function Work({ kind, steps, ownForms }: { kind: Kind; steps: Step[]; ownForms: OwnForm[] }) {
+function Work({ kind, overview, ownForms }: { kind: Kind; overview: Overview; ownForms: OwnForm[] }) {
   const { link, hasRole, archived } = useProject();
+  const { steps } = overview;
+  const todo = overview.todo.filter(({ step }) => SHOWN[kind].includes(step));
   const isAdmin = hasRole('admin') && !archived;
   if (!steps.some((step) => step.kind === kind))
     return (
@@ -52,12 +58,13 @@ function Work({ kind, steps, ownForms }: { kind: Kind; steps: Step[]; ownForms: 
           {isAdmin && <a href={link('team')}>Change your roles</a>}
         </Note>
       )}
+      {todo.length > 0 && <TodoList items={todo} overview={overview} />}
       <ol class="card steps">
         {steps
           .filter((step) => SHOWN[kind].includes(step.kind))
           .map((step, at) => (
             <li key={`${step.kind} ${step.stageId}`}>
-              <StepRow step={step} number={at + 1} title={stepTitle(step, steps)} ownForms={ownForms} />
+              <StepRow step={step} number={at + 1} title={stepTitle(step, steps)} todo={todo} />
               <StageLinks step={step} />
             </li>
           ))}
@@ -67,22 +74,22 @@ function Work({ kind, steps, ownForms }: { kind: Kind; steps: Step[]; ownForms: 
   );
 }
 
-function Screening({ steps }: { steps: Step[] }) {
+function Screening({ overview }: { overview: Overview }) {
   const { link, hasRole } = useProject();
   // Decided once, when all stages are counted, so that a refresh does not take the page away from its reader.
   const decision = useRef<{ stage: string | undefined }>();
-  if (!steps.some(({ kind, partial }) => kind === 'screening' && partial))
-    decision.current ??= { stage: onlyQueue(steps) };
+  if (!overview.steps.some(({ kind, partial }) => kind === 'screening' && partial))
+    decision.current ??= { stage: onlyQueue(overview) };
   const stage = decision.current?.stage;
   // The queue has no tabs, and whoever resolves conflicts needs them.
   if (stage && !hasRole('admin', 'reconciler')) return <Redirect to={link('next', stage).slice(1)} replace />;
-  return <Work kind="screening" steps={steps} ownForms={[]} />;
+  return <Work kind="screening" overview={overview} ownForms={[]} />;
 }
 
 export function ScreeningPage() {
   return (
     <Page title="Screening">
-      <Loaded from={useOverview()}>{({ steps }) => <Screening steps={steps} />}</Loaded>
+      <Loaded from={useOverview()}>{(overview) => <Screening overview={overview} />}</Loaded>
     </Page>
   );
 }
@@ -93,8 +100,8 @@ export function ExtractionPage() {
   return (
     <Page title="Extraction">
       <Loaded from={useOverview()}>
-        {({ steps }) => (
-          <Loaded from={ownForms}>{(forms) => <Work kind="extraction" steps={steps} ownForms={forms} />}</Loaded>
+        {(overview) => (
+          <Loaded from={ownForms}>{(forms) => <Work kind="extraction" overview={overview} ownForms={forms} />}</Loaded>
         )}
       </Loaded>
     </Page>

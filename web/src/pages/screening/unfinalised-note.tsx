@@ -6,16 +6,13 @@ import { Note } from '../../ui/layout';
 /** A completed form, or a correction of one, is not in the results until its study is finalised. */
 export function UnfinalisedNote({ stageId }: { stageId: string }) {
   const { link } = useProject();
-  const waiting = useOverview()
-    .value?.steps.filter((step) => step.stageId === stageId)
-    .flatMap((step) => step.waiting)
-    .find(({ kind }) => kind === 'comparisons');
-  if (!waiting?.forYou) return null;
+  const waiting = useOverview().value?.todo.find((item) => item.kind === 'comparisons' && item.stageId === stageId);
+  if (!waiting) return null;
   return (
     <Note>
       <span class="grow">
         New or corrected answers reach the results only when they are final. Still to finalise:{' '}
-        {count(waiting.forYou, 'study', 'studies')}.
+        {count(waiting.count, 'study', 'studies')}.
       </span>
       <a class="button" href={link('comparisons')}>
         Finalise them

@@ -10,6 +10,8 @@ import { isWaiting, useWaitingMembers } from '../../components/members/waiting';
 import { Button } from '../../ui/controls';
 import { count, dateTime, words } from '../../rules/format';
 import { Badge, Card, Note, Page, PagedList } from '../../ui/layout';
+import { useQueryState } from '../../ui/location';
+import { LeavingDialog } from './leaving-dialog';
 import { hasNamesake, sharedNames } from './namesakes';
 import { InviteCard } from './invite-card';
 import { RolePicker } from './role-picker';
@@ -17,7 +19,7 @@ import { WithdrawWork } from './withdraw-work';
 
 type Role = Schemas['Role'];
 
-type MemberProps = { member: Schemas['MemberView']; waits: boolean; onWithdraw: () => void };
+type MemberProps = { member: Schemas['MemberView']; waits: boolean; onLeave: () => void; onWithdraw: () => void };
 
 /** Asked before somebody who may be an unlinked member starts to review under another id. */
 function questionBefore(roles: Role[], member: Schemas['MemberView'], members: Schemas['MemberView'][]) {
@@ -29,7 +31,7 @@ function questionBefore(roles: Role[], member: Schemas['MemberView'], members: S
   return `Continue only if this person is not ${others} from before the move, or their votes would count twice. Otherwise ask the server’s operator to link them.`;
 }
 
-function Member({ member, waits, onWithdraw }: MemberProps) {
+function Member({ member, waits, onLeave, onWithdraw }: MemberProps) {
   const { api, me } = useProject(),
     [roles, setRoles] = useState<Role[]>();
   const [base, setBase] = useState(member.version);
@@ -97,6 +99,11 @@ function Member({ member, waits, onWithdraw }: MemberProps) {
           <Button kind="quiet" onClick={edit}>
             Change roles
           </Button>
+          {investigatorId !== me && member.roles.length > 0 && (
+            <Button kind="quiet" onClick={onLeave}>
+              Leaves the review
+            </Button>
+          )}
           {investigatorId !== me && (
             <Button kind="quiet" onClick={onWithdraw}>
               Withdraw work
@@ -120,6 +127,12 @@ export function TeamPage() {
   const unlinked = unlinkedNames(members, 'conjunction', waiting);
   const [withdrawing, setWithdrawing] = useState<Schemas['MemberView']>(),
     [done, setDone] = useState('');
+  const [query, setQuery] = useQueryState();
+  const leaving = members.find(({ investigatorId }) => investigatorId === query['leaving']);
+  function endLeaving(message = '') {
+    setQuery({ leaving: undefined });
+    setDone(message);
+  }
   function endWithdrawal(message = '') {
     setWithdrawing(undefined);
     setDone(message);
@@ -146,6 +159,15 @@ export function TeamPage() {
       ))}
       <PartnerNote />
       {done && <Note tone="good">{done}</Note>}
+      {leaving && (
+        <LeavingDialog
+          key={leaving.investigatorId}
+          member={leaving}
+          name={nameOf(leaving.investigatorId, members)}
+          onClose={() => endLeaving()}
+          onDone={() => endLeaving('Their finished work stays, and the rest is free for the other reviewers.')}
+        />
+      )}
       {withdrawing && (
         <WithdrawWork
           member={withdrawing}
@@ -162,6 +184,7 @@ export function TeamPage() {
             <Member
               member={member}
               waits={waiting.includes(member.investigatorId)}
+              onLeave={() => setQuery({ leaving: member.investigatorId })}
               onWithdraw={() => setWithdrawing(member)}
             />
           )}

@@ -1,0 +1,145 @@
+// A finished review changes course, and its team needs only the to-do list to finish it again.
+import assert from 'node:assert/strict';
+import type { Page } from 'playwright-core';
+import { idle } from '../http/support/adoption.js';
+import type { Caller } from '../http/support/caller.js';
+import { approve } from '../http/support/gold.js';
+import { Review } from '../http/support/review.js';
+import { body, Screening } from '../http/support/screening.js';
+import { verified } from '../http/support/upgrade.js';
+import { audit, click, sees, textbox, visit } from './browser.js';
+import { voteByKeys } from './keyboard.js';
+import { daemon, open, story } from './stories.js';
+import { followTodo, todoKinds, type Remedies } from './todo.js';
+
+const PARTICIPANTS = { Adults: 120, Children: 45, Elderly: 80, Cohort: 0 };
+type Title = keyof typeof PARTICIPANTS;
+type Verdicts = Record<Title, 'include' | 'age' | 'design'>;
+
+const ADULTS_ONLY: Verdicts = { Adults: 'include', Children: 'age', Elderly: 'include', Cohort: 'design' };
+const UNDER_65: Verdicts = { Adults: 'include', Children: 'include', Elderly: 'age', Cohort: 'design' };
+const TITLES = Object.keys(PARTICIPANTS) as Title[];
+
+const extract = (review: Review, person: Caller, title: Title, how: 'save' | 'complete') =>
+  body(
+    person.post(
+      `${review.session(review.studies[TITLES.indexOf(title)])}/${how}`,
+      review.body({ participants: PARTICIPANTS[title] }),
+    ),
+  );
+
+/** Ada and Ben have screened and extracted everything. */
+async function finishedReview(verdicts: Verdicts) {
+  const review = await Review.create(daemon);
+  const exclusionReasons = [
+    { id: 'age', label: 'Wrong age' },
+    { id: 'design', label: 'Not a trial' },
+  ];
+  const stage = await Screening.add(review, { agreement: { mode: 'dual' }, exclusionReasons });
+  await review.addForm({ target: 2 }, [{ id: 'participants', label: 'Participants', kind: 'integer', required: true }]);
+  const settings = { baseVersion: 1, requiresInclude: stage.profile };
+  await body(review.admin.finish(`${review.path}/stages/${review.stage}/settings`, { body: settings }));
+  await review.addStudies(TITLES.map((title) => ({ title })));
+  const [ada, ben] = [await review.member('reviewer'), await review.member('reviewer')];
+  for (const [at, title] of TITLES.entries()) {
+    const study = review.studies[at]!;
+    const reason = verdicts[title] === 'include' ? undefined : verdicts[title];
+    await body(review.admin.post(`${review.path}/studies/${study}/retrieval`, { status: 'retrieved' }));
+    for (const person of [ada, ben])
+      await body(stage.decide(person, study, reason ? 'exclude' : 'include', { reason }));
+    if (!reason) for (const person of [ada, ben]) await extract(review, person, title, 'complete');
+  }
+  await approve(review);
+  return { review, stage, ada, ben };
+}
+
+/** The PRISMA diagram's numbers, and each study's final answer. */
+async function numbersOf({ admin, path, form, studies }: Review) {
+  const flow = await admin.get(`${path}/prisma.csv`);
+  assert.equal(flow.status, 200, flow.text);
+  const gold = await admin.get(`${path}/forms/${form}/exports/gold.csv`);
+  assert.equal(gold.status, 200, gold.text);
+  const answers = studies.map((study, at) =>
+    gold.text
+      .split('\n')
+      .find((line) => line.includes(study))
+      ?.split(',')
+      .includes(String(PARTICIPANTS[TITLES[at]!])),
+  );
+  return { flow: flow.text, answers };
+}
+
+async function changeCriteria(lead: Page, review: Review, criteria: string, recheck: string) {
+  await visit(lead, 'Forms and criteria');
+  await lead.getByLabel('Eligibility criteria').fill(criteria);
+  await click(lead, 'Preview the change');
+  await lead.getByLabel(recheck).check();
+  await audit(lead, 'recheck');
+  await click(lead.getByRole('dialog'), 'Publish');
+  await lead.getByRole('dialog').waitFor({ state: 'detached' });
+  await idle(review);
+}
+
+async function onStudy(page: Page, work: (title: Title) => Promise<void>) {
+  const heading = page.getByRole('heading', { name: new RegExp(`^(${TITLES.join('|')})$`) }).first();
+  const title = (await heading.innerText()) as Title;
+  await work(title);
+  await page.getByRole('heading', { name: title, exact: true }).waitFor({ state: 'detached' });
+}
+
+const remediesFor = (verdicts: Verdicts): Remedies => ({
+  async votes(page) {
+    const stored = page.waitForResponse(/\/decision$/);
+    await onStudy(page, (title) => voteByKeys(page, verdicts[title] === 'include' ? 'i' : '1e'));
+    await stored;
+  },
+  forms: (page) =>
+    onStudy(page, async (title) => {
+      await textbox(page, 'Participants').fill(String(PARTICIPANTS[title]));
+      await click(page, 'Complete');
+    }),
+  async comparisons(page) {
+    await click(page, 'Finalise all that agree');
+    await sees(page, 'No extractions are waiting');
+  },
+});
+
+story('criteria change twice and a colleague leaves, and the numbers are those of a review planned so', async () => {
+  const { review, stage, ada, ben } = await finishedReview(ADULTS_ONLY);
+  const cleo = await review.member('reviewer');
+  const at = `/projects/${review.project}`;
+  const [lead, bens, cleos] = [await open(review.admin, at), await open(ben, at), await open(cleo, at)];
+  await sees(lead, 'the checks are clean');
+
+  await changeCriteria(lead, review, 'Any age', 'Only the exclusions for “Wrong age” are screened again: 1 study.');
+  assert.deepEqual(await todoKinds(bens), ['votes']);
+  await sees(bens, '1 study to screen');
+  const children = review.studies[TITLES.indexOf('Children')]!;
+  for (const person of [ada, ben]) {
+    const baseDecision = (await stage.read(person, children)).own!.id;
+    await body(stage.decide(person, children, 'include', { profileVersion: 2, baseDecision }));
+  }
+  await extract(review, ben, 'Children', 'complete');
+  await extract(review, ada, 'Children', 'save');
+  assert.deepEqual(await todoKinds(cleos), []);
+
+  await visit(lead, 'Team');
+  const members: { investigatorId: string }[] = (await body(review.admin.get(`${review.path}/members`))).items;
+  const name = `Unnamed member ${members.findIndex(({ investigatorId }) => investigatorId === ada.id) + 1}`;
+  await click(lead.getByRole('listitem').filter({ hasText: name }), 'Leaves the review');
+  await sees(lead, '4 votes, 2 completed forms');
+  await sees(lead, '1 unfinished form');
+  await audit(lead, 'leaving');
+  await click(lead, 'Remove and free the rest');
+  await sees(lead, 'Their finished work stays');
+  const team = [lead, bens, cleos];
+  assert.deepEqual(await followTodo(team, remediesFor(UNDER_65)), ['forms', 'comparisons']);
+
+  await changeCriteria(lead, review, 'Under 65', 'Only the inclusions are screened again: 3 studies.');
+  assert.deepEqual(await followTodo(team, remediesFor(UNDER_65)), Array(6).fill('votes'));
+
+  const planned = await numbersOf((await finishedReview(UNDER_65)).review);
+  assert.deepEqual(planned.answers, [true, true, undefined, undefined]);
+  assert.deepEqual(await numbersOf(review), planned);
+  await verified(review);
+});

@@ -1,0 +1,48 @@
+// What a publication of criteria does to the votes that were cast.
+import type { Schemas } from '@evidenced/client';
+import { count } from '../../rules/format';
+import type { Preview } from './criteria-publication';
+
+type Policy = Schemas['PublicationPolicy'];
+type Choice = { text: string; policy: Policy };
+
+function recheckText({ recheck: { decision, reason }, studies }: Schemas['RecheckCount'], { view }: Preview): string {
+  const label = view.definition?.exclusionReasons?.find(({ id }) => id === reason)?.label;
+  const which = decision === 'include' ? 'inclusions' : reason ? `exclusions for “${label ?? reason}”` : 'exclusions';
+  return `Only the ${which} are screened again: ${count(studies, 'study', 'studies')}.`;
+}
+
+function choicesOf(preview: Preview): Choice[] {
+  return [
+    { text: 'They still count.', policy: { completed: 'keepCounted' } },
+    ...preview.rechecks
+      .filter(({ recheck, studies }) => studies > 0 || !recheck.reason)
+      .map(
+        (offer): Choice => ({
+          text: recheckText(offer, preview),
+          policy: { completed: 'keepCounted', recheck: offer.recheck },
+        }),
+      ),
+    { text: 'They no longer count. The studies are screened again.', policy: { completed: 'needsUpdating' } },
+  ];
+}
+
+export const votesPolicyOf = (data: FormData, preview: Preview): Policy =>
+  choicesOf(preview)[Number(data.get(preview.view.id) ?? 0)]!.policy;
+
+export function VotesPolicyField({ preview }: { preview: Preview }) {
+  return (
+    <fieldset class="stack tight">
+      <legend>What happens to the votes that were cast?</legend>
+      {choicesOf(preview).map(({ text }, at) => (
+        <label key={text} class="choice">
+          <input type="radio" name={preview.view.id} value={at} defaultChecked={at === 0} />
+          <span>{text}</span>
+        </label>
+      ))}
+      <small>
+        An included study that is screened again leaves the plots and the results, until it is included again.
+      </small>
+    </fieldset>
+  );
+}
