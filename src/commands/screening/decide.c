@@ -54,11 +54,21 @@ static void read_unneeded_claim(struct evd_call *call, struct deciding *state, c
     if (state->unneeded != NULL) evd_claim_want_draft(call, state->at.update->study, state->unneeded, &state->draft);
 }
 
+/* Next offers such a study like a new one, so its reviewer has no base to name. */
+static void replace_uncounted_vote(struct deciding *state) {
+    struct evd_decision *decision = &state->decision;
+    const struct evd_vote *own =
+        evd_screening_vote(evd_screening_find(state->at.update->study, decision->profile), decision->author);
+    if (own != NULL && evd_uuid_is_nil(decision->previous) && !evd_vote_counts(own, state->at.rules->profile))
+        decision->previous = own->decision;
+}
+
 static void read_vote(struct evd_call *call, struct deciding *state, const struct evd_decide_request *request) {
     state->decision = DECISION_OF(request);
     state->decision.unsure = request->unsure;
     read_decision(call, state);
     if (state->at.update == NULL) return;
+    replace_uncounted_vote(state);
     const struct evd_stage_rules *dependent =
         evd_workflow_stage(state->at.update->workflow,
                            evd_uuid_is_nil(request->dependent_stage) ? call->ids.stage : request->dependent_stage);
