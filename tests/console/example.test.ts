@@ -157,7 +157,7 @@ test('the example shows a passage after four clicks, and its overview leads to a
   t.after(() => browser.close().then(() => rmSync(directory, { recursive: true })));
   await withExample(page, directory, async (commands) => {
     assert.equal(run(commands).items.length, 2);
-    await sees(page, '5 problems to fix');
+    await sees(page, '1 problem to fix');
     await audit(page, 'example');
     await click(page, 'See the forest plot');
     await sees(page, 'Check the numbers of Elstowe 2021');

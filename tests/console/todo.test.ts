@@ -59,6 +59,17 @@ async function finalised(): Promise<Chain> {
   return chain;
 }
 
+/** The checks run only while some study has final answers, so the second study keeps its own. */
+async function twoFinalised(): Promise<Chain> {
+  const chain = await Chain.ready(daemon, 2);
+  for (const study of chain.review.studies) {
+    await chain.include(study);
+    for (const person of [chain.ada, chain.ben]) await chain.extract(person, study, 'complete');
+  }
+  await approve(chain.review);
+  return chain;
+}
+
 async function voted(...decisions: string[]): Promise<Screening> {
   const review = await Review.create(daemon);
   const stage = await Screening.add(review, { agreement: { mode: 'dual' } });
@@ -110,7 +121,14 @@ const CASES: Record<TodoKind, Case | null> = {
     remedy: control(/^Include/),
   },
   conflicts: { arrange: () => voted('include', 'exclude'), remedy: control(/^Resolve/) },
-  fullTexts: { arrange: included, remedy: (page) => page.getByText('Attach a PDF') },
+  fullTexts: {
+    async arrange() {
+      const chain = await Chain.ready(daemon, 1);
+      await chain.screen(chain.review.studies[0]!, 'include');
+      return chain;
+    },
+    remedy: (page) => page.getByText('Attach a PDF'),
+  },
   forms: {
     arrange: () => included().then(({ review, ada }) => ({ review, person: ada })),
     remedy: control('Complete'),
@@ -147,18 +165,18 @@ const CASES: Record<TodoKind, Case | null> = {
   },
   corrections: {
     async arrange() {
-      const { review } = await finalised();
-      const path = taskPath(review);
-      const resolution = choose({ participants: 2 });
-      const { bases } = await start(review.admin, path);
-      await body(review.admin.post(`${path}/task/save`, { ...bases, resolution }));
+      const { review } = await twoFinalised();
+      const path = `${taskPath(review)}/task/draft`;
+      const { generation, draftEtag, baseVersion } = (await start(review.admin, taskPath(review))).bases;
+      const draft = { generation, draftEtag, baseVersion, resolution: choose({ participants: 2 }) };
+      await body(review.admin.ask('PUT', path, { body: draft }));
       return { review };
     },
-    remedy: control('Open the comparison'),
+    remedy: control(/^Dismiss/),
   },
   outdated: {
     async arrange() {
-      const { review, ada } = await finalised();
+      const { review, ada } = await twoFinalised();
       const { versionId } = await body(ada.get(review.session()));
       await body(
         ada.post(`${review.session()}/withdraw`, { stage: review.stage, baseVersion: versionId, draft: null }),
