@@ -58,6 +58,7 @@ static void read_sessions(struct evd_call *call, struct reading *reading, const 
             add(&reading->forms, (struct evd_own_form){.form = session->form,
                                                        .study = study->base.id,
                                                        .stage = session->route_stage,
+                                                       .is_unsaved = session->version_seq == 0,
                                                        .is_completed = session->state.value == EVD_SESSION_COMPLETED});
     }
 }

@@ -83,12 +83,13 @@ static void add_own_forms(const struct list *list, const struct evd_overview_ste
     add(list, step, EVD_WAITING_UNFINISHED, item);
 }
 
-/* A draft on a completed form is also a correction that the checks find. */
-static int64_t count_own_corrections(const struct list *list, const struct evd_overview_step *step) {
+/* The steps also count a draft: on a completed form as a correction, and on its own as a study to extract. */
+static int64_t count_drafts(const struct list *list, const struct evd_overview_step *step, enum evd_waiting_kind as) {
     int64_t count = 0;
     for (size_t i = 0; i < list->facts->own_forms.count; i++) {
         const struct evd_own_form *own = &list->facts->own_forms.items[i];
-        count += own->is_completed && evd_uuid_equal(stage_for(list, own), step->stage);
+        bool is_counted = as == EVD_WAITING_CORRECTIONS ? own->is_completed : own->is_unsaved;
+        count += is_counted && evd_uuid_equal(stage_for(list, own), step->stage);
     }
     return count;
 }
@@ -145,7 +146,7 @@ static void add_step(const struct list *list, const struct evd_overview_step *st
     for (size_t i = 0; i < step->waiting.count; i++) {
         enum evd_waiting_kind kind = (enum evd_waiting_kind)step->waiting.items[i].kind.value;
         struct evd_todo_item item = {.count = step->waiting.items[i].for_you};
-        if (kind == EVD_WAITING_CORRECTIONS) item.count -= count_own_corrections(list, step);
+        if (kind == EVD_WAITING_CORRECTIONS || kind == EVD_WAITING_FORMS) item.count -= count_drafts(list, step, kind);
         if (kind != EVD_WAITING_FINDINGS && kind != EVD_WAITING_UNFINISHED) add(list, step, kind, item);
     }
 }
