@@ -41751,6 +41751,9 @@ components:
         measure:
           $ref: "#/components/schemas/EffectMeasure"
           description: Its effect measure.
+        ratioOfMeans:
+          type: boolean
+          description: It pools the ratio of the means, whatever its `measure`.
         studyCount:
           type: integer
           format: int64

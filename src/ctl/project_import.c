@@ -79,6 +79,8 @@ static json_t *interval_text(struct evd_ctl *ctl, const json_t *total) {
 static json_t *total_row(struct evd_ctl *ctl, const json_t *analysis, const json_t *total) {
     json_t *row = json_pack("{s:O*, s:O*, s:O*}", "number", json_object_get(analysis, "number"), "name",
                             json_object_get(analysis, "name"), "measure", json_object_get(analysis, "measure"));
+    if (json_is_true(json_object_get(analysis, "ratioOfMeans")))
+        (void)json_object_set_new(row, "measure", json_string("Ratio of means"));
     json_t *subgroup = json_object_get(total, "subgroup");
     (void)json_object_set(row, subgroup == NULL ? "studies" : "subgroup",
                           subgroup == NULL ? json_object_get(analysis, "studyCount") : subgroup);

@@ -124,6 +124,22 @@ test('the measure that a person chose is the measure of the analysis', async () 
   }
 });
 
+test('counts are pooled as a person says, and a preview without an analysis says why', async () => {
+  const counts = 'Study,Outcome,ai,n1i,ci,n2i\nLund 2020,Death,20,100,50,100\n';
+  const [odds] = (await preview(counts, { direction: 'lower', effect: 'OR' })).analyses;
+  assert.deepEqual([odds.measure, odds.totals[0].computed.estimate], ['OR', '0.25']);
+  const alone = await preview('Study,Outcome,Mean,SD,N\nLund 2020,Pain,6,4,50\n', { direction: 'lower' });
+  assert.deepEqual(alone.analyses, []);
+  assert.match(JSON.stringify(alone), /give no analysis/);
+});
+
+test('a ratio of means is not shown as an SMD', () => {
+  assert.match(
+    run('project', 'import', 'tests/fixtures/sheets/ratio-of-means.rm5', '--dry-run'),
+    /Ratio of means +0\.63/,
+  );
+});
+
 test('an unanswered doubt leaves only its own analysis unconfirmed, until a person confirms it', async () => {
   const sheet = ONE_DOUBT + ONE_DOUBT.replace(/.*\n/, '').replaceAll('Pain', 'Fatigue');
   const { get, review, report } = await imported(sheet, { direction: 'lower', 'scales:Fatigue': 'MD' });

@@ -160,6 +160,7 @@ types:
       number: "Its number in the file, such as 1.2."
       name: Its name.
       measure: Its effect measure.
+      ratioOfMeans: It pools the ratio of the means, whatever its `measure`.
       studyCount: The studies that have a row in it.
       totals: "The overall total, then the subtotals."
   file_total:

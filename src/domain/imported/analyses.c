@@ -361,6 +361,13 @@ void evd_imported_analyses_plan(struct evd_imported_project *project, const stru
         project->plan.sorting = proposals.sorting;
         name_comparisons(&proposals, arena);
     }
+    if (review->analysis_count == 0 && proposals.proposals.count == 0 && review->outcome_count > 0) {
+        const struct evd_imported_omission omission = {
+            .where = EVD_TEXT("The results"),
+            .reason = EVD_TEXT("They are imported, but give no analysis. That needs an arm and its control, or an "
+                               "estimate with its interval or standard error.")};
+        evd_imported_project_omit(project, omission, arena);
+    }
     project->plan.sorting->version = 1;
     for (size_t i = 0; i < proposals.proposals.count; i++)
         add_proposed(project, proposals.proposals.items[i].definition, data, arena, scratch);

@@ -187,6 +187,30 @@ static bool is_further_arm(struct evd_sheet_reader *reader, const struct evd_she
     return !equals(evd_sheet_ask(reader, question), "first");
 }
 
+/* Where a study's rows are different samples, two of them can have equal numbers. */
+static bool keeps_equal_rows(struct evd_sheet_reader *reader, const struct evd_sheet_place *place) {
+    static struct evd_imported_option options[] = {
+        {EVD_TEXT_INIT("skip"), EVD_TEXT_INIT("They were entered twice: leave them out")},
+        {EVD_TEXT_INIT("keep"), EVD_TEXT_INIT("Each is a study of its own")}};
+    const struct evd_text name = place->sheet->name, id = evd_sheet_question_id(reader, "equalRows", name),
+                          *asked = evd_sheet_asked(reader, id);
+    if (asked != NULL) return equals(*asked, "keep");
+    if (!equals(evd_sheet_choice(reader, evd_sheet_question_id(reader, "repeats", name)), "studies")) return false;
+    const struct evd_text where = evd_sheet_where(reader, place->sheet, place->row, NULL);
+    const struct evd_imported_question question = {
+        .id = id,
+        .topic = EVD_IMPORTED_ASKS_OTHER,
+        .text = evd_text_print(reader->arena,
+                               EVD_TEXT_FMT ": " EVD_TEXT_FMT
+                                            " has the same numbers in an earlier row. What are such rows?",
+                               EVD_TEXT_ARG(where), EVD_TEXT_ARG(place->label)),
+        .options = options,
+        .option_count = sizeof options / sizeof *options,
+        .answer = options[0].value,
+        .is_doubt = true};
+    return equals(evd_sheet_ask(reader, question), "keep");
+}
+
 static bool has_namesakes(const struct evd_sheet_result *results, size_t count) {
     for (size_t i = 0; i < count; i++)
         for (size_t at = 0; at < i; at++)
@@ -206,13 +230,15 @@ size_t evd_sheet_store(struct evd_sheet_reader *reader, const struct evd_sheet_p
     }
     size_t same = count_fits(reader, study, results, count, SAME),
            taken = count_fits(reader, study, results, count, TAKEN);
-    if (same == count) evd_sheet_omit(reader, place->sheet, place->row, "An earlier row has the same numbers.");
+    const bool is_own = same == count && keeps_equal_rows(reader, place);
+    if (same == count && !is_own)
+        evd_sheet_omit(reader, place->sheet, place->row, "An earlier row has the same numbers.");
     /* Rows that repeat one arm's numbers are the comparisons of a trial with several arms. */
     if (same > 0 && repeats_size(reader, study, results, count) && !is_further_arm(reader, place)) {
         evd_sheet_omit(reader, place->sheet, place->row, "An earlier row has this result.");
         return study;
     }
-    size_t target = taken > 0 && same == 0 ? place_repeat(reader, place, study, results, count) : study;
+    size_t target = is_own || (taken > 0 && same == 0) ? place_repeat(reader, place, study, results, count) : study;
     if (target == EVD_IMPORTED_NONE || reader->source->failed) return study;
     for (size_t i = 0; i < count; i++)
         arms[i] = store_result(reader, target, &results[i]);

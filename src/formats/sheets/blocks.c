@@ -397,9 +397,22 @@ static int fit(const struct evd_sheet_column *column, const struct evd_sheet_blo
     return column->is_chosen ? 1 : 0;
 }
 
+/* The limits that a person named belong to the estimate that she named, and make no other one complete. */
+static bool is_passed_over(const struct evd_result_sheet *sheet, const struct evd_sheet_block *block) {
+    const struct evd_sheet_column *estimate = block->columns[0][EVD_HOLDS_ESTIMATE];
+    EACH_COLUMN(column, sheet)
+    if (estimate != NULL && !estimate->is_chosen && column->is_chosen && column->role == EVD_HOLDS_ESTIMATE)
+        return true;
+    return false;
+}
+
 static void complete_block(const struct evd_result_sheet *sheet, struct evd_sheet_block *block) {
+    const bool takes_chosen = !is_passed_over(sheet, block);
     EACH_COLUMN(column, sheet) {
         if (column->role < EVD_HOLDS_ARM || evd_holds_value(column->role)) continue;
+        if (!takes_chosen && column->is_chosen && column->group == 0 && goes_with(column->role, EVD_HOLDS_ESTIMATE) &&
+            (column->heading.rest.size_bytes == 0 || !evd_text_equal_ignoring_case(outcome_of(column), block->outcome)))
+            continue;
         const struct evd_sheet_column **slot = &block->columns[column->group][column->role];
         int order = *slot == NULL ? fit(column, block) : fit(column, block) - fit(*slot, block);
         /* The number analysed is preferred to the number randomised. */
@@ -529,12 +542,29 @@ static bool is_in_block(const struct evd_result_sheet *sheet, const struct evd_s
 /* Its heading may be misread, so a person should see that it is in no analysis. */
 static void list_unused_value(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
                               const struct evd_sheet_column *column) {
-    if (sheet->block_count == 0 || !evd_holds_value(column->role) || column->filled == 0) return;
+    const bool names_estimate = (column->heading.numbers & EVD_COLUMN_BIT(EVD_HOLDS_ESTIMATE)) != 0 &&
+                                (column->role == EVD_HOLDS_MINIMUM || column->role == EVD_HOLDS_MAXIMUM);
+    if (sheet->block_count == 0 || !(evd_holds_value(column->role) || names_estimate) || column->filled == 0) return;
     const struct evd_text reason = evd_text_print(reader->arena,
                                                   "The numbers of “" EVD_TEXT_FMT
                                                   "” are in no result. They are read as a question about the study.",
                                                   EVD_TEXT_ARG(evd_sheet_name(reader, column->name)));
     evd_sheet_omit(reader, sheet, NULL, reason.bytes);
+}
+
+/* The team may have meant the change, which is not computed. */
+static void list_baseline(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet) {
+    EACH_COLUMN(column, sheet) {
+        const struct evd_heading *heading = &column->heading;
+        if (sheet->block_count == 0 || column->role != EVD_HOLDS_CHARACTERISTIC || column->filled == 0 ||
+            !heading->describes_sample || (heading->numbers & EVD_COLUMN_BIT(EVD_HOLDS_MEAN)) == 0 ||
+            !(contains(column->name, "pre") || contains(column->name, "baseline")) || contains(column->name, "age"))
+            continue;
+        evd_sheet_omit_column(reader, sheet, column,
+                              EVD_TEXT("Means at baseline are read as questions about the study. No change from "
+                                       "baseline is computed from them."));
+        return;
+    }
 }
 
 static bool has_estimates(const struct evd_result_sheet *sheet) {
@@ -591,5 +621,6 @@ void evd_sheet_group_columns(struct evd_sheet_reader *reader, struct evd_result_
         }
         if (column->group == 0 && sheet->by_role[column->role] == NULL) sheet->by_role[column->role] = column;
     }
+    list_baseline(reader, sheet);
     sheet->has_bias = sheet->by_role[EVD_HOLDS_BIAS_DOMAIN] != NULL || sheet->by_role[EVD_HOLDS_BIAS_OVERALL] != NULL;
 }

@@ -167,6 +167,7 @@ static void list_differences(struct evd_sheet_reader *reader, const struct evd_r
         /* What a column was said to be stays in view. */
         if ((suspects[i].reasons & HAS_PROPOSAL) != 0 || (sheet->columns[i].is_chosen && sheet->columns[i].role != 0))
             rank |= HAS_PROPOSAL;
+        if (evd_sheet_describes_design(&sheet->columns[i])) rank |= HAS_PROPOSAL; /* case reports among trials */
         size_t at = found;
         for (; at > 0 && ranks[at - 1] < rank; at--) {
             best[at] = best[at - 1];
@@ -210,19 +211,20 @@ static void ask_about_rest(struct evd_sheet_reader *reader, const struct evd_res
         {EVD_TEXT_INIT("describe"), EVD_TEXT_INIT("They only describe the studies")}};
     const struct evd_text where = evd_sheet_where(reader, sheet, NULL, example);
     (void)evd_sheet_ask(
-        reader, (struct evd_imported_question){
-                    .id = id,
-                    .topic = EVD_IMPORTED_ASKS_OTHER,
-                    .text = evd_text_print(reader->arena,
-                                           EVD_TEXT_FMT " and further columns (%zu in all) also differ between rows "
-                                                        "that would be pooled. If one holds the outcome, scale, "
-                                                        "spread, direction, time or an exclusion, correct its meaning.",
-                                           EVD_TEXT_ARG(where), count),
-                    .options = options,
-                    .option_count = 1,
-                    .answer = options[0].value,
-                    .is_doubt = true,
-                    .proposal = options[0].value});
+        reader,
+        (struct evd_imported_question){
+            .id = id,
+            .topic = EVD_IMPORTED_ASKS_OTHER,
+            .text = evd_text_print(
+                reader->arena,
+                "Rows that would be pooled differ in %zu other column%s, such as " EVD_TEXT_FMT
+                ". If one holds the outcome, scale, spread, direction, time or an exclusion, correct its meaning.",
+                count, count == 1 ? "" : "s", EVD_TEXT_ARG(where)),
+            .options = options,
+            .option_count = 1,
+            .answer = options[0].value,
+            .is_doubt = true,
+            .proposal = options[0].value});
 }
 
 /* The order includes the columns that a person has answered for, so that an answer brings no other column forward. */
@@ -243,7 +245,15 @@ static void ask_about_suspects(struct evd_sheet_reader *reader, const struct evd
             else if (!column->is_chosen && rest++ == 0)
                 example = column;
         }
-    if (rest == 1 && !is_settled)
+    /* Any answer about a column of designs would stop them from being read, so it is named here instead. */
+    bool has_designs = false;
+    for (size_t i = 0; i < sheet->column_count; i++) {
+        if (suspects[i].reasons == 0 || !evd_sheet_describes_design(&sheet->columns[i])) continue;
+        example = &sheet->columns[i];
+        has_designs = true;
+        rest++;
+    }
+    if (rest == 1 && !is_settled && !has_designs)
         doubt_column(reader, sheet, example, &suspects[example->index]);
     else if (rest > 0)
         ask_about_rest(reader, sheet, id, example, rest);

@@ -1,5 +1,6 @@
 /* Groups the arms that each study names in its own words, so that the studies make one comparison. */
 #include "evidenced/domain/results/arm_name.h"
+#include "evidenced/domain/results/control_name.h"
 #include "formats/sheets/sheets.h"
 
 enum { LISTED_NAMES = 200 };
@@ -70,22 +71,33 @@ static struct evd_text ask_how_to_group(struct evd_sheet_reader *reader, const s
                     .proposal = are_own_words ? EVD_TEXT("") : options[0].value});
 }
 
+static bool has_control_word(struct evd_text name) {
+    for (; name.size_bytes > 0; name = tail(name, span_letters(name) + 1))
+        if (span_letters(name) > 0 && evd_name_is_control(head(name, span_letters(name)), EVD_CONTEXT_ARM_NAME))
+            return true;
+    return false;
+}
+
 /* A name that is as often the control as the treatment stays apart: either group could reverse a study. */
 static void group_kind(struct evd_sheet_reader *reader, struct kind *kind, struct evd_text grouping, bool is_shown) {
     if (kind->treatments > kind->controls && (equals(grouping, "together") || equals(grouping, "treatments")))
         kind->intervention = EVD_TEXT("Intervention");
     if (kind->controls > kind->treatments && (equals(grouping, "together") || equals(grouping, "controls")))
         kind->intervention = EVD_TEXT("Control");
+    /* A study's second control is not marked as one, and must not join its treatments unasked. */
+    const bool may_be_control = equals(kind->intervention, "Intervention") && has_control_word(kind->name);
+    if (may_be_control) kind->intervention = EVD_TEXT("");
     const struct evd_text id = evd_sheet_question_id(reader, "arm", kind->name);
     const bool is_given = evd_sheet_choice(reader, id).size_bytes > 0;
-    if (!is_shown && !is_given) return;
+    if (!is_shown && !is_given && !may_be_control) return;
     const struct evd_text answer = evd_sheet_ask(
         reader, (struct evd_imported_question){
                     .id = id,
                     .topic = EVD_IMPORTED_ASKS_ARM,
                     .text = evd_text_print(reader->arena, "Under which name is “" EVD_TEXT_FMT "” pooled?",
                                            EVD_TEXT_ARG(kind->name)),
-                    .answer = kind->intervention.size_bytes > 0 ? kind->intervention : kind->name});
+                    .answer = kind->intervention.size_bytes > 0 ? kind->intervention : kind->name,
+                    .is_doubt = may_be_control});
     if (is_given) kind->intervention = answer;
 }
 

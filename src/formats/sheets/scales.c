@@ -1,4 +1,4 @@
-/* Asks whether an outcome's means are on one scale, unless the file names one unit for all of them. */
+/* An outcome's measure: asks whether its means are on one scale, and offers the measures of its counts. */
 #include "formats/sheets/sheets.h"
 
 #include <math.h>
@@ -12,6 +12,7 @@ struct survey {
     size_t study_count, last_study;
     double least_sd, greatest_sd;
     bool has_units, has_directions, has_smd; /* several; both; an SMD among its estimates */
+    bool has_estimates;                      /* odds ratios or risk differences, which decide its measure */
     enum evd_benefit_direction better;
     enum evd_effect_measure chosen;
 };
@@ -23,6 +24,7 @@ static bool has_means(const struct evd_imported_outcome *outcome) {
 static void add_result(struct survey *survey, size_t study, const struct evd_imported_outcome *outcome,
                        const struct evd_imported_result *result) {
     survey->has_smd |= outcome->estimate_type == EVD_EFFECT_SMD;
+    survey->has_estimates |= outcome->estimate_type == EVD_EFFECT_OR || outcome->estimate_type == EVD_EFFECT_RD;
     if (!has_means(outcome)) return;
     if (survey->first == NULL) {
         survey->first = outcome;
@@ -90,6 +92,24 @@ static enum evd_effect_measure ask_for_measure(struct evd_sheet_reader *reader, 
     return equals(answer, "MD") ? EVD_EFFECT_MD : EVD_EFFECT_SMD;
 }
 
+static void offer_measures(struct evd_sheet_reader *reader, struct evd_imported_outcome *outcome) {
+    static struct evd_imported_option options[] = {{EVD_TEXT_INIT("RR"), EVD_TEXT_INIT("Risk ratio")},
+                                                   {EVD_TEXT_INIT("OR"), EVD_TEXT_INIT("Odds ratio")},
+                                                   {EVD_TEXT_INIT("RD"), EVD_TEXT_INIT("Risk difference")}};
+    const struct evd_text id = evd_sheet_question_id(reader, "effect", outcome->name);
+    const struct evd_text answer =
+        evd_sheet_ask(reader, (struct evd_imported_question){
+                                  .id = id,
+                                  .topic = EVD_IMPORTED_ASKS_OTHER,
+                                  .text = evd_text_print(reader->arena, EVD_TEXT_FMT ": as what are its counts pooled?",
+                                                         EVD_TEXT_ARG(outcome->name)),
+                                  .options = options,
+                                  .option_count = sizeof options / sizeof *options,
+                                  .answer = options[0].value});
+    if (answer.size_bytes > 0 && evd_sheet_choice(reader, id).size_bytes > 0)
+        outcome->measure = equals(answer, "OR") ? EVD_EFFECT_OR : equals(answer, "RD") ? EVD_EFFECT_RD : EVD_EFFECT_RR;
+}
+
 void evd_sheet_ask_about_scales(struct evd_sheet_reader *reader) {
     struct evd_imported_review *review = &reader->review;
     struct survey *surveys = EVD_NEW_ARRAY(reader->arena, struct survey, review->outcome_count);
@@ -108,5 +128,8 @@ void evd_sheet_ask_about_scales(struct evd_sheet_reader *reader) {
             (survey->first->unit.size_bytes == 0 || survey->has_units || survey->has_directions))
             survey->chosen = ask_for_measure(reader, survey);
     for (size_t at = 0; at < review->outcome_count; at++)
-        if (has_means(&review->outcomes[at])) review->outcomes[at].measure = surveys[named[at]].chosen;
+        if (has_means(&review->outcomes[at]))
+            review->outcomes[at].measure = surveys[named[at]].chosen;
+        else if (review->outcomes[at].format == EVD_REPORTED_AS_EVENTS && !surveys[named[at]].has_estimates)
+            offer_measures(reader, &review->outcomes[at]);
 }

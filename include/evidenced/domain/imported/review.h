@@ -56,7 +56,7 @@ struct evd_imported_outcome {
     enum evd_effect_measure estimate_type; /* of the format `estimate` */
     bool is_ratio_of_means;                /* the variant of that type */
     struct evd_text ci_level;              /* in percent; empty: 95 */
-    enum evd_effect_measure measure;       /* for means: MD or SMD, where a person chose it */
+    enum evd_effect_measure measure;       /* for means or counts, where a person chose it */
 };
 
 enum { EVD_IMPORTED_NUMBERS = EVD_MEASURE_TRUE_NEGATIVES + 1 };

@@ -168,6 +168,29 @@ START_TEST(a_bad_estimate_beside_counts_does_not_hold_up_a_script) {
 }
 END_TEST
 
+START_TEST(what_real_workbooks_hide_is_named) {
+    static const struct example doubts[] = {
+        {"Study,Cases,N,Design\nA,1,1,Case report\nB,2,90,Survey", LOWER, "differences=describe"},
+        {"Study,Cases,N\nA,1,9\nA,1,9", LOWER "|repeats=studies", "equalRows"},
+        {"Study,Arm,Events,N\nA,Writing,1,9\nA,Control (diary),2,9\nA,Control,3,9", LOWER "|arms=together",
+         "arm:Control diary"},
+    };
+    static const struct example studies[] = {
+        {"Study,Cases,N\nA,1,9\nA,1,9", LOWER "|repeats=studies|equalRows=keep",
+         "A: Pain proportion n=9 1;\nA (2): Pain proportion n=9 1;\n"},
+        {"Study,Arm,n,mean_pre,mean_post,sd_post\nA,Drug,9,5,4,2\nA,Control,9,5,6,2", LOWER,
+         "A: Pain meanSd Drug n=9 4 2; Pain meanSd Control* n=9 6 2; mean_pre=5\n"
+         "- Column 4 (mean_pre): Means at baseline are read as questions about the study. No change from baseline is "
+         "computed from them.\n"},
+        {"Study,hr,p,q,hr_late\nA,2,1,9,3", LOWER "|column:2=estimate|column:3=ciLower|column:4=ciUpper",
+         "A: Pain estimate HR 2 1 9; hr_late=3\n"
+         "- The file: The numbers of “hr_late” are in no result. They are read as a question about the study.\n"},
+    };
+    EXPECT_ALL(doubts_of, doubts);
+    EXPECT_ALL(studies_of, studies);
+}
+END_TEST
+
 START_TEST(the_measure_of_means_is_asked_unless_one_unit_is_named) {
     static const struct example examples[] = {
         {MEANS "\nA,1,4,9,2,5,9\nB,1,6,9,2,5,9", LOWER, "scales:Pain=MD"},
@@ -394,4 +417,5 @@ EVD_TEST_MAIN("formats: the meaning of rows", a_differing_column_is_doubted_unde
               a_person_can_make_any_column_a_time_an_outcome_or_an_exclusion,
               the_measure_of_means_is_asked_unless_one_unit_is_named, codes_marks_and_repeated_people_are_doubts,
               arms_in_each_studys_own_words_can_be_grouped, every_cell_is_used_kept_or_listed,
-              a_direction_is_read_from_the_whole_value, a_bad_estimate_beside_counts_does_not_hold_up_a_script)
+              what_real_workbooks_hide_is_named, a_direction_is_read_from_the_whole_value,
+              a_bad_estimate_beside_counts_does_not_hold_up_a_script)

@@ -14,7 +14,12 @@ export function TotalsCard({ details }: { details: Details }) {
       <TotalsAgreement report={details} />
       <Table
         columns={['Analysis', 'Studies', 'Measure', 'Total (95% CI)']}
-        rows={details.analyses.map((each) => [each.name, each.studyCount, each.measure, overallText(each)])}
+        rows={details.analyses.map((each) => [
+          each.name,
+          each.studyCount,
+          each.ratioOfMeans ? 'Ratio of means' : each.measure,
+          overallText(each),
+        ])}
       />
     </Card>
   );
