@@ -7,7 +7,7 @@ import { hasUnsavedInput } from '../ui/unsaved';
 /** The state of each history entry that was shown. Only Back and Forward arrive at an entry that has it. */
 const VISITED = 'visited';
 
-const pathOf = (url: string) => new URL(url).hash.split('?')[0];
+const pathOf = (url: string) => new URL(url, location.href).hash.split('?')[0];
 
 /** For the component that renders at every change of the address. */
 export function useLeaveGuard(): void {
@@ -31,11 +31,12 @@ export function useLeaveGuard(): void {
   });
 
   useWindowEvent('click', async (event) => {
-    const link = (event.target as Element).closest<HTMLAnchorElement>('a[href^="#/"]:not([target])');
+    // The attribute, because the property is no string for a link in a plot.
+    const href = (event.target as Element).closest('a[href^="#/"]:not([target])')?.getAttribute('href');
     const opensElsewhere = event.ctrlKey || event.metaKey || event.shiftKey;
-    if (!link || opensElsewhere || event.defaultPrevented || !wouldDiscard(link.href)) return;
+    if (!href || opensElsewhere || event.defaultPrevented || !wouldDiscard(href)) return;
     event.preventDefault();
-    if (await askToDiscard()) location.assign(link.href);
+    if (await askToDiscard()) location.assign(href);
   });
 
   useWindowEvent('beforeunload', (event) => hasUnsavedInput() && event.preventDefault());
