@@ -30,7 +30,7 @@ async function startPair() {
   const ben = await open(partner, link.split('#')[1]!);
   await ben.getByLabel('Your name').fill('Ben');
   await click(ben, 'Join the project');
-  await card(ben, ABSTRACTS).waitFor();
+  await card(ben, ABSTRACTS).last().waitFor();
   const stages: Schemas['StageView'][] = (await body(partner.get(`${review.path}/stages`))).items;
   return { review, partner, ada, ben, stageOf: (name: string) => stages.find((stage) => stage.name === name)! };
 }

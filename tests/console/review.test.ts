@@ -85,7 +85,7 @@ async function invite(lead: Page): Promise<Page> {
 async function importSearches(page: Page) {
   for (const [index, { source, name, text, records, present }] of searches.files.entries()) {
     await visit(page, 'Overview');
-    await card(page, ABSTRACTS).waitFor();
+    await card(page, ABSTRACTS).last().waitFor();
     await visit(page, 'Import');
     await attach(page, name, text);
     await page.getByLabel('Source name').fill(source);

@@ -136,7 +136,7 @@ test('three people join and vote', { skip }, async () => {
     await page.getByLabel('Your name').fill(name);
     await fillCredentials(page, name);
     await click(page, 'Join the project');
-    await card(page, 'Title and abstract').waitFor();
+    await card(page, 'Title and abstract').last().waitFor();
     team.push(page);
   }
 
