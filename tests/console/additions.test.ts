@@ -7,10 +7,11 @@ import { analyseAll } from '../http/support/grade.js';
 import { read, republish } from '../http/support/publishing.js';
 import { cells, complete, exported, outcomeTables, type OutcomeTable } from '../http/support/results.js';
 import { Review } from '../http/support/review.js';
-import { body } from '../http/support/screening.js';
+import { body, Screening } from '../http/support/screening.js';
 import { audit, card, click, question, sees, textbox } from './browser.js';
 import { daemon, open, story } from './stories.js';
 import { cell, LAPTOP, listing } from './tables.js';
+import { followTodo } from './todo.js';
 
 const pain = (unit: string) => ({ type: 'meanSd', unit, direction: 'lower' }) as const;
 const DEATH = { type: 'events', direction: 'lower', event: { is: 'unwanted' }, times: ['1 year'] } as const;
@@ -24,10 +25,13 @@ const TRIALS = [
 async function finishedReview(questions: Schemas['QuestionInput'][], { withDeaths = false } = {}) {
   const review = await Review.create(daemon);
   const [ada, ben] = [await review.member('admin', 'reviewer', 'reconciler'), await review.member('reviewer')];
+  const screening = await Screening.add(review, { agreement: { mode: 'single' } });
   await review.addForm({ target: 2 }, questions);
   await body(ada.post(`${review.path}/forms/${review.form}/consensus`, { consensus: true }));
   await review.addStudies(TRIALS.map(({ authors }) => ({ title: `The trial of ${authors}`, authors, year: 2020 })));
   for (const [at, trial] of TRIALS.entries()) {
+    await body(ada.post(`${review.path}/studies/${review.studies[at]}/retrieval`, { status: 'retrieved' }));
+    await body(screening.decide(ada, review.studies[at]!, 'include'));
     const tables: OutcomeTable[] = [
       [{ listed: 'o0', format: 'meanSd' }, ...trial.pain.map((mean) => ({ mean, sd: '1.5', participants: 100 }))],
     ];
@@ -105,7 +109,6 @@ async function nextStudy(page: Page, review: Review, place: string, done: number
 }
 
 async function answerAdditions(page: Page, review: Review, funder: string) {
-  await click(page, 'Add what is new');
   for (const done: number[] = []; done.length < TRIALS.length; ) {
     const { deaths } = TRIALS[await nextStudy(page, review, 'extract', done)]!;
     await page.getByRole('checkbox', { name: 'Death' }).check();
@@ -121,7 +124,6 @@ async function answerAdditions(page: Page, review: Review, funder: string) {
 }
 
 async function compareAdditions(page: Page, review: Review) {
-  await click(page, 'Compare');
   await page.getByRole('main').locator('a[href*="/reconcile/"]').first().click();
   for (const done: number[] = []; done.length < TRIALS.length; ) {
     await nextStudy(page, review, 'reconcile', done);
@@ -134,21 +136,24 @@ async function compareAdditions(page: Page, review: Review) {
   await sees(page, 'No extractions are waiting');
 }
 
-story('after late changes, the Overview leads to the numbers of a review that began with them', async () => {
+story('after late changes, the to-do list leads to the numbers of a review that began with them', async () => {
   const { review, ada, ben } = await finishedReview(listing({ Pain: pain('mm') }));
-  const [before, clean] = [await plots(review), await findings(review)];
-  const relabelled = before.map((line) => line.replace('mm', 'cm'));
+  assert.deepEqual(await findings(review), []);
+  const relabelled = (await plots(review)).map((line) => line.replace('mm', 'cm'));
   await changeOutcomes(await show(review, ada, 'protocol'));
   await addQuestion(await show(review, ada, `forms/${review.form}`));
   assert.deepEqual(await plots(review), relabelled);
 
-  await answerAdditions(await show(review, ben, 'overview'), review, 'Industry');
-  assert.deepEqual(await plots(review), relabelled);
-  const page = await show(review, ada, 'overview');
-  await answerAdditions(page, review, 'A charity');
-  assert.deepEqual(await plots(review), relabelled);
-  await compareAdditions(page, review);
-  assert.deepEqual(await findings(review), clean);
+  const [adas, bens] = [await show(review, ada, 'overview'), await show(review, ben, 'overview')];
+  const done = await followTodo([adas, bens], {
+    async additions(page) {
+      await answerAdditions(page, review, page === adas ? 'A charity' : 'Industry');
+      assert.deepEqual(await plots(review), relabelled);
+    },
+    comparisons: (page) => compareAdditions(page, review),
+  });
+  assert.deepEqual(done, ['additions', 'additions', 'comparisons']);
+  assert.deepEqual(await findings(review), []);
 
   const questions = [...listing({ Pain: pain('cm'), Death: { ...DEATH, times: [...DEATH.times] } }), FUNDER];
   const { review: direct } = await finishedReview(questions, { withDeaths: true });

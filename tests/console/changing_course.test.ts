@@ -102,6 +102,14 @@ const remediesFor = (verdicts: Verdicts): Remedies => ({
     await click(page, 'Finalise all that agree');
     await sees(page, 'No extractions are waiting');
   },
+  async findings(page) {
+    await sees(page, 'The study has final answers, but is no longer included.');
+    await sees(page, 'Elderly');
+    await click(page, 'Dismiss…');
+    await page.getByRole('dialog').getByLabel('Reason').fill('The criteria changed');
+    await click(page, 'Dismiss it');
+    await page.getByRole('heading', { name: 'Dismissed' }).waitFor();
+  },
 });
 
 story('criteria change twice and a colleague leaves, and the numbers are those of a review planned so', async () => {
@@ -136,7 +144,8 @@ story('criteria change twice and a colleague leaves, and the numbers are those o
   assert.deepEqual(await followTodo(team, remediesFor(UNDER_65)), ['forms', 'comparisons']);
 
   await changeCriteria(lead, review, 'Under 65', 'Only the inclusions are screened again: 3 studies.');
-  assert.deepEqual(await followTodo(team, remediesFor(UNDER_65)), Array(6).fill('votes'));
+  const done = await followTodo(team, remediesFor(UNDER_65));
+  assert.deepEqual(done.sort(), ['findings', ...Array(6).fill('votes')]);
 
   const planned = await numbersOf((await finishedReview(UNDER_65)).review);
   assert.deepEqual(planned.answers, [true, true, undefined, undefined]);
