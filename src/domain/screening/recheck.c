@@ -53,13 +53,18 @@ static void select_votes(struct evd_profile_summary *entry, const struct evd_ver
                          const struct evd_screening_outcome *outcome, struct evd_arena *arena) {
     bool reopens = evd_recheck_reopens(policy->recheck, entry, outcome);
     if (is_decided(outcome) && !reopens) return;
+    /* Pending votes are blinded, and a count that fell only for the matching ones would give them away. */
+    bool selects_all = reopens || outcome->final.value == EVD_SCREENING_PENDING;
     for (size_t i = 0; i < entry->votes.count; i++) {
         struct evd_vote vote = entry->votes.items[i];
-        if (!evd_uuids_contain(outcome->inputs, vote.decision) || !(reopens || matches(policy->recheck, &vote)))
+        if (!evd_uuids_contain(outcome->inputs, vote.decision) || !(selects_all || matches(policy->recheck, &vote)))
             continue;
         vote.recheck_seq = policy->seq;
         EVD_LIST_PUT(arena, entry->votes, &entry->votes.items[i], &vote);
     }
+    /* Screening begins again for everybody. Whoever imported a decision is its adjudicator, and may be the whole team.
+     */
+    if (reopens) entry->adjudicators = (struct evd_uuids){0};
     if (entry->adjudication == NULL || !(reopens || matches(policy->recheck, entry->adjudication))) return;
     entry->adjudication = evd_arena_copy(arena, entry->adjudication, sizeof *entry->adjudication);
     entry->adjudication->recheck_seq = policy->seq;

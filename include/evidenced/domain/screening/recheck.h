@@ -24,7 +24,8 @@ bool evd_recheck_reopens(const struct evd_recheck *recheck, const struct evd_pro
 
 /**
  * Apply the rechecks that were published since the entry's stored outcome. Each selects all votes and the adjudication
- * of a study that it reopens, and of an undecided study the votes with its decision and reason. entry: a shallow copy.
+ * of a study that it reopens, whose adjudicators may then vote. It also selects all votes of a pending study, and those
+ * of a conflict that have its decision and reason. entry: a shallow copy.
  */
 void evd_rechecks_select(struct evd_profile_summary *entry, const struct evd_profile *profile, struct evd_arena *arena);
 

@@ -66,7 +66,7 @@ static const struct {
     {"iaB", 'b', EVD_SCREENING_PENDING, 0},  {"iaE", 'a', EVD_SCREENING_PENDING, 0},
     {"iaI", 'a', EVD_SCREENING_INCLUDED, 2}, {"iaI", 'i', EVD_SCREENING_PENDING, 0},
     {"ia", 'i', EVD_SCREENING_PENDING, 1},   {"ia", 'b', EVD_SCREENING_CONFLICT, 2},
-    {"i", 'i', EVD_SCREENING_PENDING, 0},    {"a", 'i', EVD_SCREENING_PENDING, 1},
+    {"i", 'i', EVD_SCREENING_PENDING, 0},    {"a", 'i', EVD_SCREENING_PENDING, 0},
     {"I", 'i', EVD_SCREENING_PENDING, 0},    {"A", 'i', EVD_SCREENING_EXCLUDED, 0},
 };
 
@@ -89,6 +89,18 @@ START_TEST(the_same_votes_count_when_they_are_cast_again) {
     decide(&fixture, "ii");
     evd_screening_apply(&fixture.study, &fixture.profile, NULL, &fixture.arena);
     ck_assert_int_eq(entry_of(&fixture)->outcome->final.value, EVD_SCREENING_INCLUDED);
+    evd_arena_done(&fixture.arena);
+}
+END_TEST
+
+START_TEST(an_adjudicator_may_vote_only_on_a_study_that_is_reopened) {
+    struct fixture fixture;
+    play(&fixture, "I", 'i');
+    ck_assert_uint_eq(entry_of(&fixture)->adjudicators.count, 0);
+    evd_arena_done(&fixture.arena);
+
+    play(&fixture, "I", 'e');
+    ck_assert_uint_eq(entry_of(&fixture)->adjudicators.count, 1);
     evd_arena_done(&fixture.arena);
 }
 END_TEST
@@ -116,4 +128,5 @@ START_TEST(a_revision_or_an_overriding_publication_ends_a_recheck) {
 END_TEST
 
 EVD_TEST_MAIN("domain: rechecks", a_recheck_reopens_only_the_decisions_that_it_names,
-              the_same_votes_count_when_they_are_cast_again, a_revision_or_an_overriding_publication_ends_a_recheck)
+              the_same_votes_count_when_they_are_cast_again, an_adjudicator_may_vote_only_on_a_study_that_is_reopened,
+              a_revision_or_an_overriding_publication_ends_a_recheck)

@@ -9,6 +9,8 @@ import { votesPolicyOf } from './votes-policy-field';
 export type Preview = {
   view: Profile;
   votes: number;
+  /** For one study, under the new criteria. */
+  votesNeeded: number;
   rechecks: Schemas['RecheckCount'][];
   baseVersion: number;
   previewDigest?: string;
@@ -16,6 +18,8 @@ export type Preview = {
 type OnProgress = (operation: OperationView) => void;
 
 const PUBLISHING = { label: 'Change the criteria', advice: 'Check that every screening stage has the change.' };
+
+const quorumOf = ({ mode, reviewers = 2 }: Schemas['Agreement']): number => (mode === 'single' ? 1 : reviewers);
 
 /** A preview or a rename also raises the version, so only another publication is a conflict. */
 async function baseOf(api: ProjectApi, view: Profile): Promise<number> {
@@ -39,7 +43,14 @@ export async function previewCriteria(api: ProjectApi, edits: Edited[], onProgre
     await api.post('/profiles/{profile}/draft', ids, { baseVersion: bases[at]!, definition }, { refresh: false });
     const { id } = await api.post('/profiles/{profile}/previews', ids);
     const { impact, rechecks = [], baseVersion, previewDigest } = (await api.succeeded(id, onProgress)).result!;
-    previews.push({ view, votes: impact?.completed ?? 0, rechecks, baseVersion: baseVersion!, previewDigest });
+    previews.push({
+      view,
+      votes: impact?.completed ?? 0,
+      votesNeeded: quorumOf(definition.agreement),
+      rechecks,
+      baseVersion: baseVersion!,
+      previewDigest,
+    });
   }
   return previews;
 }

@@ -1,6 +1,9 @@
 // What a publication of criteria does to the votes that were cast.
 import type { Schemas } from '@evidenced/client';
+import { useState } from 'preact/hooks';
+import { useAll } from '../../api/query';
 import { count } from '../../rules/format';
+import { Note } from '../../ui/layout';
 import type { Preview } from './criteria-publication';
 
 type Policy = Schemas['PublicationPolicy'];
@@ -31,18 +34,34 @@ export const votesPolicyOf = (data: FormData, preview: Preview): Policy =>
   choicesOf(preview)[Number(data.get(preview.view.id) ?? 0)]!.policy;
 
 export function VotesPolicyField({ preview }: { preview: Preview }) {
+  const [chosen, setChosen] = useState(0);
+  const reviewers = useAll('/members', {}).value?.filter(({ roles }) => roles.includes('reviewer')).length;
+  const lacksReviewers = reviewers !== undefined && reviewers < preview.votesNeeded;
   return (
     <fieldset class="stack tight">
       <legend>What happens to the votes that were cast?</legend>
       {choicesOf(preview).map(({ text }, at) => (
         <label key={text} class="choice">
-          <input type="radio" name={preview.view.id} value={at} defaultChecked={at === 0} />
+          <input
+            type="radio"
+            name={preview.view.id}
+            value={at}
+            checked={at === chosen}
+            onChange={() => setChosen(at)}
+          />
           <span>{text}</span>
         </label>
       ))}
       <small>
-        An included study that is screened again leaves the plots and the results, until it is included again.
+        An included study that is screened again leaves the plots and the results, until it is included again. A study
+        that still waits for a vote is screened again too, unless all votes still count.
       </small>
+      {chosen > 0 && lacksReviewers && (
+        <Note tone="warn">
+          Each study needs {count(preview.votesNeeded, 'vote')}, and the team has {count(reviewers, 'reviewer')}. Add a
+          reviewer under Team, or the studies stay undecided.
+        </Note>
+      )}
     </fieldset>
   );
 }
