@@ -128,6 +128,20 @@ test('strict blinding hides a colleague’s additions until one’s own are hand
   assert.deepEqual(await shown(), [true, false, true]);
 });
 
+test('additions are not independent once their reviewer has asked to see a colleague’s', async () => {
+  const methodsAfter = async ({ asks }: { asks: boolean }) => {
+    const { review, ada, ben } = await finished({ strict: true });
+    await ask(review);
+    await answer(review, ada, { funder: 'A charity' });
+    if (asks) await body(ben.post(`${review.path}/disclosures`, { stage: review.stage }));
+    await answer(review, ben, { funder: 'A charity' });
+    await approve(review);
+    return (await review.admin.get(`${review.path}/exports/methods.txt`)).text;
+  };
+  assert.match(await methodsAfter({ asks: false }), /independently/);
+  assert.doesNotMatch(await methodsAfter({ asks: true }), /independently/);
+});
+
 test('owed additions block the completion of the stage', async () => {
   const { review, ada, ben } = await finished();
   const completion = async () => {

@@ -2,6 +2,7 @@
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/screening/independence.h"
+#include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/sessions/exposure.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
@@ -47,6 +48,11 @@ static bool shares_readable_answers(const struct evd_session_reads *read) {
     return false;
 }
 
+static bool answers_additions(const struct evd_session_reads *read, const struct evd_session_outcome *outcome) {
+    int64_t added_in = read->session == NULL ? 0 : evd_session_lacked_additions(read->form, read->session).seq;
+    return added_in > 0 && outcome->form_version >= added_in;
+}
+
 /* A version is never more independent than the one before it. */
 static void mark_exposure(const struct evd_call *call, const struct evd_session_reads *read,
                           const struct evd_session_outcome *outcome, struct evd_form_session_version *version) {
@@ -65,7 +71,9 @@ static void mark_exposure(const struct evd_call *call, const struct evd_session_
     if (base != NULL && base->counted_seq > 0 &&
         (outcome->kind != EVD_VERSION_COMPLETE || evd_step_was_ever_ready(read->study, version->form))) {
         version->counted_seq = base->counted_seq;
-        version->counted_class = base->counted_class;
+        /* Additions are first answers, not corrections. Access to the earlier gold shows nothing of them. */
+        bool is_informed = access == EVD_EXPOSURE_INFORMED && answers_additions(read, outcome);
+        version->counted_class = is_informed ? evd_name_of(EVD_EXPOSURE_INFORMED) : base->counted_class;
     } else if (outcome->kind == EVD_VERSION_COMPLETE) {
         version->counted_seq = version->seq;
         version->counted_class = evd_name_of(evd_version_class(version, 0));
