@@ -11,6 +11,7 @@ import { approve, start, taskPath } from './support/gold.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { operate } from './support/merging.js';
 import { Review } from './support/review.js';
+import { importFile, revManFile } from './support/revman.js';
 import { body, Screening } from './support/screening.js';
 import { Tab } from './support/tab.js';
 import { verified } from './support/upgrade.js';
@@ -25,6 +26,10 @@ async function todo(review: Review, person: Caller): Promise<string[]> {
   const overview: Schemas['Overview'] = await body(person.get(`${review.path}/overview?complete=true`));
   return overview.todo.filter(({ kind }) => kind !== 'fullTexts').map(({ kind, count }) => `${kind} ${count}`);
 }
+
+/** For a review without screening, whose checks always report that. */
+const adminWork = async (review: Review) =>
+  (await todo(review, review.admin)).filter((item) => !item.startsWith('findings'));
 
 function asAdmin(review: Review, ...words: string[]): string {
   const token = `${dataOf(daemon)}/admin.token`;
@@ -98,6 +103,82 @@ test('a member who leaves is no longer asked for what the form gained', async ()
 
   await operate(review, `members/${ada.id}/release`, {});
   assert.deepEqual(await todo(review, review.admin), ['comparisons 1']);
+  await verified(review);
+});
+
+test('a leaver’s draft on a finalised form is a to-do of those who stay, until they dismiss it', async () => {
+  const review = await Review.ready(daemon, 1, { target: 1 });
+  const ada = await review.member('reviewer');
+  await body(ada.post(`${review.session()}/complete`, review.body({ randomised: false })));
+  await approve(review);
+  const tab = new Tab(review, ada, review.studies[0]);
+  tab.base = (await body(ada.get(review.session()))).versionId;
+  tab.etag = (await body(ada.get(tab.at))).etag;
+  await tab.put({ randomised: true });
+  assert.deepEqual(await adminWork(review), []);
+
+  await operate(review, `members/${ada.id}/release`, {});
+  assert.deepEqual(await adminWork(review), ['corrections 1']);
+  const findings: Schemas['ReviewFinding'][] = (await body(review.admin.get(`${review.path}/checks`))).findings;
+  const { id, detail } = findings.find(({ kind }) => kind === 'unfinishedCorrection')!;
+  assert.match(detail!, /is no longer a reviewer/);
+  await body(review.admin.post(`${review.path}/checks/accept`, { findingId: id, reason: 'The paper agrees' }));
+  assert.deepEqual(await adminWork(review), []);
+});
+
+test('the comparison that a leaver had begun is free at once', async () => {
+  const review = await Review.ready(daemon, 1, { target: 1 });
+  const [ada, ben] = [await review.member('reviewer'), await review.member('reconciler')];
+  await body(ada.post(`${review.session()}/complete`, review.body({ randomised: false })));
+  await body(review.admin.post(`${taskPath(review)}/task/assign`, { assigneeId: ben.id }));
+  await start(ben, taskPath(review));
+  assert.deepEqual(await todo(review, review.admin), []);
+
+  await operate(review, `members/${ben.id}/release`, {});
+  assert.deepEqual(await todo(review, review.admin), ['comparisons 1']);
+  await start(review.admin, taskPath(review));
+  await verified(review);
+});
+
+test('begun additions are one to-do, which passes to the administrator if their reviewer is removed', async () => {
+  const review = await Review.ready(daemon, 1, { target: 1 });
+  const ada = await review.member('reviewer');
+  await body(ada.post(`${review.session()}/complete`, review.body({ randomised: false })));
+  await approve(review);
+  await askForAdditions(review);
+  const tab = new Tab(review, ada, review.studies[0]);
+  tab.base = (await body(ada.get(review.session()))).versionId;
+  tab.etag = (await body(ada.get(tab.at))).etag;
+  await tab.put({ randomised: true });
+  assert.deepEqual(await todo(review, ada), ['additions 1']);
+
+  await body(review.admin.post(`${review.path}/members`, { investigatorId: ada.id, roles: [] }));
+  assert.deepEqual(await adminWork(review), ['leftForms 1', 'corrections 1']);
+  await operate(review, `members/${ada.id}/release`, {});
+  assert.deepEqual(await adminWork(review), ['comparisons 1']);
+});
+
+test('after a recheck, whoever imported a study screens it again', async () => {
+  const { review, get } = await importFile(daemon, revManFile([{ drug: 'Aspirin', rows: { Aas: [10, 20] } }]));
+  const { admin, path } = review;
+  const stages: Schemas['StageView'][] = (await get('/stages')).items;
+  const { requiresInclude } = stages.find(({ formId }) => formId)!;
+  const stage = stages.find(({ profileId }) => profileId === requiresInclude)!;
+  const profile = `/profiles/${stage.profileId}`;
+  const { version, definition } = await get(profile);
+  const changed = { ...definition, agreement: { mode: 'single' }, criteria: 'Adults only' };
+  await body(admin.post(`${path}${profile}/draft`, { baseVersion: version, definition: changed }));
+  const policy = { completed: 'keepCounted', recheck: { decision: 'include' } };
+  await body(admin.post(`${path}${profile}/publications`, { baseVersion: (await get(profile)).version, policy }));
+  await idle(review);
+
+  const [{ id }] = (await get('/studies')).items;
+  assert.equal((await body(admin.post(`${path}/stages/${stage.id}/next`, {}))).study, id);
+  await body(
+    admin.post(`${path}/stages/${stage.id}/studies/${id}/decision`, { profileVersion: 2, decision: 'include' }),
+  );
+  const [analysis] = (await get('/analyses')).items;
+  assert.equal((await get(`/analyses/${analysis.id}/result`)).rows.length, 1);
   await verified(review);
 });
 

@@ -123,14 +123,6 @@ static void due_read(struct evd_call *call) {
     }
 }
 
-static void release_if_owned(struct evd_gold_task *task, evd_uuid owner) {
-    bool assigned = task->assignment != NULL && evd_uuid_equal(task->assignment->assignee, owner);
-    bool claimed = task->claim != NULL && evd_uuid_equal(task->claim->editor, owner);
-    if (assigned) task->assignment = NULL;
-    if (claimed) task->claim = NULL;
-    if ((assigned || claimed) && task->claim == NULL) task->generation++;
-}
-
 static void warn_or_expire(struct evd_call *call, struct evd_study *study, struct evd_gold_task *task) {
     if (task->assignment == NULL) return;
     if (!evd_assignment_is_live(task->assignment, call->now_ms)) {
@@ -150,7 +142,7 @@ static void due_derive(struct evd_call *call) {
         struct evd_study *study = state->updates[i].study;
         for (size_t at = 0; at < stored->tasks.count; at++) {
             struct evd_gold_task *task = evd_task_change(study, stored->tasks.items[at].form, evd_call_arena(call));
-            release_if_owned(task, state->former_owner);
+            evd_task_release_owner(task, state->former_owner);
             warn_or_expire(call, study, task);
         }
         study->maintenance_sequence++;

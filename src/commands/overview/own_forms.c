@@ -1,5 +1,6 @@
 #include "commands/overview/own_forms.h"
 
+#include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/sessions/draft.h"
 #include "evidenced/domain/sessions/standing.h"
 #include "evidenced/domain/stages/position.h"
@@ -55,11 +56,14 @@ static void read_sessions(struct evd_call *call, struct reading *reading, const 
         const struct evd_study *study = evd_study_primary_read(call, studies[i]);
         if (evd_study_is_there(study) && evd_study_counts_session(study, session) &&
             !evd_session_is_dormant(reading->workflow, session->form, study, call->caller, evd_call_arena(call)))
-            add(&reading->forms, (struct evd_own_form){.form = session->form,
-                                                       .study = study->base.id,
-                                                       .stage = session->route_stage,
-                                                       .is_unsaved = session->version_seq == 0,
-                                                       .is_completed = session->state.value == EVD_SESSION_COMPLETED});
+            add(&reading->forms,
+                (struct evd_own_form){.form = session->form,
+                                      .study = study->base.id,
+                                      .stage = session->route_stage,
+                                      .is_unsaved = session->version_seq == 0,
+                                      .owes_additions = evd_additions_are_owed(evd_session_lacked_additions(
+                                          form_in(reading->workflow, session->form), session)),
+                                      .is_completed = session->state.value == EVD_SESSION_COMPLETED});
     }
 }
 

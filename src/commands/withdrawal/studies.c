@@ -19,6 +19,7 @@ struct item {
     struct evd_gold_publication **retractions; /* parallel to change.retracted */
     bool is_screened;
     struct evd_uuids requested; /* the forms whose review was requested of the member */
+    struct evd_uuids owned;     /* the forms whose comparison the member holds */
 };
 
 struct batch {
@@ -43,10 +44,10 @@ static void want_sources(struct evd_call *call, const struct evd_study *study, s
 }
 
 static bool has_decisions(const struct item *item) {
-    return item->is_screened || item->change.retracted.count > 0 || item->requested.count > 0;
+    return item->is_screened || item->change.retracted.count > 0 || item->requested.count > 0 || item->owned.count > 0;
 }
 
-/* Lists the gold to retract and the reviews to cancel, and returns whether the member has any work on the study. */
+/* Lists what to retract, cancel and release, and returns whether the member has any work on the study. */
 static bool find_work(const struct evd_study *study, struct item *item, struct evd_arena *arena) {
     const struct evd_canonical_summary *summary = evd_summary_of(study);
     for (size_t i = 0; i < summary->tasks.count; i++) {
@@ -55,6 +56,7 @@ static bool find_work(const struct evd_study *study, struct item *item, struct e
             EVD_LIST_PUT(arena, item->change.retracted, NULL, &task->form);
         if (task->review != NULL && evd_uuid_equal(task->review->reviewer, item->change.member))
             EVD_LIST_PUT(arena, item->requested, NULL, &task->form);
+        if (evd_task_is_owned_by(task, item->change.member)) EVD_LIST_PUT(arena, item->owned, NULL, &task->form);
     }
     for (size_t i = 0; i < summary->profiles.count; i++)
         if (evd_withdrawal_affects(&summary->profiles.items[i], item->change.member)) return true;
@@ -194,6 +196,9 @@ static void write_study(struct evd_call *call, const struct item *item) {
     }
     for (size_t i = 0; i < item->requested.count; i++)
         evd_task_change(item->update->study, item->requested.items[i], evd_call_arena(call))->review = NULL;
+    for (size_t i = 0; i < item->owned.count; i++)
+        evd_task_release_owner(evd_task_change(item->update->study, item->owned.items[i], evd_call_arena(call)),
+                               item->change.member);
     evd_study_update_write(call, item->update);
 }
 

@@ -44,14 +44,18 @@ static bool awaits_approval(const struct evd_gold_snapshot *gold, const struct e
 
 void evd_check_completed_form(struct evd_checks *checks, const struct evd_gold_snapshot *gold,
                               const struct evd_completed_form *form) {
+    static const char left[] = "left changes in a completed form, and is no longer a reviewer. "
+                               "Check the final answers, and dismiss this if they are right";
     assert(form->draft != NULL);
     if (evd_draft_places(form->draft->content) > 0 && !awaits_approval(gold, form))
         note(checks, gold,
-             (struct correction){.author = form->reviewer,
-                                 .role = "A reviewer",
-                                 .action = "changed a completed form, and has not chosen Complete or Discard",
-                                 .record = form->draft->base.id,
-                                 .version = form->draft->etag});
+             (struct correction){
+                 .author = form->reviewer,
+                 .role = "A reviewer",
+                 .is_for_anybody = form->is_former,
+                 .action = form->is_former ? left : "changed a completed form, and has not chosen Complete or Discard",
+                 .record = form->draft->base.id,
+                 .version = form->draft->etag});
     evd_uuid differing = evd_uuid_nil();
     for (size_t i = 0; i < form->copy_count; i++)
         if (evd_draft_changes_values(form->copies[i]->content, form->saved.items, form->saved.count, checks->scratch))
@@ -61,7 +65,11 @@ void evd_check_completed_form(struct evd_checks *checks, const struct evd_gold_s
          (struct correction){
              .author = form->reviewer,
              .role = "A reviewer",
-             .action = "has other answers set aside in a completed form, and has not chosen Restore or Discard copy",
+             .is_for_anybody = form->is_former,
+             .action =
+                 form->is_former
+                     ? left
+                     : "has other answers set aside in a completed form, and has not chosen Restore or Discard copy",
              .record = differing});
 }
 

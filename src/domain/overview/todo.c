@@ -76,6 +76,7 @@ static void add_own_forms(const struct list *list, const struct evd_overview_ste
     for (size_t i = 0; i < list->facts->own_forms.count; i++) {
         const struct evd_own_form *own = &list->facts->own_forms.items[i];
         if (!evd_uuid_equal(stage_for(list, own), step->stage)) continue;
+        if (own->owes_additions && !step->is_blinded) continue; /* the step lists it under the additions */
         if (item.count++ == 0) item.study = own->study;
         has_request |= evd_uuid_is_nil(own->stage);
     }
@@ -96,8 +97,9 @@ static int64_t count_drafts(const struct list *list, const struct evd_overview_s
 
 int64_t evd_held_form_count(const struct evd_reviewer_totals *reviewer, const struct evd_stage_rules *rules) {
     if (!takes_form(rules, rules->settings->form) || rules->form == NULL) return 0;
+    int64_t additions = reviewer->difference == NULL ? 0 : reviewer->difference->additions;
     /* In a stage with both, outdated votes are counted with the outdated forms. */
-    return reviewer->incomplete + (rules->profile == NULL ? reviewer->needs_updating : 0);
+    return reviewer->incomplete + additions + (rules->profile == NULL ? reviewer->needs_updating : 0);
 }
 
 static void add_left_forms(const struct list *list, const struct evd_overview_step *step) {

@@ -122,6 +122,25 @@ bool evd_editor_claim_excludes(const struct evd_editor_claim *claim, evd_uuid pe
     return claim != NULL && claim->expires_at > now_ms && !evd_uuid_equal(claim->editor, person);
 }
 
+static bool is_assigned_to(const struct evd_gold_task *task, evd_uuid person) {
+    return task->assignment != NULL && evd_uuid_equal(task->assignment->assignee, person);
+}
+
+static bool is_claimed_by(const struct evd_gold_task *task, evd_uuid person) {
+    return task->claim != NULL && evd_uuid_equal(task->claim->editor, person);
+}
+
+bool evd_task_is_owned_by(const struct evd_gold_task *task, evd_uuid person) {
+    return is_assigned_to(task, person) || is_claimed_by(task, person);
+}
+
+void evd_task_release_owner(struct evd_gold_task *task, evd_uuid person) {
+    if (!evd_task_is_owned_by(task, person)) return;
+    if (is_assigned_to(task, person)) task->assignment = NULL;
+    if (is_claimed_by(task, person)) task->claim = NULL;
+    if (task->claim == NULL) task->generation++;
+}
+
 static bool are_sessions_in(const struct evd_study *study, evd_uuid form) {
     const struct evd_canonical_summary *summary = evd_summary_of(study);
     for (size_t i = 0; i < summary->claims.count; i++) {

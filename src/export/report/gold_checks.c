@@ -3,6 +3,7 @@
  * Each study is then checked in a scope that inherits them, and reads whatever else it needs.
  */
 #include "evidenced/domain/checks/corrections.h"
+#include "evidenced/domain/people/authority.h"
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/sessions/pin_map.h"
 #include "evidenced/domain/stages/summary.h"
@@ -103,6 +104,13 @@ static struct evd_saved_answers read_saved(struct evd_call *call, evd_uuid versi
                                       .count = evd_answers_are_whole(&saved) ? saved.pins.count : 0};
 }
 
+static bool can_extract(const struct evd_report_checks *reading, evd_uuid person) {
+    for (size_t i = 0; i < reading->member_count; i++)
+        if (evd_uuid_equal(reading->members[i]->investigator, person))
+            return evd_authority_has(reading->members[i], EVD_CAN_EXTRACT);
+    return false;
+}
+
 static void check_reviewers(struct evd_call *call, struct evd_report_checks *reading, const struct evd_study *study,
                             const struct evd_gold_snapshot *gold) {
     const struct evd_form_summary *summary = evd_summary_find(evd_summary_of(study), gold->form);
@@ -112,6 +120,7 @@ static void check_reviewers(struct evd_call *call, struct evd_report_checks *rea
     for (size_t i = 0; i < summary->members.count; i++) {
         if (drafts[i] == NULL) continue;
         struct evd_completed_form form = {.reviewer = summary->members.items[i].reviewer,
+                                          .is_former = !can_extract(reading, summary->members.items[i].reviewer),
                                           .draft = drafts[i],
                                           .requests = reading->requests,
                                           .request_count = reading->request_count};

@@ -13,6 +13,7 @@ struct evd_saved_answers {
 /* A reviewer's Save needs no check, because it makes the gold outdated. */
 struct evd_completed_form {
     evd_uuid reviewer;
+    bool is_former; /* the reviewer can no longer extract */
     const struct evd_session_draft *draft;
     const struct evd_draft_copy *const *copies; /* the kept ones */
     size_t copy_count;

@@ -32,7 +32,7 @@ struct evd_overview_stage {
 struct evd_own_form {
     evd_uuid form, study;
     evd_uuid stage; /* that it was last worked on through; nil: a requested review */
-    bool is_completed, is_unsaved;
+    bool is_completed, is_unsaved, owes_additions;
 };
 
 struct evd_own_forms {

@@ -4,7 +4,7 @@
 
 #include "evidenced/domain/overview/overview.h"
 
-/** How many of the reviewer's forms in the stage hold a slot without counting. */
+/** How many of the reviewer's forms in the stage hold a slot without counting, or owe additions. */
 int64_t evd_held_form_count(const struct evd_reviewer_totals *reviewer, const struct evd_stage_rules *rules);
 
 /**

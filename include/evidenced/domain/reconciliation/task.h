@@ -87,6 +87,12 @@ bool evd_assignment_is_live(const struct evd_assignment *assignment, int64_t now
 /** Does somebody other than `person` have an unexpired lease? `claim` may be NULL. */
 bool evd_editor_claim_excludes(const struct evd_editor_claim *claim, evd_uuid person, int64_t now_ms);
 
+/** Has the person the task's assignment or its editor claim, expired or not? */
+bool evd_task_is_owned_by(const struct evd_gold_task *task, evd_uuid person);
+
+/** Ends the person's assignment and editor claim. Those of others stay. */
+void evd_task_release_owner(struct evd_gold_task *task, evd_uuid person);
+
 /** TaskHeld unless `person` has the claim (may be NULL) and declares its generation. */
 struct evd_outcome evd_editor_claim_check(const struct evd_editor_claim *claim, int64_t generation, evd_uuid person,
                                           int64_t declared);
