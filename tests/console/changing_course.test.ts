@@ -1,6 +1,7 @@
 // A finished review changes course, and its team needs only the to-do list to finish it again.
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
+import { askForAdditions } from '../http/support/additions.js';
 import { idle } from '../http/support/adoption.js';
 import type { Caller } from '../http/support/caller.js';
 import { approve } from '../http/support/gold.js';
@@ -151,4 +152,38 @@ story('criteria change twice and a colleague leaves, and the numbers are those o
   assert.deepEqual(planned.answers, [true, true, undefined, undefined]);
   assert.deepEqual(await numbersOf(review), planned);
   await verified(review);
+});
+
+story('the dialog warns when the team is too small to screen again', async () => {
+  const { review, ada } = await finishedReview(ADULTS_ONLY);
+  await body(review.admin.post(`${review.path}/members`, { investigatorId: ada.id, roles: [] }));
+  const lead = await open(review.admin, `/projects/${review.project}`);
+  await visit(lead, 'Forms and criteria');
+  await lead.getByLabel('Eligibility criteria').fill('Under 65');
+  await click(lead, 'Preview the change');
+  await lead.getByLabel('Only the inclusions').check();
+  await sees(lead.getByRole('dialog'), 'Each study needs 2 votes, and the team has 1 reviewer.');
+});
+
+story('Back asks before it discards the reason for an overrule', async () => {
+  const { review } = await finishedReview(ADULTS_ONLY);
+  const lead = await open(review.admin, `/projects/${review.project}/studies/${review.studies[0]}`);
+  await click(lead, 'Overrule');
+  await lead.getByLabel('Why do you overrule it?').fill('Retracted');
+  await lead.evaluate('history.back()');
+  await click(lead.getByRole('alertdialog'), 'Keep editing');
+  assert.equal(await lead.getByLabel('Why do you overrule it?').inputValue(), 'Retracted');
+});
+
+story('additions that only a reconciler can enter lead to the comparisons', async () => {
+  const review = await Review.ready(daemon, 1, { target: 1 });
+  const ada = await review.member('reviewer');
+  await body(ada.post(`${review.session()}/complete`, review.body({ randomised: false })));
+  await approve(review);
+  await body(review.admin.post(`${review.path}/members`, { investigatorId: ada.id, roles: [] }));
+  await askForAdditions(review);
+  const lead = await open(review.admin, `/projects/${review.project}/checks`);
+  await click(lead, 'Add what is new');
+  await click(lead, 'Open the comparisons');
+  await lead.getByRole('main').locator('a[href*="/reconcile/"]').waitFor();
 });

@@ -124,9 +124,11 @@ export function AdjudicatePage({ stage, study }: { stage: Schemas['StageView']; 
               {adjudication?.overruleReason && <Note>Overruled earlier: {adjudication.overruleReason}</Note>}
               {overrules && (
                 <Card title={`The result is ${outcome.finalResult}`}>
-                  <Field label="Why do you overrule it?" hint="This is recorded. The votes are kept.">
-                    <textarea rows={2} onInput={(event) => setOverruleReason(event.currentTarget.value)} />
-                  </Field>
+                  <div data-guarded>
+                    <Field label="Why do you overrule it?" hint="This is recorded. The votes are kept.">
+                      <textarea rows={2} onInput={(event) => setOverruleReason(event.currentTarget.value)} />
+                    </Field>
+                  </div>
                   <PlotWarning of={{ study }}>Excluding it changes their results.</PlotWarning>
                 </Card>
               )}

@@ -40,6 +40,11 @@ export function AdditionsPage({ stage }: { stage: Schemas['StageView'] }) {
                 <a class="button primary" href={link('overview')}>
                   Back to the Overview
                 </a>
+                {hasRole('admin', 'reconciler') && (
+                  <a class="button" href={link('comparisons')}>
+                    Open the comparisons
+                  </a>
+                )}
                 {hasRole('admin') && !archived && (
                   <Button
                     confirm="Stop waiting for those who are no longer reviewers?"
