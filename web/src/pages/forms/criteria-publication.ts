@@ -19,7 +19,7 @@ type OnProgress = (operation: OperationView) => void;
 
 const PUBLISHING = { label: 'Change the criteria', advice: 'Check that every screening stage has the change.' };
 
-const quorumOf = ({ mode, reviewers = 2 }: Schemas['Agreement']): number => (mode === 'single' ? 1 : reviewers);
+const quorumOf = ({ mode, reviewers }: Schemas['AgreementInput']): number => (mode === 'single' ? 1 : (reviewers ?? 2));
 
 /** A preview or a rename also raises the version, so only another publication is a conflict. */
 async function baseOf(api: ProjectApi, view: Profile): Promise<number> {
