@@ -291,6 +291,7 @@ static void pin_views_of_session(struct evd_ids ids, const char *version) {
     static const char *const whole = "get membership 1\n"
                                      "get formSession 1\n"
                                      "get sessionDraft 1\n"
+                                     "get form 1\n"
                                      "get formSessionVersion 1\n"
                                      "get pinMap 1\n"
                                      "get revisionPack 1\n"
@@ -419,7 +420,7 @@ static void pin_fix_and_upgrade(void) {
     char *base, *revision;
     struct extraction g = share_answer(&base, &revision);
     pin_view(&evd_command_get_session, extraction_ids(&house, g), person(1),
-             "get membership 1\nget formSession 1\nget sessionDraft 1\n"
+             "get membership 1\nget formSession 1\nget sessionDraft 1\nget form 1\n"
              "get formSessionVersion 1\nget pinMap 1\n"
              "get revisionPack 1\nget headPage 2\n"
              "get revisionPack 1\n" /* what it is now */
