@@ -29,7 +29,7 @@ static const struct {
     {&evd_command_publish_form, "{'baseVersion':5}", 25, false},
     {&evd_command_revise_form_policy, POLICY, 18, false},
     {&evd_command_edit_profile, "{'baseVersion':3,'definition':{'agreement':{'mode':'single'}}}", 5, false},
-    {&evd_command_preview_profile, NULL, 17, false},
+    {&evd_command_preview_profile, NULL, 18, false},
     {&evd_command_publish_profile, "{'baseVersion':5}", 20, false},
     {&evd_command_revise_profile_policy, POLICY, 18, false},
     {&evd_command_rename_project, "{'name':'N'}", 10, false},

@@ -34,6 +34,7 @@ static const struct {
     {&evd_command_retract_gold, 3, 17, "{'baseGold':$goldId,'reason':'Wrong paper.'}"},
     {&evd_command_set_form_consensus, 0, 5, "{'consensus':true}"},
     {&evd_command_approve_unanimous, 0, 7, "{}"},
+    {&evd_command_release_member, 0, 6, "{'dryRun':true}"},
     {&evd_command_withdraw_member_work, 0, 6, "{'reason':'Second account.'}"},
 };
 
