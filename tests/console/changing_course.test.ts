@@ -145,8 +145,13 @@ story('criteria change twice and a colleague leaves, and the numbers are those o
   assert.deepEqual(await followTodo(team, remediesFor(UNDER_65)), ['forms', 'comparisons']);
 
   await changeCriteria(lead, review, 'Under 65', 'Only the inclusions are screened again: 3 studies.');
-  const done = await followTodo(team, remediesFor(UNDER_65));
-  assert.deepEqual(done.sort(), ['findings', ...Array(6).fill('votes')]);
+  // The lead looks last: a dismissed problem opens again with each study that is decided after it.
+  for (const page of [bens, bens, bens, cleos, cleos, cleos]) {
+    assert.deepEqual(await todoKinds(page), ['votes']);
+    await click(page, 'Screen studies');
+    await remediesFor(UNDER_65).votes!(page);
+  }
+  assert.deepEqual(await followTodo(team, remediesFor(UNDER_65)), ['findings']);
 
   const planned = await numbersOf((await finishedReview(UNDER_65)).review);
   assert.deepEqual(planned.answers, [true, true, undefined, undefined]);
