@@ -58,7 +58,7 @@ async function finishedReview(verdicts: Verdicts) {
 async function numbersOf({ admin, path, form, studies }: Review) {
   const flow = await admin.get(`${path}/prisma.csv`);
   assert.equal(flow.status, 200, flow.text);
-  const gold = await admin.get(`${path}/forms/${form}/exports/gold.csv`);
+  const gold = await admin.get(`${path}/forms/${form}/exports/answers.csv?gold=true`);
   assert.equal(gold.status, 200, gold.text);
   const answers = studies.map((study, at) =>
     gold.text
