@@ -267,7 +267,9 @@ START_TEST(options_are_mapped_and_gold_takes_no_removed_one) {
         {"{'q':'c'}", "{'q':'c'}", "a", "/resolution/answers/0/value optionRemoved"},
     };
     struct evd_option_mapping mapping = {.question = EVD_TEXT("q"), .from = EVD_TEXT("a"), .to = EVD_TEXT("new")};
-    const struct evd_definition_event event = {.seq = 2, .mappings = {&mapping, 1}}, *events[] = {&event};
+    struct evd_version_policy policy = {.seq = 2};
+    const struct evd_definition_event event = {.seq = 2, .policy = &policy, .mappings = {&mapping, 1}},
+                                      *events[] = {&event};
     begin();
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         struct evd_comparison comparison = comparison_of(CHOICE("a", "b", "c"), cases[i].first, cases[i].second);
