@@ -106,6 +106,27 @@ test('a member who leaves is no longer asked for what the form gained', async ()
   await verified(review);
 });
 
+test('additions wait for the second reviewer, also while somebody without work leaves', async () => {
+  const review = await Review.ready(daemon, 1, { target: 2 });
+  const [ada, ben, cleo] = [
+    await review.member('reviewer'),
+    await review.member('reviewer'),
+    await review.member('reviewer'),
+  ];
+  for (const person of [ada, ben])
+    await body(person.post(`${review.session()}/complete`, review.body({ randomised: false })));
+  await approve(review);
+  await askForAdditions(review);
+  const { versionId } = await body(ben.get(review.session()));
+  const added = { ...review.body({ country: 'Norway' }), formVersion: 2, baseVersion: versionId };
+  await body(ben.post(`${review.session()}/complete`, added));
+  assert.deepEqual(await adminWork(review), []);
+
+  await operate(review, `members/${cleo.id}/release`, {});
+  await verified(review);
+  assert.deepEqual(await todo(review, ada), ['additions 1']);
+});
+
 test('a leaver’s draft on a finalised form is a to-do of those who stay, until they dismiss it', async () => {
   const review = await Review.ready(daemon, 1, { target: 1 });
   const ada = await review.member('reviewer');
@@ -171,6 +192,12 @@ test('after a recheck, whoever imported a study screens it again', async () => {
   const policy = { completed: 'keepCounted', recheck: { decision: 'include' } };
   await body(admin.post(`${path}${profile}/publications`, { baseVersion: (await get(profile)).version, policy }));
   await idle(review);
+  assert.ok((await todo(review, admin)).includes('votes 1'));
+  const problems: Schemas['ReviewFinding'][] = (await get('/checks')).findings;
+  const others = problems.filter(({ kind }) => kind !== 'leftOut').length;
+  assert.ok(others < problems.length);
+  const listed = (await todo(review, admin)).filter((item) => item.startsWith('findings'));
+  assert.deepEqual(listed, others > 0 ? [`findings ${others}`] : []);
 
   const [{ id }] = (await get('/studies')).items;
   assert.equal((await body(admin.post(`${path}/stages/${stage.id}/next`, {}))).study, id);

@@ -181,6 +181,12 @@ static bool has_own_votes(struct evd_call *call, evd_uuid profile) {
     }
 }
 
+static bool asks_recheck(const struct evd_profile *profile) {
+    for (size_t i = 0; i < profile->policies.count; i++)
+        if (profile->policies.items[i].recheck != NULL) return true;
+    return false;
+}
+
 static bool is_as_imported(struct evd_call *call, const struct evd_overview_facts *facts) {
     const struct evd_scan scan = {.index = EVD_INDEX_all_studies, .descending = true, .limit = 1};
     const struct evd_study *const *newest;
@@ -189,7 +195,7 @@ static bool is_as_imported(struct evd_call *call, const struct evd_overview_fact
     if (count == 0 || newest[0]->origin == NULL) return false;
     for (size_t i = 0; i < facts->stage_count; i++) {
         const struct evd_profile *profile = facts->stages[i].rules->profile;
-        if (profile != NULL && has_own_votes(call, profile->base.id)) return false;
+        if (profile != NULL && (asks_recheck(profile) || has_own_votes(call, profile->base.id))) return false;
     }
     return true;
 }

@@ -107,7 +107,20 @@ static struct evd_outcome apply_screening(struct evd_call *call, struct item *it
     return evd_ok();
 }
 
-void evd_withdrawal_studies_read(struct evd_call *call, struct evd_phase_step *step) {
+/* Excusing a member changes a form's policy, which outdates the summaries of other people's studies too. */
+static bool is_outdated(const struct evd_study *study, const struct evd_workflow *workflow) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    for (size_t i = 0; i < summary->forms.count; i++)
+        for (size_t at = 0; at < workflow->count; at++) {
+            const struct evd_form *form = workflow->stages[at].form;
+            if (form != NULL && evd_uuid_equal(form->base.id, summary->forms.items[i].form) &&
+                !evd_summary_is_current(&summary->forms.items[i], form))
+                return true;
+        }
+    return false;
+}
+
+static void read_batch(struct evd_call *call, struct evd_phase_step *step, bool takes_outdated) {
     const struct evd_work_withdrawal *state = step->state;
     const struct evd_workflow *workflow = evd_workflow_read(call);
     const struct evd_study *studies[BATCH] = {0};
@@ -122,7 +135,9 @@ void evd_withdrawal_studies_read(struct evd_call *call, struct evd_phase_step *s
     }
     evd_reader_fetch(call);
     for (size_t i = 0; i < step->count; i++) {
-        if (!find_work(step->records[i], &items[i], evd_call_arena(call))) continue;
+        if (!find_work(step->records[i], &items[i], evd_call_arena(call)) &&
+            !(takes_outdated && is_outdated(step->records[i], workflow)))
+            continue;
         studies[batch->count] = step->records[i];
         batch->items[batch->count++] = &items[i];
     }
@@ -134,6 +149,10 @@ void evd_withdrawal_studies_read(struct evd_call *call, struct evd_phase_step *s
         item->change.after = updates[i].study;
         if (!state->keeps_finished) batch->outcome = apply_screening(call, item, state->reason);
     }
+}
+
+void evd_withdrawal_studies_read(struct evd_call *call, struct evd_phase_step *step) {
+    read_batch(call, step, false);
 }
 
 struct evd_outcome evd_withdrawal_studies_refuse(struct evd_call *call, struct evd_phase_step *step) {
@@ -179,7 +198,7 @@ static struct evd_outcome read_retractions(struct evd_call *call, struct item *i
 void evd_withdrawal_decisions_read(struct evd_call *call, struct evd_phase_step *step) {
     const struct evd_work_withdrawal *state = step->state;
     if (step->operation->dry_run) return;
-    evd_withdrawal_studies_read(call, step);
+    read_batch(call, step, state->keeps_finished);
     struct batch *batch = step->reads;
     for (size_t i = 0; i < batch->count && batch->outcome.code == EVD_OK; i++) {
         batch->outcome = evd_withdrawal_check(call, step, &batch->items[i]->change);

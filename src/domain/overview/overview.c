@@ -273,8 +273,8 @@ static void count_comparison(const struct builder *builder, const struct evd_ove
     }
     add_totals(builder, stage, totals, step);
     add_corrections(builder, form, step);
-    /* Until then, these findings would count the studies of the open comparisons and queries again. */
-    if (totals->open + totals->unsettled + totals->frozen == 0)
+    /* Until then, these findings would count the studies of the open additions, comparisons and queries again. */
+    if (stage->totals->forms->additions + totals->open + totals->unsettled + totals->frozen == 0)
         add_role_work(builder, step, EVD_WAITING_OUTDATED,
                       count_findings(builder, EVD_CHECKLIST_GOLD_OUTDATED, form) +
                           count_findings(builder, EVD_CHECKLIST_GOLD_QUERIED, form),
