@@ -128,13 +128,15 @@ static void edit_derive(struct evd_call *call) {
     head.seq = next.seq;
     EVD_INSERT_RECORD(call, analysis_plan, &next);
     EVD_PUT_RECORD(call, analysis_head, &head);
-    const int64_t sorting_version =
-        edit->outcome_sorting != NULL ? next.outcome_sorting->version : next.sorting->version;
-    const struct evd_record_receipt receipt = {
-        .command_id = call->command_id,
-        .stamp = call->stamp,
-        .id = changes_no_analysis(edit) ? call->ids.project : analysis_id(call, edit),
-        .version = changes_no_analysis(edit) ? sorting_version : edit->base_version + 1};
+    /* A confirmation changes only the plan itself. */
+    const int64_t version = edit->outcome_sorting != NULL ? next.outcome_sorting->version
+                            : edit->sorting != NULL       ? next.sorting->version
+                                                          : next.seq;
+    const struct evd_record_receipt receipt = {.command_id = call->command_id,
+                                               .stamp = call->stamp,
+                                               .id = changes_no_analysis(edit) ? call->ids.project
+                                                                               : analysis_id(call, edit),
+                                               .version = changes_no_analysis(edit) ? version : edit->base_version + 1};
     evd_call_receipt(call, &evd_type_record_receipt, &receipt);
 }
 
