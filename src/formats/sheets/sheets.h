@@ -1,9 +1,10 @@
 /*
  * The state of the reader of result tables. docs/api/result-sheets.md has its rules.
  *
- * grid.c loads the cells, header.c finds the headings, columns.c gives each column a role, and blocks.c groups the
- * columns into results. rows.c then walks the rows. It builds the model through studies.c, results.c and arms.c.
- * qualifiers.c reads the columns that change a row's meaning, and differences.c asks about those that might.
+ * grid.c loads the cells, header.c finds the headings, columns.c gives each column a role, and groups.c and blocks.c
+ * sort the columns by arm and by outcome. rows.c then walks the rows. It builds the model through studies.c, results.c
+ * and arms.c. qualifiers.c reads the columns that change a row's meaning, and differences.c asks about those that
+ * might.
  */
 #ifndef FORMATS_SHEETS_SHEETS_H
 #define FORMATS_SHEETS_SHEETS_H
@@ -222,8 +223,22 @@ bool evd_sheet_is_newly_read(struct evd_sheet_reader *reader, struct evd_text ou
 /* blocks.c: sets the groups and blocks, and turns numbers that make no result into characteristics. */
 void evd_sheet_group_columns(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet);
 
+/* groups.c */
+
+/** Give the columns of numbers their arms, by their headings and then by a person's choices. */
+void evd_sheet_find_groups(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet);
+
 /** The group with this key, which is added if it is new. 0 if there is no room. */
 size_t evd_sheet_group(struct evd_result_sheet *sheet, struct evd_text key, struct evd_arena *arena);
+
+/** The arms that have a value. With `like`, only values of that column's outcome count. */
+size_t evd_sheet_count_groups_with_values(const struct evd_result_sheet *sheet, const struct evd_sheet_column *like);
+
+/** Is it a count of events, a mean or a median? */
+bool evd_holds_arm_value(enum evd_column_role role);
+
+/** Can a number with this role complete that value, as an SD does a mean? */
+bool evd_role_goes_with(enum evd_column_role role, enum evd_column_role value);
 
 /* meanings.c */
 
