@@ -62,8 +62,7 @@ static void select_votes(struct evd_profile_summary *entry, const struct evd_ver
         vote.recheck_seq = policy->seq;
         EVD_LIST_PUT(arena, entry->votes, &entry->votes.items[i], &vote);
     }
-    /* Screening begins again for everybody. Whoever imported a decision is its adjudicator, and may be the whole team.
-     */
+    /* An importer counts as an adjudicator, and must be able to vote again: she may be the only reviewer. */
     if (reopens) entry->adjudicators = (struct evd_uuids){0};
     if (entry->adjudication == NULL || !(reopens || matches(policy->recheck, entry->adjudication))) return;
     entry->adjudication = evd_arena_copy(arena, entry->adjudication, sizeof *entry->adjudication);
