@@ -89,6 +89,7 @@ types:
       columns: The file's columns or tags.
       warned: Rows with warnings.
       filled: Rows that filled in empty fields of their study; 0 in a dry run.
+      fileName: The name that the request gave the file.
       fileDigest: Identifies the file's bytes and the chosen sheet. Absent for imports made before 0.3.0.
       repeats: A warning, also in a dry run, that the same file was imported before.
   earlier_import:
