@@ -145,6 +145,9 @@
 #define EVD_LIMIT_PROTOCOL_BYTES    (1 * EVD_MIB) /* of all their texts */
 #define EVD_LIMIT_SEARCHES          1000          /* that are listed */
 #define EVD_LIMIT_AMENDMENTS        1000          /* likewise */
+#define EVD_LIMIT_THEMES            100           /* of one synthesis */
+#define EVD_LIMIT_THEMED_STATEMENTS 5000          /* likewise */
+#define EVD_LIMIT_STATEMENT_THEMES  10            /* of one statement */
 
 /* Analyses. */
 #define EVD_LIMIT_ANALYSES            200
