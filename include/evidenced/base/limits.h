@@ -156,6 +156,8 @@
 #define EVD_LIMIT_ARM_NAMES           5000
 #define EVD_LIMIT_RESULT_NAME_BYTES   2000
 #define EVD_LIMIT_ANALYSIS_PLAN_BYTES (1 * EVD_MIB)
+#define EVD_LIMIT_SYNTHESES           100
+#define EVD_LIMIT_SYNTHESIS_SET_BYTES (2 * EVD_MIB)
 
 _Static_assert(EVD_LIMIT_DRAFT_CONTENT_BYTES < EVD_LIMIT_COMMAND_BODY_BYTES, "what a draft holds can always be saved");
 _Static_assert(EVD_LIMIT_BACKOFF_LARGEST_MS *EVD_LIMIT_ATTEMPTS <= EVD_LIMIT_DEADLINE_MS, "attempts fit the deadline");

@@ -25,7 +25,7 @@ struct evd_writes;
 /* clang-format off */
 #define EVD_PATH_IDS(X) \
     X(project) X(study) X(form) X(stage) X(version) X(investigator) X(session) X(copy) X(operation) X(profile) X(change) \
-    X(concern) X(invitation) X(pair) X(file) X(token) X(analysis) X(table)
+    X(concern) X(invitation) X(pair) X(file) X(token) X(analysis) X(table) X(synthesis)
 /* clang-format on */
 
 struct evd_ids {

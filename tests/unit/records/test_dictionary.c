@@ -106,6 +106,8 @@ static const struct {
     {38, "analysisHead"},
     {50, "gradeSet"},
     {51, "gradeHead"},
+    {52, "synthesisSet"},
+    {53, "synthesisHead"},
     {112, "studyFile"},
     {113, "fileContent"},
     {114, "fileChunk"},
