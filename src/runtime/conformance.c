@@ -195,7 +195,7 @@ static bool is_append_only(evd_collection in) {
            in == EVD_IN_PROTOCOL_ENTRY || in == EVD_IN_EXTERNAL_STEP || in == EVD_IN_FLOW_REPORT ||
            in == EVD_IN_FLOW_CHUNK || in == EVD_IN_VERSION_CHUNK || in == EVD_IN_STUDY_EVENT ||
            in == EVD_IN_ANALYSIS_PLAN || in == EVD_IN_GRADE_SET || in == EVD_IN_ORIGIN_REPORT ||
-           in == EVD_IN_SYNTHESIS_SET;
+           in == EVD_IN_SYNTHESIS_SET || in == EVD_IN_OUTSIDE_FIGURE;
 }
 
 static void check_write(struct evd_call *call, const struct sought *written, const struct evd_uuid_map *packed,

@@ -130,6 +130,8 @@
 #define EVD_LIMIT_STUDY_FILES      50
 #define EVD_LIMIT_FILE_BYTES       (1024 * EVD_MIB) /* the most that `file-max-mib` allows */
 #define EVD_LIMIT_FILE_CHUNK_BYTES (128 * EVD_KIB)  /* one commit: a larger one delays other commands */
+#define EVD_LIMIT_FIGURE_BYTES     (2 * EVD_MIB)    /* of an outside result */
+#define EVD_LIMIT_FIGURE_PIXELS    6000             /* of its width, and of its height */
 
 /* Instances that write to one store. */
 #define EVD_LIMIT_INSTANCES 256 /* those that died and are still waited for included */

@@ -112,6 +112,7 @@ static const struct {
     {113, "fileContent"},
     {114, "fileChunk"},
     {115, "fileUsage"},
+    {111, "outsideFigure"},
     {150, "projectDeletion"},
     {191, "projectLoad"},
     {109, "deletedDefinition"},
