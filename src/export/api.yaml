@@ -367,6 +367,11 @@ types:
       sections: In reading order. Each belongs to the nearest earlier section of a lower level.
       references: In the order in which they are first cited.
       checklist: The 27 items of PRISMA 2020, or for a scoping review the 22 of PRISMA-ScR. The section `checklist` has them as a table.
+  manuscript_parts:
+    description: A manuscript as the two files that a journal takes. Each block of the manuscript is in exactly one of them.
+    members:
+      paper: The methods and the main results.
+      supplement: The rest, as numbered appendices. Its tables and figures are labelled S1, S2 and so on, and it has its own references.
   manuscript_cut:
     description: The state of a project that a manuscript shows.
     members:
@@ -388,6 +393,7 @@ types:
       text: Verbatim text, with its line breaks.
       table: The table.
       figure: The figure.
+      supplement: The block is left out of the paper, and is in its supplement. So are the appendices, without this mark.
   manuscript_run:
     description: A piece of a paragraph, a caption or a cell.
     members:

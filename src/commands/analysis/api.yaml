@@ -11,6 +11,9 @@ enums:
   subgroup_kind: What tells one study's subgroups apart. `arm` is the intervention's arm, such as its dose. `outcome` shows each of the definition's outcomes apart.
   analysis_totals: A total and the subgroups' subtotals, only the subtotals, or neither.
   shared_control: "`divided` gives each of the study's rows an equal part of the control. `combined` shows all of it in each row, and combines the study's arms for the total; the subgroups are then not tested."
+  analysis_role: >-
+    A `main` analysis is in the paper's text, and is proposed for the summary of findings. The others get a sentence there, and are in
+    the supplement. `other` is for a further outcome or comparison.
   row_order: By the study's label or year, by effect, or the heaviest first.
   score_type: A final score, or a change from baseline.
 
@@ -265,6 +268,9 @@ types:
       onlyListedSubgroups: Leave out the subgroups that `subgroups` does not list.
       totals: By default, a total is drawn if no participant can be in it twice. With subgroups of participants, `all` declares that they share nobody.
       sharedControl: For a control that several subgroups share. By default each has all of it, and there is no total.
+      role: >-
+        Its place in the paper. By default `main`, or `sensitivity` with `withoutHighRisk`. An update that omits it keeps it, unless it
+        has `resetsOmitted`.
       order: The order of the rows in each subgroup. By default `label`.
       axisFrom: The left end of the forest plot's axis, as a decimal. A ratio is given as a ratio.
       axisTo: Its right end.

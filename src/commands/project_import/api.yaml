@@ -163,6 +163,7 @@ types:
       ratioOfMeans: It pools the ratio of the means, whatever its `measure`.
       studyCount: The studies that have a row in it.
       totals: "The overall total, then the subtotals."
+      role: The role that the import proposes for it. Absent from a sheet, whose analyses are all main ones.
   file_total:
     description: A pooled result beside the file's.
     members:

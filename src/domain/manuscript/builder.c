@@ -33,6 +33,7 @@ struct evd_builder {
     struct evd_uuid_map sources; /* struct evd_manuscript_reference by study */
     struct evd_counted_unit unit;
     struct evd_review_scope scope;
+    bool is_supplement;
     size_t table_count, figure_count, size_bytes;
 };
 
@@ -80,7 +81,7 @@ static struct evd_text format_text(struct evd_arena *arena, const char *format, 
 static struct evd_manuscript_block *add_block(struct evd_builder *builder, enum evd_block_kind kind) {
     assert(builder->section != NULL);
     struct evd_manuscript_block *block = APPEND(builder->arena, builder->section->blocks);
-    *block = (struct evd_manuscript_block){.kind = evd_name_of((int)kind)};
+    *block = (struct evd_manuscript_block){.kind = evd_name_of((int)kind), .is_supplement = builder->is_supplement};
     return block;
 }
 
@@ -385,6 +386,7 @@ struct evd_manuscript_section *evd_builder_section(struct evd_builder *builder, 
     assert(level >= 1 && level <= 3);
     end_block(builder);
     builder->unit = (struct evd_counted_unit){0};
+    builder->is_supplement = false;
     builder->section = APPEND(builder->arena, builder->manuscript->sections);
     *builder->section = (struct evd_manuscript_section){
         .id = evd_text_copy(builder->arena, evd_text_from(id)), .level = level, .title = line_of(builder, title)};
@@ -393,6 +395,16 @@ struct evd_manuscript_section *evd_builder_section(struct evd_builder *builder, 
 
 void evd_builder_paragraph(struct evd_builder *builder) {
     end_block(builder);
+}
+
+void evd_builder_begin_supplement(struct evd_builder *builder) {
+    end_block(builder);
+    builder->is_supplement = true;
+}
+
+void evd_builder_end_supplement(struct evd_builder *builder) {
+    end_block(builder);
+    builder->is_supplement = false;
 }
 
 void evd_builder_list_item(struct evd_builder *builder) {

@@ -37,6 +37,13 @@ struct evd_manuscript_section *evd_builder_section(struct evd_builder *builder, 
 void evd_builder_paragraph(struct evd_builder *builder);
 void evd_builder_list_item(struct evd_builder *builder);
 
+/**
+ * The blocks from here to the end of the section, or to evd_builder_end_supplement, belong to the supplement (see
+ * parts.h). Both calls begin a paragraph.
+ */
+void evd_builder_begin_supplement(struct evd_builder *builder);
+void evd_builder_end_supplement(struct evd_builder *builder);
+
 /** Text whose lines and spaces matter, such as a search strategy. A paragraph follows. */
 void evd_builder_verbatim(struct evd_builder *builder, struct evd_text text);
 
