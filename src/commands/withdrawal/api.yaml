@@ -31,6 +31,7 @@ types:
   release_member_request:
     description: A member who leaves.
     members:
+      keepRoles: For a member who is no longer a reviewer, but stays in another role. They keep that role and their comparisons.
       dryRun: Only count the work.
       base: If given, the request fails with `StaleBase` when the membership has changed since.
   withdrawal_counts:
@@ -44,5 +45,6 @@ types:
       gold: Gold that becomes outdated or is retracted.
       keptVotes: If they only leave, their votes that stay.
       keptForms: If they only leave, their completed forms that stay. The other counts then cover what is freed.
+      additions: If they only leave, those of the kept forms that lack additions, for which they are no longer asked.
       external: Studies with external data of theirs. Adopt it or undo its load first.
       completedStages: The completed stages that must be reopened first.
