@@ -444,12 +444,21 @@ types:
       text: The reference without its DOI.
       doi: Its DOI.
       studyId: The record that it is, if the project has it.
+      fields: Its parts, if they are known.
+  reference_fields:
+    description: What a reference manager needs of a cited work.
+    members: {type: The kind of publication., authors: As the record lists them., title: Its title., journal: Its journal or book., volume: Its volume.,
+      issue: Its issue., pages: Its pages., publisher: Its publisher., pmid: Its PubMed identifier., year: Its year.}
+  checklist_part:
+    description: A lettered row of an item, such as 10a.
+    members: {letter: Its letter., topic: "What it asks for, in our own words.", sectionIds: The sections that report it.}
   checklist_item:
     description: An item of PRISMA 2020.
     members:
       number: Its number in the statement.
       topic: What it asks for, in our own words.
       sectionIds: The sections that report it.
+      parts: Its lettered rows. With them, PRISMA 2020 has 42 rows.
   export_answer:
     description: One answer of an exported session.
     members: {path: "The enclosing elements, outermost first. An element's own path ends with itself."}

@@ -416,6 +416,12 @@ types:
       tau2Between: With three levels, its part between studies.
       tau2Within: Its part between the experiments of a study.
       warning: Why it cannot be fitted, or that it has too few studies.
+  analysis_retractions:
+    description: An analysis without all its retracted studies.
+    members:
+      studyIds: The studies with rows that have a retracted report.
+      pooled: The total of the other studies. Absent if they have none.
+      text: The result without them in words, also of each subtotal if there is no total.
   analysis_result:
     description: An analysis, derived from the final answers.
     members:
@@ -428,6 +434,7 @@ types:
       intervention: The intervention's name.
       comparator: The comparator's name.
       studies: Every included study of the form. Each has either rows or a reason.
+      retractions: Present if a study with rows is retracted.
       rows: The rows, numbered from 0 by the plots' `data-row`.
       pooled: Absent if nothing can be pooled, or if `totals` is not `all`.
       subgroups: The subgroups in the order of the plot, if the definition asks for them.

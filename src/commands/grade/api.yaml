@@ -132,6 +132,8 @@ types:
     description: What a summary-of-findings table shows.
     members:
       title: By default, the comparison.
+      population: Who the findings apply to. By default, the protocol's population.
+      setting: Where the studies were done.
       interventionId: The intervention, as in the analyses.
       comparatorId: The comparator, as in the analyses.
       rows: The outcomes, in order.
@@ -239,6 +241,7 @@ types:
       rows: The outcomes.
       footnotes: In reading order.
       legend: Its abbreviations.
+      population: That of the definition, or else that of the protocol.
   grade_proposal:
     description: A table for a comparison that has none.
     members: {title: The comparison., definition: "A row for each total, or else for each subtotal."}

@@ -29,6 +29,24 @@ types:
     members:
       list: The list that all of the project's studies were last compared with. Null if there was none.
       studies: In the order in which they were added.
+      together: The review as it is now and each version, newest first, if it holds several retracted studies.
+      matches: Studies without a DOI that may be retracted, for a person to confirm.
+  joint_impact:
+    description: All retracted studies of one version, or of the review as it is now.
+    members:
+      version: Null for the review as it is now.
+      labels: The studies.
+      analyses: Those in which any of them has a row, with and without all of them.
+  matched_study:
+    description: A study that has the title of a retracted paper.
+    members:
+      studyId: The study.
+      metadataVersion: For the correction that confirms the match. That sets `retraction` to the match's `mark`.
+      reference: The study as a manuscript cites it.
+      match: The retracted paper.
+  retraction_match:
+    description: A retracted paper of the server's list that has a study's title and about its year.
+    members: {mark: The `retraction` that the study would get., doi: The paper's DOI., firstAuthor: Its first author., journal: Its journal., year: Its year.}
   retracted_study:
     description: A marked study that the review or one of its versions includes.
     members:
@@ -59,7 +77,7 @@ types:
       version: Null for the review as it is now.
       analyses: Those in which it has a row. A version's are computed from its records with today's software.
   analysis_impact:
-    description: An analysis with and without one study.
+    description: An analysis with and without one study, or all retracted ones.
     members:
       analysisId: The analysis.
       name: Its name at that time.

@@ -197,7 +197,8 @@ static int64_t add_reference(struct evd_builder *builder, struct evd_manuscript_
     struct evd_manuscript_reference *listed = APPEND(builder->arena, builder->manuscript->references);
     *listed = (struct evd_manuscript_reference){.number = (int64_t)builder->manuscript->references.count,
                                                 .text = line_of(builder, work.text),
-                                                .study = work.study};
+                                                .study = work.study,
+                                                .fields = work.fields};
     if (work.doi.size_bytes > 0) listed->doi = line_of(builder, work.doi);
     return listed->number;
 }
