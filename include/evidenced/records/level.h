@@ -21,6 +21,7 @@ enum {
     EVD_LEVEL_ORIGIN_REPORT = 7,    /* an import stores its report, a collection that level 6 does not know */
     EVD_LEVEL_MEANINGS = 7,         /* level 6 misreads covariates, observational designs and an overall risk */
     EVD_LEVEL_SYNTHESES = 7,        /* syntheses without pooling are in collections that level 6 does not know */
+    EVD_LEVEL_APPRAISAL = 7,        /* level 6 takes all tools for one, and reads an option by its label */
     EVD_LEVEL_RECHECKS = 7,         /* level 6 counts the votes that a recheck has selected */
     EVD_LEVEL_LEAVING = 7,          /* level 6 would also withdraw the finished work of a member who leaves */
 

@@ -37,19 +37,7 @@ bool evd_measure_allows(enum evd_measure measure, enum evd_question_kind kind);
 /** Is this one of the option ids that the effect table reads for the measure? Most measures have none. */
 bool evd_measure_knows_option(enum evd_measure measure, struct evd_text id);
 
-/* The scales of several tools, from the lowest risk to the highest. */
-enum evd_judgement {
-    EVD_JUDGEMENT_NONE,
-    EVD_JUDGEMENT_LOW,
-    EVD_JUDGEMENT_SOME_CONCERNS,
-    EVD_JUDGEMENT_UNCLEAR,
-    EVD_JUDGEMENT_MODERATE,
-    EVD_JUDGEMENT_HIGH,
-    EVD_JUDGEMENT_SERIOUS,
-    EVD_JUDGEMENT_CRITICAL,
-    EVD_JUDGEMENT_NO_INFORMATION
-};
-
+#define EVD_JUDGEMENT_NONE EVD_NONE_OF_judgement
 enum { EVD_JUDGEMENTS = EVD_JUDGEMENT_NO_INFORMATION + 1 };
 
 /** As robvis spells it: `Low`, `Some concerns`, … Empty for none. */
