@@ -18,6 +18,7 @@ enum {
     EVD_LEVEL_ADDITIONS = 7,        /* level 6 asks nobody for the additions to a form, and shows them to colleagues */
     EVD_LEVEL_NOTICE_DETAILS = 7,   /* level 6 would rewrite the marks that the details of a listed notice give */
     EVD_LEVEL_PARALLEL_UPLOADS = 7, /* an upload near the limit conflicts with those that do not write the total */
+    EVD_LEVEL_CONVERSIONS = 7,      /* level 6 ignores conversions and single means, and pools other rows */
     EVD_LEVEL_ORIGIN_REPORT = 7,    /* an import stores its report, a collection that level 6 does not know */
     EVD_LEVEL_MEANINGS = 7,         /* level 6 misreads covariates, observational designs and an overall risk */
     EVD_LEVEL_SYNTHESES = 7,        /* syntheses without pooling are in collections that level 6 does not know */

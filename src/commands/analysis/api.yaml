@@ -222,6 +222,22 @@ types:
       unit: Absent for results without a unit.
       factor: For a mean difference or a rate, one of this unit in the unit of the analysis, such as 7 for weeks in days.
       better: The scale's direction, for studies that do not state it.
+  conversion_sign:
+    description: Whether a result that is converted to another measure runs against the analysis.
+    members:
+      studyId: The study. Absent for all studies without an entry, unless their final answers settle it.
+      reversed: More events, a higher score or a positive correlation in this result mean a lower value of the analysis's outcome.
+  analysis_conversions:
+    description: What the analysis may estimate for a study that lacks the numbers of its measure. No answer is changed.
+    members:
+      medians: Estimate a mean and an SD from a median with its quartiles, its range or both.
+      tests: Calculate a missing SD or standard error from a p or t value.
+      changeCorrelation: The correlation between baseline and final scores, above -1 and below 1. It gives the SD of a change.
+      otherStudies: Take a missing SD from the other studies on the same scale.
+      otherMeasures: Convert between odds ratios, SMDs and correlations.
+      signs: For `otherMeasures`, which way the converted results run.
+      otherRatios: Pool odds ratios, risk ratios and hazard ratios together. They are taken as equal, as for a rare event, unless there is a `comparatorRisk`.
+      comparatorRisk: For `otherRatios`, the comparator's risk at which one ratio is converted to another, above 0 and below 1.
   analysis_exclusion:
     description: A study that is left out on purpose.
     members: {studyId: The study., reason: Printed under the plot.}
@@ -237,7 +253,9 @@ types:
       event: What its counts, rates or hazards are of. Read only for outcomes whose entry in the form's list has no `event`.
       formId: The form whose final answers it reads.
       interventionId: The intervention. Absent for a proportion, a rate or a correlation.
-      comparatorId: The comparator, likewise.
+      comparatorId: The comparator, likewise. A single mean has none either.
+      singleMean: Pool the mean of the intervention's arms, without a comparison. Needs the measure `MD`.
+      conversions: By default, none. An update that omits stored ones needs `resetsOmitted`.
       outcomes: The names that mean this outcome.
       times: The times that count, in order of preference. An empty string stands for results without a time. May be empty beside a window.
       measure: The effect measure.
@@ -350,6 +368,7 @@ types:
       sources: Where its numbers come from.
       time: The time or times of its results.
       change: It uses changes from baseline.
+      conversions: The members of the definition's `conversions` that its numbers rest on.
       reversed: Its numbers run in the other direction, so its effect has the opposite sign.
       position: Its place in the forest plot, from 0 at the top.
   analysis_study:
@@ -361,6 +380,7 @@ types:
       explanation: The reason in words. For a study with rows, what was converted or could not be used.
       needsAttention: Nobody chose to leave the study or a part of it out, so the checks list it.
       options: Results that describe the same participants, for `choices`.
+      offeredConversions: Members of the definition's `conversions`. Each would give numbers to this study, which has no row.
       obstacles: The first few additions that would bring the study, or more of it, into the analysis.
   result_not_pooled:
     description: A final result that is in no analysis. Arms that are left out for the same reason are one entry.
@@ -396,6 +416,7 @@ types:
     members:
       name: What its rows share, or its name in the definition.
       pooled: Its subtotal.
+      withoutConverted: The subtotal without the rows that have `conversions`. Absent if it has none, or no others.
   analysis_coefficient:
     description: A term of a meta-regression, on the scale of the model. For a ratio that is the logarithm.
     members:
@@ -437,6 +458,7 @@ types:
       retractions: Present if a study with rows is retracted.
       rows: The rows, numbered from 0 by the plots' `data-row`.
       pooled: Absent if nothing can be pooled, or if `totals` is not `all`.
+      withoutConverted: The total without the rows that have `conversions`. Absent if there are none, or no others.
       subgroups: The subgroups in the order of the plot, if the definition asks for them.
       subgroupTest: The test for differences between them.
       egger: The test of the funnel plot's asymmetry, from ten studies.

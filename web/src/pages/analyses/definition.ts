@@ -62,6 +62,8 @@ export const SETTINGS: Record<keyof Definition, string> = {
   changes: 'Direction of changes from baseline',
   peto: 'Effect measure',
   ratioOfMeans: 'Effect measure',
+  singleMean: 'Effect measure',
+  conversions: 'Conversions',
   mantelHaenszelRandom: 'Model',
   threeLevel: 'Model',
   conventions: 'Formulas',

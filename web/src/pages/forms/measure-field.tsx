@@ -25,6 +25,8 @@ const MEASURES: Record<Measure, [string, Kind[]]> = {
   ciLower: ['The lower confidence limit', NUMBER],
   ciUpper: ['The upper confidence limit', NUMBER],
   ciLevel: ['The confidence level, in percent', NUMBER],
+  pValue: ['The exact two-sided p value of a comparison', ['decimal']],
+  tValue: ['The t or z value of a comparison', NUMBER],
   median: ['The median', NUMBER],
   q1: ['The first quartile', NUMBER],
   q3: ['The third quartile', NUMBER],
