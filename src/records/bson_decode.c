@@ -231,21 +231,22 @@ static struct evd_unknown_part *keep_unknown(struct decoding *decoding, const bs
     return part;
 }
 
+enum { MOST_FIELDS = 128 };
+
 static bool decode_document(struct decoding *decoding, const struct evd_type *type, bson_iter_t *iter, void *to) {
     struct evd_unknown *unknown = (void *)((uint8_t *)to + type->unknown_offset);
     struct evd_unknown_part *last = NULL;
-    uint64_t seen = 0; /* a key that comes twice is corrupt: the store's indexes would read the other one */
+    bool seen[MOST_FIELDS] = {0}; /* a key that comes twice is corrupt: the store's indexes would read the other one */
     size_t guess = 0;
-    assert(type->field_count <= 64);
+    assert(type->field_count <= MOST_FIELDS);
     while (bson_iter_next(iter)) {
         const struct evd_field *field = find_field(type, bson_iter_key_unsafe(iter), &guess);
         if (field == NULL) {
             last = keep_unknown(decoding, iter, last, unknown);
             continue;
         }
-        uint64_t bit = UINT64_C(1) << (field - type->fields);
-        if ((seen & bit) != 0 || !read_field(decoding, field, iter, (uint8_t *)to + field->offset)) return false;
-        seen |= bit;
+        if (seen[field - type->fields] || !read_field(decoding, field, iter, (uint8_t *)to + field->offset)) return false;
+        seen[field - type->fields] = true;
     }
     return iter->err_off == 0;
 }
