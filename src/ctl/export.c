@@ -15,7 +15,8 @@
 
 static const char *with_options(struct evd_ctl *ctl, const char *path, const char *query) {
     static const enum evd_ctl_option passed[] = {EVD_CTL_OPTION_SCREENING, EVD_CTL_OPTION_ELIGIBILITY,
-                                                 EVD_CTL_OPTION_PREVIOUS, EVD_CTL_OPTION_AUTHORS};
+                                                 EVD_CTL_OPTION_PREVIOUS, EVD_CTL_OPTION_AUTHORS,
+                                                 EVD_CTL_OPTION_PAPER_PART};
     const char *as_of = evd_ctl_value(ctl, EVD_CTL_OPTION_AS_OF);
     const char *format_version = evd_ctl_value(ctl, EVD_CTL_OPTION_FORMAT_VERSION);
     struct evd_buffer target;
@@ -353,7 +354,7 @@ static enum evd_ctl_exit manuscript(struct evd_ctl *ctl) {
 const struct evd_ctl_verb evd_ctl_verb_export_manuscript = {
     .name = "export manuscript",
     .operands = "",
-    .takes = DRAWING | PROFILES | EVD_CTL_TAKES(PREVIOUS) | EVD_CTL_TAKES(JSON),
+    .takes = DRAWING | PROFILES | EVD_CTL_TAKES(PREVIOUS) | EVD_CTL_TAKES(JSON) | EVD_CTL_TAKES(PAPER_PART),
     .needs = EVD_CTL_TAKES(PROJECT),
     .summary = "Export the manuscript as Markdown or JSON.",
     .details = "The JSON holds the figures. The Markdown links to their files, which `export paper` has.",

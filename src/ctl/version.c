@@ -58,6 +58,15 @@ static enum evd_ctl_exit write_version(struct evd_ctl *ctl) {
     struct evd_ctl_call call =
         evd_ctl_call_of(ctl, is_markdown ? EVD_CTL_PATH_VERSION_MANUSCRIPT : EVD_CTL_PATH_VERSION_CONTENT,
                         evd_ctl_operand_id(ctl), NULL);
+    const char *part = evd_ctl_value(ctl, EVD_CTL_OPTION_PAPER_PART);
+    if (part != NULL && !is_markdown) return evd_ctl_misuse(ctl, "--part needs an --output that ends in .md.");
+    if (part != NULL) {
+        struct evd_buffer target;
+        evd_buffer_init(&target, &ctl->arena, 256);
+        evd_buffer_print(&target, "%s", call.path);
+        evd_ctl_query(&target, "part", evd_text_from(part));
+        call.path = evd_text_copy(&ctl->arena, evd_buffer_text(&target)).bytes;
+    }
     struct evd_ctl_output output;
     struct evd_ctl_answer response;
     enum evd_ctl_exit status = evd_ctl_output_open(ctl, file, &output);
@@ -69,7 +78,8 @@ static enum evd_ctl_exit write_version(struct evd_ctl *ctl) {
 }
 
 const struct evd_ctl_verb evd_ctl_verb_version_export = {
-    EVD_CTL_PROJECT_VERB("version export", "VERSION", ID, 1, EVD_CTL_ASKING | EVD_CTL_TAKES(OUTPUT), 0),
+    EVD_CTL_PROJECT_VERB("version export", "VERSION", ID, 1,
+                         EVD_CTL_ASKING | EVD_CTL_TAKES(OUTPUT) | EVD_CTL_TAKES(PAPER_PART), 0),
     .summary = "Write a version's content as JSON, or its manuscript.",
     .details = "An --output that ends in .md selects the manuscript's Markdown.",
     .example = "evidencectl version export $VERSION -o submitted.json",

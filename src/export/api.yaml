@@ -10,6 +10,7 @@ queries:
   journal: |
     Lay the figure out for a journal: without its title, in pages of at most 875 by 1,013 pixels, whose text has 8 points
     at 190 mm. Several pages are nested `svg` elements below each other, each with `data-page` and complete in itself.
+  part: Give only the paper or only its supplement. By default, one document has both.
   unsure: Add a last column `unsure`, which is true for a Maybe.
   exposure: Add a last column `exposureClass`. It is empty for adjudications, adopted votes and votes from before 0.6.0.
   allFields: Add the columns `referenceType`, `publisher`, `editors`, `articleNumber`, `retraction` and `supplementPaths`.
@@ -262,6 +263,29 @@ operations:
               runs: [{ kind: gap, text: "[State the support for the review, and the role of its funders.]", place: protocol }]
       references: []
       checklist: [{ number: 25, topic: Who supported the review, status: missing, sectionIds: [funding] }]
+  ExportManuscriptParts:
+    tag: Exports
+    summary: Build the paper and its supplement
+    description: |
+      `manuscript.json` as two documents from one cut. Each numbers its own tables, figures and references.
+      A mention of the other document is a run of the kind `text` with a `target`.
+    response:
+      paper:
+        title: Honey for coughs
+        softwareVersion: 0.7.0
+        cut: { asOf: "2026-03-01T09:30:00.000Z", stamp: "116154556416000000", sealed: true }
+        gapCount: 0
+        sections: [{ id: funding, level: 2, title: Funding, blocks: [{ kind: paragraph, runs: [{ kind: text, text: None. }] }] }]
+        references: []
+        checklist: []
+      supplement:
+        title: "Honey for coughs: supplement"
+        softwareVersion: 0.7.0
+        cut: { asOf: "2026-03-01T09:30:00.000Z", stamp: "116154556416000000", sealed: true }
+        gapCount: 0
+        sections: [{ id: strategies, level: 1, title: "Appendix 1: Search strategies", blocks: [{ kind: verbatim, text: honey AND cough }] }]
+        references: []
+        checklist: []
   ExportManuscriptMarkdown:
     tag: Exports
     summary: Export the manuscript as Markdown

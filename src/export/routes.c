@@ -92,10 +92,12 @@ EXPORT(characteristics_csv, "ExportCharacteristicsCsv", FORM("characteristics.cs
 EXPORT(characteristics_xlsx, "ExportCharacteristicsXlsx", FORM("characteristics.xlsx"), characteristics,
        XLSX(&evd_parameter_as_of, &evd_parameter_format_version));
 EXPORT(paper, "ExportPaper", "exports/paper.zip", paper, .content_type = "application/zip", .query = EVD_QUERY(UPDATE));
-EXPORT(manuscript, "ExportManuscript", "exports/manuscript.json", manuscript, .query = EVD_QUERY(UPDATE),
-       .answer = &evd_type_manuscript);
+EXPORT(manuscript, "ExportManuscript", "exports/manuscript.json", manuscript,
+       .query = EVD_QUERY(UPDATE, &evd_parameter_part), .answer = &evd_type_manuscript);
 EXPORT(manuscript_markdown, "ExportManuscriptMarkdown", "exports/manuscript.md", manuscript_markdown,
-       .content_type = "text/markdown; charset=utf-8", .query = EVD_QUERY(UPDATE));
+       .content_type = "text/markdown; charset=utf-8", .query = EVD_QUERY(UPDATE, &evd_parameter_part));
+EXPORT(manuscript_parts, "ExportManuscriptParts", "exports/manuscript-parts.json", manuscript_parts,
+       .query = EVD_QUERY(UPDATE), .answer = &evd_type_manuscript_parts);
 
 #define ANALYSIS(file) "analyses/{analysis}/exports/" file
 #define PLAIN_TEXT     "text/plain; charset=utf-8"
@@ -128,7 +130,9 @@ EXPORT(retractions, "GetRetractions", "retractions", retractions, .answer = &evd
 
 EXPORT(version_content, "GetVersionContent", VERSION("content"), version_content, .answer = &evd_type_version_content);
 EXPORT(version_markdown, "ExportVersionManuscript", VERSION("manuscript.md"), version_markdown,
-       .content_type = "text/markdown; charset=utf-8");
+       .content_type = "text/markdown; charset=utf-8", .query = EVD_QUERY(&evd_parameter_part));
+EXPORT(version_parts, "ExportVersionManuscriptParts", VERSION("manuscript-parts.json"), version_parts,
+       .answer = &evd_type_manuscript_parts);
 EXPORT(changes, "GetChanges", VERSION("changes"), changes, .query = EVD_QUERY(CHANGES),
        .answer = &evd_type_review_changes);
 EXPORT(change_steps, "ExportChangeSteps", VERSION("analyses/{analysis}/steps.svg"), change_steps, SVG(CHANGES));

@@ -357,6 +357,7 @@ static void update(struct evd_ids ids) {
     view(&evd_command_list_searched_sources, ids, house.admin);
     view(&evd_command_export_version_content, ids, house.admin);
     view(&evd_command_export_version_markdown, ids, house.admin);
+    view(&evd_command_export_version_parts, ids, house.admin);
     view(&evd_command_export_version_reader_page, ids, house.admin);
     view(&evd_command_export_changes, ids, house.admin);
     view(&evd_command_export_change_steps, ids, house.admin);
@@ -397,6 +398,7 @@ static void analyse(void) {
     view(&evd_command_export_paper, ids, house.admin);
     view(&evd_command_export_manuscript, ids, house.admin);
     view(&evd_command_export_manuscript_markdown, ids, house.admin);
+    view(&evd_command_export_manuscript_parts, ids, house.admin);
     view(&evd_command_export_reader_page, ids, house.admin);
     view(&evd_command_export_bias_table, ids, house.admin);
     view(&evd_command_export_traffic_light, ids, house.admin);

@@ -76,6 +76,18 @@ story('the manuscript leads to its gaps, and downloads with its figures', async 
     );
   assert.match(text, /^Figure \d \(continued\)$/m);
 
+  const paper = paragraphsOf((await savedFile(page, 'Paper (Word)')).bytes);
+  const supplement = paragraphsOf((await savedFile(page, 'Supplement (Word)')).bytes);
+  const captions = (part: typeof paper) => part.flatMap(({ style, text }) => (style === 'Caption' ? text : []));
+  assert.equal(captions(paper).length + captions(supplement).length, captions(paragraphs).length);
+  assert.ok(captions(paper).every((caption) => /^(Table|Figure) \d/.test(caption)));
+  assert.ok(captions(supplement).every((caption) => /^(Table|Figure) S\d/.test(caption)));
+  const both = unzipSync((await savedFile(page, 'Both (Markdown)')).bytes);
+  const inBoth = (strFromU8(both['paper.md']!) + strFromU8(both['supplement.md']!)).match(/figures\/[\w-]+\.svg/g)!;
+  assert.deepEqual(Object.keys(both).sort(), [...inBoth, 'paper.md', 'supplement.md'].sort());
+  await page.locator('.manuscript').first().getByRole('link', { name: 'Table S1' }).first().press('Enter');
+  await page.locator('.manuscript').last().locator(':focus', { hasText: 'Table S1' }).waitFor();
+
   const markdown = unzipSync((await savedFile(page, 'Download Markdown')).bytes);
   const linked = strFromU8(markdown['manuscript.md']!).match(/figures\/[\w-]+\.svg/g)!;
   assert.deepEqual(Object.keys(markdown).sort(), [...linked, 'manuscript.md'].sort());
@@ -95,5 +107,23 @@ story('the manuscript leads to its gaps, and downloads with its figures', async 
   await visit(page, 'Exports');
   const everything = unzipSync((await savedFile(page, 'Download everything')).bytes);
   assert.deepEqual(paragraphsOf(everything['manuscript/manuscript.docx']!), paragraphs);
+  assert.deepEqual(paragraphsOf(everything['submission/paper.docx']!), paper);
   assert.equal(pngResolution(everything['prisma.png']!).dpi, 450);
+});
+
+story('an analysis that is given another role moves to the supplement', async () => {
+  const { page, add } = await analysedReview();
+  await add({ Lund: {}, Berg: { arms: { Ibuprofen: 33, Placebo: 40 } } });
+  await visit(page, 'Analyses');
+  await click(page, 'Create the forest plot');
+  await page.getByRole('link', { name: 'Copy', exact: true }).click();
+  await click(page, 'Save and show the plot');
+  await page.getByLabel('Role in the paper').selectOption('Sensitivity analysis');
+  await page.getByRole('group', { name: 'Analyses' }).getByText('Sensitivity analysis').waitFor();
+
+  await visit(page, 'Manuscript');
+  const [paper, supplement] = [page.locator('.manuscript').first(), page.locator('.manuscript').last()];
+  await paper.getByRole('heading', { name: 'Sensitivity analyses' }).waitFor();
+  assert.equal(await paper.getByText('Forest plot of analysis').count(), 1);
+  assert.equal(await supplement.getByText('Forest plot of analysis 2').count(), 1);
 });

@@ -122,7 +122,7 @@ const rights: [Role[], string[]][] = [
   [['admin', 'reconciler', 'queryReviewer'], ['claimQuery', 'resolveQuery']],
   [['admin'], ['assignTask', 'approveUnanimous', 'withdrawMemberWork', 'releaseMember', 'setFormConsensus']],
   [['admin', 'reconciler'], ['getFlow', 'getFlowSvg', 'getFlowCsv', 'listFlowStudies', 'listFlowReports', 'listExternalSteps', 'getProfileAgreement']],
-  [['admin', 'reconciler'], ['listVersions', 'getVersion', 'getVersionContent', 'exportVersionManuscript', 'getChanges', 'exportChangeSteps', 'getUpdate', 'listSearchedSources', 'exportDroppedCsv', 'exportDroppedXlsx']],
+  [['admin', 'reconciler'], ['listVersions', 'getVersion', 'getVersionContent', 'exportVersionManuscript', 'exportVersionManuscriptParts', 'getChanges', 'exportChangeSteps', 'getUpdate', 'listSearchedSources', 'exportDroppedCsv', 'exportDroppedXlsx']],
   [['admin'], ['saveVersion', 'startUpdate', 'stopUpdate']],
   [['admin'], ['freezeFlow', 'recordExternalStep', 'getImportSource', 'setImportSource', 'getFormAgreement']],
   [['admin', 'reviewer'], ['setRetrieval']],
@@ -144,7 +144,7 @@ const rights: [Role[], string[]][] = [
   [['admin', 'reconciler'], ['exportAnswersXlsx', 'exportSeriesXlsx', 'exportReferencesCsv', 'exportReferencesXlsx', 'exportReferencesRis']],
   [['admin', 'reconciler'], ['exportResultsCsv', 'exportResultsXlsx', 'exportCodebook', 'exportEffects', 'exportLeftOut', 'exportBiasTable', 'exportBiasRobvis', 'exportAnalysisScript', 'exportTrafficLight', 'exportBiasSummary']],
   [['admin', 'reconciler'], ['exportIncludedCsv', 'exportIncludedXlsx', 'exportIncludedRis', 'exportExcludedCsv', 'exportExcludedXlsx', 'exportMethods', 'exportCharacteristicsCsv', 'exportCharacteristicsXlsx']],
-  [['admin', 'reconciler'], ['exportAnswersLong', 'exportStudies', 'exportDecisions', 'exportOutcomes', 'exportScreening', 'exportReview', 'exportPaper', 'exportManuscript', 'exportManuscriptMarkdown', 'exportReaderPage', 'exportVersionReaderPage', 'exportQuotes', 'exportExclusionQuotes']],
+  [['admin', 'reconciler'], ['exportAnswersLong', 'exportStudies', 'exportDecisions', 'exportOutcomes', 'exportScreening', 'exportReview', 'exportPaper', 'exportManuscript', 'exportManuscriptMarkdown', 'exportManuscriptParts', 'exportReaderPage', 'exportVersionReaderPage', 'exportQuotes', 'exportExclusionQuotes']],
   [['admin', 'reconciler'], ['listMembers', 'exportAnswersCsv', 'exportAnswersNdjson', 'exportSeriesCsv', 'exportManifest']],
   [['admin'], [
     'setUpProject', 'setMember', 'createForm', 'publishForm', 'createStage', 'addStudies', 'correctStudy', 'createImport', 'undoImport', 'listOperations', 'getOperation', 'listOperationRows',

@@ -74,7 +74,7 @@ test('an analysis is reported with the numbers of its result, and shared methods
   const { definition } = (await pooled(review, main)).analysis;
   const vary = (changes: object) =>
     body(review.admin.post(`${review.path}/analyses`, { definition: { ...definition, ...changes } }));
-  await vary({ name: 'Sound', withoutHighRisk: true, hartungKnapp: true });
+  await vary({ name: 'Sound', role: 'main', withoutHighRisk: true, hartungKnapp: true });
   await vary({ name: 'By age', subgroupQuestionId: 'children', model: 'inverseVariance' });
   const manuscript = await checked(review);
   const { pooled: total, rows, forestSvg } = await pooled(review, main);

@@ -60,14 +60,17 @@ function paper(review: Review, ...options: string[]): { readme: string; files: M
 async function single(review: Review, path: string, asOf?: string): Promise<Buffer> {
   const name = path.split('/').at(-1)!,
     query = new URLSearchParams(asOf ? { asOf } : {});
-  if (path.startsWith('manuscript/figures/')) {
+  const part = path.startsWith('submission/') && (/^(supplement|figure-S)/.test(name) ? 'supplement' : 'paper');
+  if (part) query.set('part', part);
+  if (path.includes('/figures/')) {
     const { sections } = await manuscriptOf(review, `?${query}`);
     const pages = sections.flatMap(({ blocks }) => blocks.flatMap(({ figure }) => figure?.pages ?? []));
     return Buffer.from(pages.find(({ file }) => file === name)!.svg);
   }
   const folder = path.startsWith('1 ') ? `forms/${review.form}/exports/` : name.startsWith('prisma') ? '' : 'exports/';
   if (/^(included.csv|excluded.csv|characteristics.csv|methods.txt)$/.test(name)) query.set('bom', 'true');
-  const url = `${daemon.api}${review.path}/${folder}${name.replace('cluded', 'cluded-studies')}?${query}`;
+  const file = part ? name.replace(part, 'manuscript') : name.replace('cluded', 'cluded-studies');
+  const url = `${daemon.api}${review.path}/${folder}${file}?${query}`;
   const response = await fetch(url, { headers: { authorization: `Bearer ${review.admin.token}` } });
   assert.equal(response.status, 200, url);
   return Buffer.from(await response.arrayBuffer());
@@ -86,7 +89,7 @@ test('each file is its single export, now and at an earlier time, and the README
   await approve(review);
   const earlier = await body(review.admin.get(`${review.path}/checks`)),
     before = paper(review);
-  assert.equal(before.files.size, 31);
+  assert.equal(before.files.size, 38);
   assert.match(before.readme, /: 1 open finding\.\n\nOPEN: .* \(.+\)\n.*\n {2}Hart 2001, Moss 2001\n/);
   for (const [path, bytes] of before.files) {
     assert.deepEqual(bytes, await single(review, path), path);
@@ -110,7 +113,7 @@ test('each file is its single export, now and at an earlier time, and the README
 test('a form’s name cannot leave its folder, and a workbook that Excel cannot hold is named', async () => {
   const review = await Review.create(daemon),
     ada = await review.member('reviewer');
-  assert.equal(paper(review).files.size, 11);
+  assert.equal(paper(review).files.size, 16);
   await review.addForm({ target: 1 }, [{ id: 'note', label: 'Note', kind: 'text' }]);
   const form = `${review.path}/forms/${review.form}`;
   await posted(review.admin, `${form}/name`, { name: '../a\\b: c?.' });

@@ -116,6 +116,7 @@ static void add_analyses(struct evd_project_import_report *report, const struct 
                                        .name = analysis->definition->name,
                                        .measure = analysis->definition->measure,
                                        .ratio_of_means = analysis->definition->ratio_of_means,
+                                       .role = analysis->definition->role,
                                        .study_count = (int64_t)planned->study_count,
                                        .totals = {totals, planned->total_count}};
     }

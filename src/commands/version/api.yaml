@@ -46,6 +46,29 @@ operations:
     description: |
       The text that was saved. Its figures are in the version's content. A report that was only frozen has none, and gives 404.
     response: "# Methods\n"
+  ExportVersionManuscriptParts:
+    tag: Versions
+    summary: Get a version's paper and supplement
+    description: |
+      The saved manuscript as two documents. The supplement of a version from 0.6.0 has only the appendices.
+      A report that was only frozen has no manuscript, and gives 404.
+    response:
+      paper:
+        title: Honey for coughs
+        softwareVersion: 0.7.0
+        cut: { asOf: "2026-03-01T09:30:00.000Z", stamp: "116154556416000000", sealed: true }
+        gapCount: 0
+        sections: [{ id: funding, level: 2, title: Funding, blocks: [{ kind: paragraph, runs: [{ kind: text, text: None. }] }] }]
+        references: []
+        checklist: []
+      supplement:
+        title: "Honey for coughs: supplement"
+        softwareVersion: 0.7.0
+        cut: { asOf: "2026-03-01T09:30:00.000Z", stamp: "116154556416000000", sealed: true }
+        gapCount: 0
+        sections: [{ id: strategies, level: 1, title: "Appendix 1: Search strategies", blocks: [{ kind: verbatim, text: honey AND cough }] }]
+        references: []
+        checklist: []
   GetChanges:
     tag: Versions
     summary: List the changes since a version

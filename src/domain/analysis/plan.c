@@ -22,6 +22,11 @@ const struct evd_intervention *evd_intervention_find(const struct evd_arm_sortin
     return NULL;
 }
 
+enum evd_analysis_role evd_analysis_role_of(const struct evd_analysis_definition *definition) {
+    if (definition->role.value != 0) return (enum evd_analysis_role)definition->role.value;
+    return definition->without_high_risk ? EVD_ANALYSIS_SENSITIVITY : EVD_ANALYSIS_MAIN;
+}
+
 const struct evd_outcome_sorting *evd_outcome_sorting_of(const struct evd_analysis_plan *plan) {
     static const struct evd_outcome_sorting empty;
     return plan->outcome_sorting == NULL ? &empty : plan->outcome_sorting;
@@ -79,5 +84,6 @@ struct evd_analysis_definition *evd_analysis_with_kept_event(const struct evd_an
     for (size_t i = 0; is_same && i < next->outcomes.count; i++)
         is_same = evd_text_equal(stored->outcomes.items[i], next->outcomes.items[i]);
     if (is_same && next->event == NULL) copy->event = stored->event;
+    if (next->role.value == 0) copy->role = stored->role;
     return copy;
 }

@@ -2,6 +2,7 @@
 
 #include "evidenced/domain/analysis/follow_up.h"
 #include "evidenced/domain/analysis/method.h"
+#include "evidenced/domain/analysis/plan.h"
 #include "evidenced/domain/grade/evidence.h"
 
 #include <assert.h>
@@ -10,7 +11,7 @@
 bool evd_grade_lacks_table(const struct evd_grade_set *set, const struct evd_analysis_definition *analysis) {
     for (size_t i = 0; i < set->tables.count; i++)
         if (evd_grade_compares(set->tables.items[i].definition, analysis)) return false;
-    return !analysis->without_high_risk;
+    return evd_analysis_role_of(analysis) == EVD_ANALYSIS_MAIN;
 }
 
 static struct evd_grade_definition *table_for(struct evd_grade_summary *summary,

@@ -322,7 +322,8 @@ static void add_proposed(struct evd_imported_project *project, struct evd_analys
 /* The file's analyses. */
 
 static void add_given(struct evd_imported_project *project, const struct evd_imported_analysis *given,
-                      const struct evd_review_data *data, struct sorter *sorter, struct evd_arena *scratch) {
+                      const struct evd_review_data *data, struct sorter *sorter, struct evd_imported_roles *roles,
+                      struct evd_arena *scratch) {
     const struct evd_form_data *form = evd_review_data_form(data, project->form);
     struct evd_imported_omission omission = {.where = place_of(given, sorter->arena)};
     struct evd_errors errors;
@@ -336,7 +337,8 @@ static void add_given(struct evd_imported_project *project, const struct evd_imp
     evd_errors_init(&errors, scratch);
     evd_analysis_definition_check(definition, sorter->sorting, &errors);
     if (errors.count == 0) {
-        (void)add_analysis(project, definition, given, data, sorter->arena, scratch);
+        const struct evd_pooling *pooling = add_analysis(project, definition, given, data, sorter->arena, scratch);
+        evd_imported_role_propose(roles, project->review, given, pooling, scratch);
         return;
     }
     omission.reason = evd_names_join(EVD_TEXT("Its results are imported, but its settings cannot be stored."), " ",
@@ -371,6 +373,9 @@ void evd_imported_analyses_plan(struct evd_imported_project *project, const stru
     project->plan.sorting->version = 1;
     for (size_t i = 0; i < proposals.proposals.count; i++)
         add_proposed(project, proposals.proposals.items[i].definition, data, arena, scratch);
+    struct evd_imported_roles roles = {0};
+    evd_uuid_map_init(&roles.results, arena, EVD_LIMIT_ANALYSIS_ROWS);
     for (size_t i = 0; i < review->analysis_count; i++)
-        add_given(project, &review->analyses[i], data, &sorter, scratch);
+        add_given(project, &review->analyses[i], data, &sorter, &roles, scratch);
+    evd_imported_roles_finish(&roles, &project->plan);
 }

@@ -3,10 +3,12 @@
 #include "evidenced/domain/imported/origin.h"
 #include "evidenced/domain/manuscript/grade/section.h"
 #include "evidenced/domain/manuscript/prose.h"
+#include "evidenced/domain/manuscript/results/further.h"
 #include "evidenced/domain/manuscript/results/not_pooled.h"
 #include "evidenced/domain/manuscript/results/plot_notes.h"
 #include "evidenced/domain/wording/lists.h"
 
+#include <assert.h>
 #include <string.h>
 
 static const struct evd_manuscript_reference egger_paper = {
@@ -28,13 +30,16 @@ static struct evd_text number_in(struct evd_text title) {
 
 void evd_analyses_number(struct evd_written_analyses analyses, struct evd_arena *arena) {
     bool are_numbered = true; /* only from 1.1 on, because a title may also begin with a dose */
+    bool has_main = false;
     for (size_t i = 0; i < analyses.count; i++) {
+        has_main |= analyses.items[i].role == EVD_ANALYSIS_MAIN;
         const struct evd_text number = analyses.items[i].number = number_in(analyses.items[i].title);
         are_numbered &= number.size_bytes > 0 && (i > 0 || evd_text_equal(number, EVD_TEXT("1.1")));
         for (size_t at = 0; at < i; at++)
             are_numbered &= !evd_text_equal(analyses.items[at].number, number);
     }
     for (struct evd_written_analysis *each = analyses.items; each < analyses.items + analyses.count; each++) {
+        if (!has_main) each->role = EVD_ANALYSIS_MAIN;
         size_t skipped = are_numbered ? each->number.size_bytes + 1 : 0;
         each->title = (struct evd_text){each->title.bytes + skipped, each->title.size_bytes - skipped};
         each->number =
@@ -107,38 +112,134 @@ static bool has_sentence(struct evd_text text, struct evd_text sentence) {
     return false;
 }
 
-static void add_topic(struct evd_written_analyses analyses, enum evd_meta_topic topic, struct evd_builder *builder) {
-    struct scope scope = scope_new(analyses, builder);
+/* The paper describes the main analyses, and the supplement how the further ones differ. */
+enum audience { OF_MAIN, OF_FURTHER, OF_DIFFERENCES /* the further ones, without what all share */, OF_ALL };
+
+static bool is_among(const struct evd_written_analysis *analysis, enum audience audience) {
+    return audience == OF_ALL || (audience == OF_MAIN) == (analysis->role == EVD_ANALYSIS_MAIN);
+}
+
+/* Its results say that nothing was pooled. So do the methods, if that is true of all. */
+static bool is_moot(struct evd_written_analyses analyses, size_t at, enum evd_meta_topic topic,
+                    enum audience audience) {
+    if (topic != EVD_META_MODEL && topic != EVD_META_HETEROGENEITY && topic != EVD_META_SENSITIVITY) return false;
+    for (size_t i = 0; analyses.items[at].has_nothing_to_pool && i < analyses.count; i++)
+        if (!analyses.items[i].has_nothing_to_pool && (audience != OF_MAIN || is_among(&analyses.items[i], OF_MAIN)))
+            return true;
+    return false;
+}
+
+/* Sets the scope to the analyses of the audience for which the sentence is true. Returns whether that is all. */
+static bool set_sentence(struct scope *scope, struct evd_written_analyses analyses, enum evd_meta_topic topic,
+                         struct evd_text sentence, enum audience audience) {
+    bool holds_for_all = true;
+    scope->count = 0;
+    for (size_t at = 0; at < analyses.count; at++)
+        scope_set(scope, at,
+                  is_among(&analyses.items[at], audience) && !is_moot(analyses, at, topic, audience) &&
+                      has_sentence(analyses.items[at].topics[topic], sentence));
+    for (size_t at = 0; at < analyses.count && holds_for_all; at++) {
+        bool holds =
+            scope->has[at] || !is_among(&analyses.items[at], audience) || is_moot(analyses, at, topic, audience);
+        for (size_t i = 0; topic == EVD_META_RULES && !holds && i < analyses.count; i++)
+            holds = scope->has[i] && evd_text_equal(analyses.items[i].method, analyses.items[at].method);
+        holds_for_all = holds;
+    }
+    return holds_for_all && scope->count > 0;
+}
+
+/* Returns the number of its sentences. Without `writes`, it only counts them. */
+static size_t add_topic(struct evd_written_analyses analyses, enum evd_meta_topic topic, enum audience audience,
+                        bool writes, struct evd_builder *builder) {
+    struct scope scope = scope_new(analyses, builder), of_main = scope_new(analyses, builder);
+    size_t count = 0;
     for (size_t i = 0; i < analyses.count; i++)
         for (struct evd_text rest = analyses.items[i].topics[topic]; rest.size_bytes > 0;) {
             const struct evd_text sentence = take_sentence(&rest);
-            scope.count = 0;
-            for (size_t at = 0; at < analyses.count; at++)
-                scope_set(&scope, at, has_sentence(analyses.items[at].topics[topic], sentence));
-            if (!starts_at(scope, i)) continue;
+            const bool is_general = set_sentence(&scope, analyses, topic, sentence, audience);
+            if (!scope.has[i] || !starts_at(scope, i)) continue;
+            if (audience == OF_DIFFERENCES && is_general && set_sentence(&of_main, analyses, topic, sentence, OF_MAIN))
+                continue;
+            count++;
+            if (!writes) continue;
             evd_builder_text(builder, sentence);
             if (topic == EVD_META_SMALL_STUDIES)
                 evd_builder_cite(builder, analyses.items[i].has_corrected_test ? pustejovsky_paper : egger_paper);
-            add_scope(scope, builder);
+            if (!is_general) add_scope(scope, builder);
             evd_builder_print(builder, ". ");
         }
+    return count;
 }
 
-/* A paragraph for each different text. */
-static void add_groupings(struct evd_written_analyses analyses, struct evd_builder *builder) {
+/* A paragraph for each different text. Returns their number. */
+static size_t add_groupings(struct evd_written_analyses analyses, enum audience audience, bool writes,
+                            struct evd_builder *builder) {
     struct scope scope = scope_new(analyses, builder);
+    size_t count = 0;
     for (size_t i = 0; i < analyses.count; i++) {
         const struct evd_text text = analyses.items[i].topics[EVD_META_GROUPING];
         scope.count = 0;
         for (size_t at = 0; at < analyses.count; at++)
-            scope_set(&scope, at, evd_text_equal(analyses.items[at].topics[EVD_META_GROUPING], text));
-        if (text.size_bytes == 0 || !starts_at(scope, i)) continue;
+            scope_set(&scope, at,
+                      is_among(&analyses.items[at], audience) &&
+                          evd_text_equal(analyses.items[at].topics[EVD_META_GROUPING], text));
+        if (text.size_bytes == 0 || !scope.has[i] || !starts_at(scope, i)) continue;
+        count++;
+        if (!writes) continue;
         evd_builder_paragraph(builder);
         if (scope.count < scope.total)
             evd_builder_emphasis(builder, "%s %s. ", scope.count == 1 ? "Analysis" : "Analyses",
                                  numbers_of(scope, builder));
         evd_builder_text(builder, text);
     }
+    return count;
+}
+
+/* Returns how much there is to say. */
+static size_t add_synthesis(struct evd_written_analyses analyses, enum audience audience, bool writes,
+                            struct evd_builder *builder) {
+    size_t count = 0;
+    for (enum evd_meta_topic topic = 0; topic <= EVD_META_SENSITIVITY; topic++)
+        count += add_topic(analyses, topic, audience, writes, builder);
+    return count + add_groupings(analyses, audience, writes, builder);
+}
+
+/* Is there a sentence about all main analyses that is true of no further one? A list of differences would imply it. */
+static bool has_own_method(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    struct scope scope = scope_new(analyses, builder);
+    for (enum evd_meta_topic topic = 0; topic <= EVD_META_SENSITIVITY; topic++)
+        for (size_t i = 0; topic != EVD_META_RULES && i < analyses.count; i++)
+            for (struct evd_text rest = analyses.items[i].topics[topic]; rest.size_bytes > 0;) {
+                const struct evd_text sentence = take_sentence(&rest);
+                if (!set_sentence(&scope, analyses, topic, sentence, OF_MAIN)) continue;
+                (void)set_sentence(&scope, analyses, topic, sentence, OF_FURTHER);
+                if (scope.count == 0) return true;
+            }
+    return false;
+}
+
+static void add_further_methods(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    bool has_further = false;
+    for (size_t i = 0; i < analyses.count; i++)
+        has_further |= is_among(&analyses.items[i], OF_FURTHER);
+    if (!has_further) return;
+    const enum audience audience = has_own_method(analyses, builder) ? OF_FURTHER : OF_DIFFERENCES;
+    const bool differ = add_synthesis(analyses, audience, false, builder) > 0;
+    evd_builder_paragraph(builder);
+    evd_builder_print(builder, "These are the methods of the main analyses. We also made ");
+    evd_further_write_counts(analyses, builder);
+    if (!differ) {
+        evd_builder_print(builder, "%s. ", audience == OF_DIFFERENCES ? " in the same way" : "");
+        return;
+    }
+    evd_builder_print(builder, " (see “");
+    evd_builder_refer(builder, "synthesis-further");
+    evd_builder_print(builder, "”). ");
+    evd_prose_section(builder, 3, "synthesis-further", "Methods of the further analyses");
+    evd_builder_begin_supplement(builder);
+    if (audience == OF_DIFFERENCES)
+        evd_builder_print(builder, "The methods were those of the main analyses, except as follows. ");
+    (void)add_synthesis(analyses, audience, true, builder);
 }
 
 static void begin_row(const struct evd_written_analysis *analysis, struct evd_builder *builder) {
@@ -187,6 +288,26 @@ static void add_analyses_table(struct evd_written_analyses analyses, struct evd_
     }
 }
 
+/* Of the main analyses. */
+static void add_comparisons(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    struct scope scope = scope_new(analyses, builder);
+    size_t main_count = 0, named = 0;
+    for (size_t i = 0; i < analyses.count; i++)
+        main_count += is_among(&analyses.items[i], OF_MAIN);
+    for (size_t i = 0; i < analyses.count; i++) {
+        const struct evd_text sides = analyses.items[i].sides;
+        scope.count = 0;
+        for (size_t at = 0; at < analyses.count; at++)
+            scope_set(&scope, at,
+                      is_among(&analyses.items[at], OF_MAIN) && evd_text_equal(analyses.items[at].sides, sides));
+        if (sides.size_bytes == 0 || !scope.has[i] || !starts_at(scope, i)) continue;
+        const char *start = main_count < analyses.count ? "The main analyses were of " : "We analysed ";
+        evd_builder_print(builder, "%s" EVD_TEXT_FMT, named++ == 0 ? start : "; ", EVD_TEXT_ARG(sides));
+        if (scope.count < main_count) add_scope(scope, builder);
+    }
+    if (named > 0) evd_builder_print(builder, ". ");
+}
+
 static void add_measures(struct evd_written_analyses analyses, struct evd_builder *builder) {
     struct scope scope = scope_new(analyses, builder);
     size_t measure_count = 0;
@@ -195,6 +316,7 @@ static void add_measures(struct evd_written_analyses analyses, struct evd_builde
         measure_count += starts_at(scope, i);
     }
     evd_prose_section(builder, 2, "measures", evd_builder_worded(builder, "{Measure}s"));
+    add_comparisons(analyses, builder);
     evd_builder_print(builder, "Results were expressed as ");
     for (size_t i = 0, named = 0; i < analyses.count; i++) {
         set_measure(&scope, i);
@@ -203,11 +325,11 @@ static void add_measures(struct evd_written_analyses analyses, struct evd_builde
                           EVD_TEXT_ARG(analyses.items[i].measure));
         add_scope(scope, builder);
     }
-    evd_builder_print(builder, ", with 95%% confidence intervals (CI). ");
+    evd_builder_print(builder, ", with 95%% confidence intervals (CI; ");
     evd_builder_refer(builder, "analyses-table");
-    evd_builder_print(builder, " gives %sthe outcome of each analysis. ",
-                      compare_nothing(analyses, builder) ? "" : "the comparison and ");
+    evd_builder_print(builder, "). ");
     ask_for_outcome_names(analyses, builder);
+    evd_builder_begin_supplement(builder);
     add_analyses_table(analyses, builder);
 }
 
@@ -218,7 +340,7 @@ static void add_reporting_bias_methods(struct evd_written_analyses analyses, str
     evd_prose_section(builder, 2, "reporting-bias-methods", "Assessment of reporting bias");
     evd_builder_print(
         builder, "For each analysis, we counted the included studies in which its outcome was sought and not found. ");
-    add_topic(analyses, EVD_META_SMALL_STUDIES, builder);
+    (void)add_topic(analyses, EVD_META_SMALL_STUDIES, OF_ALL, true, builder);
     if (funnels < analyses.count)
         evd_builder_print(builder, "%s, because we required at least %d studies pooled in one model. ",
                           funnels == 0                    ? "No funnel plot was drawn"
@@ -234,19 +356,10 @@ void evd_analyses_write_methods(struct evd_written_analyses analyses, struct evd
         evd_builder_gap(builder, EVD_PLACE_AUTHORS, "No analysis is stored. Say how the findings were summarised.");
         return;
     }
-    evd_builder_print(builder,
-                      "A study entered an analysis if it had a usable result for its %soutcome and "
-                      "times. Each forest plot shows these results, and lists the other included studies with "
-                      "the reason. ",
+    evd_builder_print(builder, "A study entered an analysis if it had a usable result for its %soutcome and times. ",
                       compare_nothing(analyses, builder) ? "" : "comparison, ");
-    add_topic(analyses, EVD_META_RESTRICTION, builder);
-    add_topic(analyses, EVD_META_PREPARATION, builder);
-    evd_builder_paragraph(builder);
-    add_topic(analyses, EVD_META_MODEL, builder);
-    add_topic(analyses, EVD_META_ZERO_CELLS, builder);
-    add_topic(analyses, EVD_META_HETEROGENEITY, builder);
-    add_topic(analyses, EVD_META_SENSITIVITY, builder);
-    add_groupings(analyses, builder);
+    (void)add_synthesis(analyses, OF_MAIN, true, builder);
+    add_further_methods(analyses, builder);
     add_reporting_bias_methods(analyses, builder);
 }
 
@@ -269,28 +382,48 @@ static void add_plot(const struct evd_written_analysis *analysis, enum evd_figur
                       EVD_TEXT_ARG(analysis->title));
 }
 
+/* "… (95% CI 0.59 to 0.79; Figure 4). " */
+static void add_estimate(const struct evd_written_analysis *analysis, struct evd_builder *builder) {
+    struct evd_text text = analysis->estimate;
+    assert(text.size_bytes > 2 && text.bytes[text.size_bytes - 1] == '.');
+    if (analysis->forest.count == 0) {
+        evd_prose_sentence(builder, text);
+        return;
+    }
+    const bool has_brackets = text.bytes[text.size_bytes - 2] == ')';
+    text.size_bytes -= has_brackets ? 2 : 1;
+    evd_builder_print(builder, EVD_TEXT_FMT "%s", EVD_TEXT_ARG(text), has_brackets ? "; " : " (");
+    evd_builder_refer(builder, evd_builder_id(builder, "forest", analysis->id));
+    evd_builder_print(builder, "). ");
+}
+
 static void add_analysis(const struct evd_written_analyses *analyses, size_t at, struct evd_builder *builder) {
     const struct evd_written_analysis *analysis = &analyses->items[at];
     const struct evd_text title = evd_text_print(evd_builder_arena(builder), "Analysis %s: " EVD_TEXT_FMT,
-                                                 analysis->number.bytes, EVD_TEXT_ARG(analysis->title));
-    const char *end = memchr(analysis->results.bytes, '\n', analysis->results.size_bytes);
-    size_t first_bytes = end == NULL ? analysis->results.size_bytes : (size_t)(end - analysis->results.bytes);
+                                                 analysis->number.bytes, EVD_TEXT_ARG(analysis->title)),
+                          results = analysis->results;
+    size_t first_bytes = 0;
+    while (first_bytes < results.size_bytes && results.bytes[first_bytes] != '\n')
+        first_bytes++;
     evd_builder_section(builder, 3, evd_builder_id(builder, "analysis", analysis->id), title)->analysis = analysis->id;
-    evd_builder_print(builder, "%.*s ", (int)first_bytes, analysis->results.bytes);
+    if (analysis->role != EVD_ANALYSIS_MAIN) evd_builder_begin_supplement(builder);
+    add_estimate(analysis, builder);
+    evd_prose_sentence(builder, analysis->direction);
+    evd_prose_sentence(builder, analysis->spread);
+    evd_prose_sentence(builder, (struct evd_text){results.bytes, first_bytes});
     if (analyses->retractions != NULL)
         evd_retractions_write_analysed(analyses->retractions, analysis->row_studies, builder);
     evd_grade_write_certainty(&analyses->certainty, analysis->id, builder);
-    if (analysis->forest.count > 0) {
-        evd_builder_refer(builder, evd_builder_id(builder, "forest", analysis->id));
-        evd_builder_print(builder, " gives each study's result. ");
-    }
     evd_not_pooled_write_reference(analysis->not_pooled, builder);
     if (analysis->open_findings > 0)
         evd_builder_gap_at(builder, EVD_PLACE_ANALYSES, analysis->id,
                            "The checks have %s on this analysis, so its result may change.",
                            evd_prose_count(builder, analysis->open_findings, "open problem", "open problems"));
-    evd_prose_lines(
-        builder, (struct evd_text){analysis->results.bytes + first_bytes, analysis->results.size_bytes - first_bytes});
+    if (first_bytes < results.size_bytes)
+        evd_prose_lines(builder, (struct evd_text){results.bytes + first_bytes, results.size_bytes - first_bytes});
+    evd_builder_begin_supplement(builder);
+    evd_prose_lines(builder, analysis->details);
+    if (analysis->role == EVD_ANALYSIS_MAIN) evd_builder_end_supplement(builder);
     add_plot(analysis, EVD_FIGURE_FOREST, builder);
     add_plot(analysis, EVD_FIGURE_BUBBLE, builder);
 }
@@ -303,10 +436,10 @@ static void add_asymmetry(struct evd_written_analyses analyses, struct evd_build
         is_tested |= analyses.items[i].is_tested;
     }
     if (scope.count > 0)
-        evd_builder_print(builder, "The test indicated asymmetry at the 5%% level in %s %s. ",
+        evd_builder_print(builder, "The test indicated funnel plot asymmetry at the 5%% level in %s %s. ",
                           scope.count == 1 ? "analysis" : "analyses", numbers_of(scope, builder));
     else if (is_tested)
-        evd_builder_print(builder, "No test indicated asymmetry at the 5%% level. ");
+        evd_builder_print(builder, "No test indicated funnel plot asymmetry at the 5%% level. ");
 }
 
 static void add_uncounted(bool has_comparisons, bool has_unsought, struct evd_builder *builder) {
@@ -327,9 +460,9 @@ static void add_reporting_bias(struct evd_written_analyses analyses, struct evd_
     bool has_unsought = false;
     evd_prose_section(builder, 2, "reporting-bias", "Reporting bias");
     evd_builder_refer(builder, "reporting-bias-table");
-    evd_builder_print(builder, " shows how many of the included studies each analysis lacks, and the test for funnel "
-                               "plot asymmetry where there was one. ");
+    evd_builder_print(builder, " counts the studies that are missing from each analysis. ");
     add_asymmetry(analyses, builder);
+    evd_builder_begin_supplement(builder);
     evd_builder_table(builder, "reporting-bias-table");
     evd_builder_print(builder, "%s", evd_builder_worded(builder, "Missing results and {asymmetry}"));
     evd_builder_headings(builder,
@@ -368,5 +501,6 @@ void evd_analyses_write_results(struct evd_written_analyses analyses, struct evd
     if (!has_rows) evd_builder_gap(builder, EVD_PLACE_ANALYSES, "No analysis has a result yet.");
     for (size_t i = 0; i < analyses.count; i++)
         add_analysis(&analyses, i, builder);
+    evd_further_write_results(analyses, builder);
     add_reporting_bias(analyses, builder);
 }

@@ -73,6 +73,7 @@ static void add_amendments(const struct evd_protocol *protocol, bool has_importe
     evd_builder_print(builder, " lists the changes that were made after the work on their subject began. ");
     evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS, "Further changes are not listed", protocol->unlisted_amendments,
                           "Add them.");
+    evd_builder_begin_supplement(builder);
     evd_builder_table(builder, "amendments-table");
     evd_builder_print(builder, "Amendments");
     evd_builder_headings(builder, (const char *const[]){"Date", "Change", "Reason", NULL});

@@ -52,7 +52,7 @@ static bool has_subtotal_without_levels(const struct evd_meta_result *result) {
     return false;
 }
 
-void evd_meta_add_exceptions(const struct evd_meta_report *report, struct evd_buffer *out) {
+void evd_meta_add_departures(const struct evd_meta_report *report, struct evd_buffer *out) {
     const struct evd_meta_result *result = report->result;
     const struct evd_meta_survey survey = evd_meta_survey_of(result);
     bool is_pooled = survey.has_total || survey.has_subtotal;
@@ -73,12 +73,22 @@ void evd_meta_add_exceptions(const struct evd_meta_report *report, struct evd_bu
                     out);
     evd_meta_say_if(report, survey.has_wald && result->settings.is_hartung_knapp,
                     "Where all {effects} are equal, Hartung-Knapp's interval has no width, and Wald's is given.", out);
+}
+
+void evd_meta_add_sparse_data_rules(const struct evd_meta_report *report, struct evd_buffer *out) {
+    const struct evd_meta_survey survey = evd_meta_survey_of(report->result);
+    bool is_revman = report->result->settings.conventions == EVD_META_REVMAN_5;
     evd_meta_add_if(survey.has_corrected_sums,
                     is_revman ? "The Mantel-Haenszel sums include 0.5 in each cell of a study with a zero cell."
                               : "Where zero cells left the Mantel-Haenszel estimate undefined, its sums include 0.5 in "
                                 "each cell of those studies.",
                     out);
     add_exact_intervals(report, &survey, out);
+}
+
+void evd_meta_add_exceptions(const struct evd_meta_report *report, struct evd_buffer *out) {
+    evd_meta_add_departures(report, out);
+    evd_meta_add_sparse_data_rules(report, out);
 }
 
 /* Empty unless the settings rule out a test that the subtotals would allow. */

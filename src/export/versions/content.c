@@ -1,4 +1,5 @@
 /* What a version stores, and the routes that serve it. */
+#include "evidenced/domain/manuscript/parts.h"
 #include "evidenced/domain/results/as_of.h"
 #include "evidenced/domain/versions/blinding.h"
 #include "evidenced/export/versions/version.h"
@@ -7,7 +8,7 @@
 #include "evidenced/records/json.h"
 #include "evidenced/runtime/seal.h"
 #include "export/analyses/grade.h"
-#include "export/manuscript/reading.h"
+#include "export/manuscript/manuscript.h"
 #include "export/report/printed_labels.h"
 #include "export/versions/analyses.h"
 #include "export/versions/versions.h"
@@ -172,13 +173,14 @@ static struct evd_outcome recompute(struct evd_call *call, const struct evd_flow
     return outcome;
 }
 
-static void read_file(struct evd_call *call, const char *name) {
+/* `may_recompute`: the content of a frozen PRISMA report, which has no files. */
+static void read_file(struct evd_call *call, const char *name, bool may_recompute) {
     struct evd_whole_file *state = EVD_CALL_STATE(call, evd_whole_file);
     const struct evd_flow_report *version = NULL;
     state->outcome = evd_path_version_read(call, &version);
     if (state->outcome.code != EVD_OK) return;
     const struct evd_version_file *file = evd_version_file_find(version, name);
-    if (file == NULL && strcmp(name, EVD_VERSION_CONTENT) == 0)
+    if (file == NULL && may_recompute)
         state->outcome = recompute(call, version, &state->content);
     else if (file == NULL)
         state->outcome = (struct evd_outcome){
@@ -191,13 +193,52 @@ static void read_file(struct evd_call *call, const char *name) {
 
 static void content_read(struct evd_call *call, const struct evd_export_stream *stream) {
     (void)stream;
-    read_file(call, EVD_VERSION_CONTENT);
+    read_file(call, EVD_VERSION_CONTENT, true);
+}
+
+/* NULL if the call's file has a refusal. */
+static const struct evd_manuscript *read_stored_manuscript(struct evd_call *call) {
+    struct evd_version_content content = {0};
+    evd_call_arena(call)->cap_bytes = EVD_LIMIT_DRIVEN_ARENA_BYTES;
+    read_file(call, EVD_VERSION_CONTENT, false);
+    struct evd_whole_file *file = call->state;
+    if (file->outcome.code != EVD_OK) return NULL;
+    if (!evd_json_read_stored(&evd_type_version_content, file->content, evd_call_arena(call), &content) ||
+        content.manuscript == NULL) {
+        file->outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT);
+        return NULL;
+    }
+    return content.manuscript;
 }
 
 static void markdown_read(struct evd_call *call, const struct evd_export_stream *stream) {
     (void)stream;
-    read_file(call, EVD_VERSION_MARKDOWN);
+    if (evd_call_argument(call, &evd_parameter_part).count == 0) {
+        read_file(call, EVD_VERSION_MARKDOWN, false);
+        return;
+    }
+    const struct evd_manuscript *manuscript = read_stored_manuscript(call);
+    if (manuscript == NULL) return;
+    struct evd_whole_file *file = call->state;
+    struct evd_buffer out;
+    evd_buffer_init(&out, evd_call_arena(call), 64 * EVD_KIB);
+    evd_manuscript_write_markdown(evd_manuscript_requested(call, manuscript), &out);
+    file->content = evd_buffer_text(&out);
+}
+
+static void parts_read(struct evd_call *call, const struct evd_export_stream *stream) {
+    const struct evd_manuscript *manuscript = read_stored_manuscript(call);
+    (void)stream;
+    if (manuscript == NULL) return;
+    const struct evd_manuscript_parts parts = evd_manuscript_split(manuscript, evd_call_arena(call));
+    struct evd_whole_file *file = call->state;
+    struct evd_buffer out;
+    evd_buffer_init(&out, evd_call_arena(call),
+                    evd_view_json_bytes(&evd_type_manuscript_parts, &parts, evd_call_arena(call)));
+    evd_json_write(&evd_type_manuscript_parts, &parts, &out);
+    file->content = evd_buffer_text(&out);
 }
 
 const struct evd_export_source evd_source_version_content = EVD_BLINDED_FILE_SOURCE(content_read),
-                               evd_source_version_markdown = EVD_BLINDED_FILE_SOURCE(markdown_read);
+                               evd_source_version_markdown = EVD_BLINDED_FILE_SOURCE(markdown_read),
+                               evd_source_version_parts = EVD_BLINDED_FILE_SOURCE(parts_read);

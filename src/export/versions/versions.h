@@ -8,8 +8,8 @@
 
 extern const struct evd_parameter evd_parameter_to;
 
-extern const struct evd_export_source evd_source_version_content, evd_source_version_markdown, evd_source_changes,
-    evd_source_change_steps;
+extern const struct evd_export_source evd_source_version_content, evd_source_version_markdown, evd_source_version_parts,
+    evd_source_changes, evd_source_change_steps;
 
 /**
  * The changes from the previous version to the request's cut; *ret_changes is NULL without such a version. It reads

@@ -105,7 +105,6 @@ static void omit_part(struct reader *reader) {
         {"MAIN_TEXT", "The text of the review"},
         {"OTHER_REFERENCES", "Other references"},
         {"FOOTNOTES", "Footnotes of the characteristics"},
-        {"SOF_TABLES", "Summary of findings"},
         {"ADDITIONAL_TABLES", "Additional tables"},
         {"FIGURES", "Figures"},
         {"FEEDBACK", "Feedback"},
@@ -468,6 +467,41 @@ static void read_comparison(struct reader *reader) {
     }
 }
 
+/* The summary of findings. Its cells are free text, of which only the sizes are read. */
+
+/* "10,101". 0 if the text does not begin with a number. */
+static double take_count(struct evd_text *text) {
+    double count = 0;
+    size_t at = 0;
+    for (; is_digit(char_at(*text, at)) || (at > 0 && char_at(*text, at) == ','); at++)
+        if (is_digit(char_at(*text, at))) count = 10 * count + (char_at(*text, at) - '0');
+    *text = strip(tail(*text, at));
+    return count;
+}
+
+/* "3621 (15)" or "3621 (15 RCTs)". Not an interval, such as "66 (52 to 80)". */
+static void add_finding(struct evd_imported_review *review, struct evd_text cell) {
+    const double participants = take_count(&cell);
+    if (participants == 0 || !consume(&cell, "(") || review->finding_count == EVD_IMPORTED_FINDINGS) return;
+    const double studies = take_count(&cell);
+    if (studies > 0 && studies <= EVD_IMPORTED_STUDIES && !begins(cell, "to "))
+        review->findings[review->finding_count++] =
+            (struct evd_imported_size){.participants = participants, .studies = (int64_t)studies};
+}
+
+static void read_findings(struct reader *reader) {
+    bool has_text = false;
+    for (const size_t depth = reader->event.depth; evd_xml_next_in(reader->xml, depth, &reader->event);) {
+        omit_notes(reader);
+        if (!is_at(reader, "TITLE|TH|TD|FOOTNOTES")) continue;
+        const struct evd_text cell = read_text(reader);
+        has_text |= cell.size_bytes > 0;
+        add_finding(&reader->builder->review, cell);
+    }
+    if (has_text)
+        evd_revman_omit(reader->builder, EVD_TEXT("Summary of findings"), "This part of the file is not imported.");
+}
+
 static void read_list(struct reader *reader, const char *element, void (*read_item)(struct reader *reader)) {
     for (const size_t depth = reader->event.depth; next_child(reader, depth);) {
         if (is_at(reader, element))
@@ -500,6 +534,8 @@ void evd_revman_read_xml(struct evd_revman_builder *builder) {
             read_characteristics(&reader);
         else if (is_at(&reader, "QUALITY_ITEMS"))
             read_list(&reader, "QUALITY_ITEM", read_bias_domain);
+        else if (is_at(&reader, "SOF_TABLES"))
+            read_findings(&reader);
         else if (is_at(&reader, "ANALYSES_AND_DATA"))
             read_list(&reader, "COMPARISON", read_comparison);
         else

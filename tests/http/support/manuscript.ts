@@ -23,3 +23,6 @@ export const textOf = ({ sections }: Manuscript, id = ''): string =>
 
 export const itemsWith = ({ checklist }: Manuscript, status: string): number[] =>
   checklist.filter((item) => item.status === status).map(({ number }) => number);
+
+export const partsOf = (review: Review, query = ''): Promise<Schemas['ManuscriptParts']> =>
+  body(review.admin.get(`${review.path}/exports/manuscript-parts.json${query}`));

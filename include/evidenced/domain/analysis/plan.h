@@ -12,6 +12,9 @@ evd_uuid evd_analysis_plan_id(evd_uuid project, int64_t seq);
 const struct evd_analysis *evd_analysis_find(const struct evd_analysis_plan *plan, evd_uuid id);
 const struct evd_intervention *evd_intervention_find(const struct evd_arm_sorting *sorting, struct evd_text id);
 
+/** The stated role. Without one, an analysis is main, unless it leaves out the studies at high risk of bias. */
+enum evd_analysis_role evd_analysis_role_of(const struct evd_analysis_definition *definition);
+
 /** Never NULL: a plan that has none gives an empty one. */
 const struct evd_outcome_sorting *evd_outcome_sorting_of(const struct evd_analysis_plan *plan);
 
@@ -63,7 +66,7 @@ void evd_outcome_sorting_check(const struct evd_outcome_sorting *sorting, struct
 void evd_analysis_update_check(const struct evd_analysis_definition *stored, const struct evd_analysis_definition *next,
                                struct evd_errors *errors);
 
-/** A copy of `next`. It keeps the stored event, which a client of release 0.6.0 omits, if it counts the same thing. */
+/** A copy of `next`, with what a client of release 0.6.0 omits: the role, and the event if it counts the same thing. */
 struct evd_analysis_definition *evd_analysis_with_kept_event(const struct evd_analysis_definition *stored,
                                                              const struct evd_analysis_definition *next,
                                                              struct evd_arena *arena);

@@ -139,6 +139,14 @@ struct evd_imported_analysis {
     struct evd_imported_total published;
 };
 
+enum { EVD_IMPORTED_FINDINGS = 64 };
+
+/* The "3621 (15)" of a row in the file's summary of findings, by which its analysis is recognised. */
+struct evd_imported_size {
+    double participants;
+    int64_t studies;
+};
+
 /* Something in the file that the project will not have. */
 struct evd_imported_omission {
     struct evd_text where;  /* "Analysis 2.3", "Sheet Pain, row 14" */
@@ -229,6 +237,8 @@ struct evd_imported_review {
     size_t bias_domain_count;
     struct evd_imported_analysis *analyses; /* none: the import proposes them */
     size_t analysis_count;
+    struct evd_imported_size findings[EVD_IMPORTED_FINDINGS];
+    size_t finding_count;
     struct evd_imported_omission *omissions;
     size_t omission_count;
     struct evd_imported_question *questions;

@@ -14,8 +14,15 @@
 struct evd_written_analysis {
     evd_uuid id;
     struct evd_text title, comparison, outcome, measure;
-    struct evd_text topics[EVD_META_TOPICS];        /* of the methods */
-    struct evd_text results;                        /* a line for each paragraph */
+    struct evd_text topics[EVD_META_TOPICS]; /* of the methods */
+    struct evd_text sides;                   /* “Aspirin” versus “Placebo”; empty unless both are named */
+    enum evd_analysis_role role;
+    struct evd_text method;                         /* equal for analyses that follow the same rules */
+    bool has_nothing_to_pool;                       /* fewer than two estimates */
+    struct evd_text estimate, direction, spread;    /* the first sentences of its results */
+    struct evd_text results;                        /* the paper's other sentences, with a line for each paragraph */
+    struct evd_text details;                        /* those that repeat the forest plot, for the supplement */
+    struct evd_text brief;                          /* a clause, for an analysis that is not main */
     struct evd_text small_studies;                  /* the test of asymmetry; empty without a funnel plot */
     struct evd_figure_pages forest, funnel, bubble; /* without pages if there is no such plot */
     struct evd_uuids row_studies, total_row_studies;
@@ -44,7 +51,10 @@ struct evd_written_analyses {
     bool are_imported; /* the review came from RevMan, whose analyses hold only what their authors entered */
 };
 
-/** Number them from 1. If each title begins with a number of its own, as in "1.2 Pain", that moves from the title. */
+/**
+ * Number them from 1. If each title begins with a number of its own, as in "1.2 Pain", that moves from the title.
+ * If none is main, all become so.
+ */
 void evd_analyses_number(struct evd_written_analyses analyses, struct evd_arena *arena);
 
 /** The methods of synthesis. With analyses, also the sections on effect measures and on reporting bias. */

@@ -19,6 +19,10 @@ const char *evd_meta_excess(const struct evd_meta_report *report, struct evd_are
 /** Where the calculation departs from what the model's name says: conventions, exact intervals and fallbacks. */
 void evd_meta_add_exceptions(const struct evd_meta_report *report, struct evd_buffer *out);
 
+/** Its two halves: conventions and fallbacks; and what is done where there are few or no events. */
+void evd_meta_add_departures(const struct evd_meta_report *report, struct evd_buffer *out);
+void evd_meta_add_sparse_data_rules(const struct evd_meta_report *report, struct evd_buffer *out);
+
 /** How the total and the test avoid counting anybody twice, and which subgroup the test leaves out. */
 void evd_meta_add_subgroup_rules(const struct evd_meta_report *report, struct evd_buffer *out);
 

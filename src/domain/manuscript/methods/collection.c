@@ -12,11 +12,8 @@ static void add_settlements(const struct evd_methods_form *form, enum evd_method
         {"approved without changes", form->approved},
         {"settled by a person who had not filled in the form", form->by_reconciler},
         {"settled by a consensus that one of the reviewers recorded", form->by_consensus}};
-    if (style == EVD_METHODS_TEXT_FILE) {
-        evd_prose_shares(builder, "The answers were", settled, COUNT(settled));
-        return;
-    }
-    for (size_t i = 0, written = 0; i < COUNT(settled); i++) {
+    if (style == EVD_METHODS_TEXT_FILE) evd_prose_shares(builder, "The answers were", settled, COUNT(settled));
+    for (size_t i = 0, written = 0; style == EVD_METHODS_MANUSCRIPT && i < COUNT(settled); i++) {
         if (settled[i].n == 0) continue;
         if (written++ == 0)
             evd_prose_shares(builder, "The answers were", &settled[i], 1);
@@ -24,6 +21,17 @@ static void add_settlements(const struct evd_methods_form *form, enum evd_method
             evd_builder_print(builder, "For %s, they were %s. ",
                               evd_prose_count(builder, settled[i].n, "other study", "other studies"), settled[i].words);
     }
+    evd_prose_counted(builder, "Final answers were revised later by a reviewer who had filled in the form",
+                      form->revised, "");
+}
+
+/* The paper says how, and its supplement how often. */
+static void add_settling(const struct evd_methods_form *form, struct evd_builder *builder) {
+    if (form->by_reconciler + form->by_consensus == 0) return;
+    evd_builder_print(builder, "Where needed, the final answers were settled %s%s%s. ",
+                      form->by_consensus > 0 ? "by the reviewers' consensus" : "",
+                      form->by_consensus > 0 && form->by_reconciler > 0 ? " or " : "",
+                      form->by_reconciler > 0 ? "by a person who had not filled in the form" : "");
 }
 
 void evd_methods_add_extraction(const struct evd_methods_form *form, enum evd_methods_style style,
@@ -53,9 +61,10 @@ void evd_methods_add_extraction(const struct evd_methods_form *form, enum evd_me
     evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS,
                           "It is not recorded whether a reviewer had seen a colleague's answers",
                           form->by_class[EVD_EXPOSURE_UNKNOWN], "Say whether they had.");
-    add_settlements(form, style, builder);
-    evd_prose_counted(builder, "Final answers were revised later by a reviewer who had filled in the form",
-                      form->revised, "");
+    if (style == EVD_METHODS_TEXT_FILE)
+        add_settlements(form, style, builder);
+    else
+        add_settling(form, builder);
     evd_prose_counted_gap(builder, EVD_PLACE_OVERVIEW, "Some studies have no final answers yet", form->unfinished,
                           "They are not counted here.");
     evd_prose_counted_gap(builder, EVD_PLACE_CHECKS, "The final answers of some studies are outdated or queried",
@@ -148,24 +157,56 @@ void evd_methods_add_items(const struct evd_methods_form *form, struct evd_build
     add_outcomes(form, "It collected numerical results for these outcomes: ", builder);
 }
 
+/* The outcomes and items that a paragraph would list. */
+static size_t count_listed(const struct evd_methods_form *form) {
+    const struct evd_form_version *version = evd_definition_version(form->results->definition);
+    size_t count = 0;
+    for (size_t i = 0; i < version->questions.count; i++) {
+        const struct evd_question *question = &version->questions.items[i];
+        count += evd_question_measure(question) == EVD_MEASURE_LISTED_OUTCOME ? question->options.count
+                                                                              : is_item(form->results, question);
+    }
+    return count;
+}
+
+static void write_items(const struct evd_methods *methods, struct evd_builder *builder) {
+    enum { MOST_LISTED_IN_PAPER = 25 };
+    size_t listed = 0;
+    for (size_t i = 0; i < methods->form_count; i++)
+        listed += count_listed(&methods->forms[i]);
+    evd_prose_section(builder, 2, "items", "Data items");
+    if (listed > MOST_LISTED_IN_PAPER) {
+        evd_builder_print(builder, "The data that were collected are listed under “");
+        evd_builder_refer(builder, "items-listed");
+        evd_builder_print(builder, "”. ");
+        evd_prose_section(builder, 3, "items-listed", "Items and outcomes");
+        evd_builder_begin_supplement(builder);
+    }
+    for (size_t i = 0; i < methods->form_count; i++) {
+        evd_builder_paragraph(builder);
+        evd_methods_add_items(&methods->forms[i], builder);
+    }
+}
+
 void evd_methods_write_collection(const struct evd_methods *methods, struct evd_builder *builder) {
     const struct evd_text contact = methods->protocol->statements->author_contact;
     evd_prose_section(builder, 2, "collection", "Data collection process");
     *evd_builder_unit(builder) = (struct evd_counted_unit){.one = "study", .many = "studies"};
     if (methods->form_count == 0)
         evd_builder_gap(builder, EVD_PLACE_FORMS, "No form is in use. Describe how data were collected, and which.");
-    for (size_t i = 0; i < methods->form_count; i++) {
+    for (const struct evd_methods_form *form = methods->forms; form < methods->forms + methods->form_count; form++) {
         evd_builder_paragraph(builder);
-        evd_methods_add_extraction(&methods->forms[i], EVD_METHODS_MANUSCRIPT, builder);
+        evd_methods_add_extraction(form, EVD_METHODS_MANUSCRIPT, builder);
+        evd_builder_begin_supplement(builder);
+        if (methods->form_count > 1 && form->approved + form->by_reconciler + form->by_consensus + form->revised > 0)
+            evd_builder_strong(builder, EVD_TEXT_FMT ". ", EVD_TEXT_ARG(form->results->name));
+        add_settlements(form, EVD_METHODS_MANUSCRIPT, builder);
+        evd_builder_end_supplement(builder);
     }
     evd_prose_lines(builder, contact);
     if (evd_prose_is_blank(contact))
         evd_builder_gap(builder, EVD_PLACE_PROTOCOL, "Say whether and how the authors of the studies were contacted.");
-    if (methods->form_count > 0) evd_prose_section(builder, 2, "items", "Data items");
-    for (size_t i = 0; i < methods->form_count; i++) {
-        evd_builder_paragraph(builder);
-        evd_methods_add_items(&methods->forms[i], builder);
-    }
+    if (methods->form_count > 0) write_items(methods, builder);
 }
 
 /* Risk of bias. */

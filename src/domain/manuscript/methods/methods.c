@@ -99,6 +99,7 @@ void evd_methods_write_question(const struct evd_methods *methods, struct evd_bu
     if (!evd_methods_have_criteria(methods))
         evd_builder_gap(builder, EVD_PLACE_PROTOCOL, "Add the eligibility criteria.");
     evd_methods_add_criteria(methods, builder);
+    evd_builder_begin_supplement(builder);
     add_reasons(methods, builder);
 }
 

@@ -195,8 +195,10 @@ static void write_heterogeneity(const struct evd_meta_result *result, const stru
                         ? "We assessed heterogeneity with Cochran's Q, I², and τ² with its Q-profile interval."
                         : "We assessed heterogeneity with Cochran's Q and I².",
                     out);
-    evd_meta_add_if(survey->has_total && result->overall.has_tau2 && result->overall.row_count > 2,
-                    "We calculated a 95% prediction interval.", out);
+}
+
+static bool has_prediction(const struct evd_meta_result *result, const struct evd_meta_survey *survey) {
+    return survey->has_total && result->overall.has_tau2 && result->overall.row_count > 2;
 }
 
 /* " by dose or arm". A question is quoted, and an abbreviation keeps its capitals. */
@@ -259,9 +261,14 @@ void evd_meta_write_topic(const struct evd_meta_report *report, enum evd_meta_to
         break;
     case EVD_META_MODEL:
         write_model(result, true, out);
-        evd_meta_add_exceptions(report, out);
+        evd_meta_add_departures(report, out);
         break;
-    case EVD_META_ZERO_CELLS: write_zero_cells(report, &survey, true, out); break;
+    case EVD_META_RULES:
+        evd_meta_add_if(has_prediction(result, &survey),
+                        "For a total of three or more estimates, we calculated a 95% prediction interval.", out);
+        write_zero_cells(report, &survey, true, out);
+        evd_meta_add_sparse_data_rules(report, out);
+        break;
     case EVD_META_HETEROGENEITY: write_heterogeneity(result, &survey, out); break;
     case EVD_META_SENSITIVITY: write_sensitivity(result, &survey, out); break;
     case EVD_META_SMALL_STUDIES:
@@ -296,6 +303,7 @@ void evd_meta_write_methods(const struct evd_meta_report *report, struct evd_buf
     write_preparation(report, out);
     write_zero_cells(report, &survey, false, out);
     write_heterogeneity(report->result, &survey, out);
+    evd_meta_add_if(has_prediction(report->result, &survey), "We calculated a 95% prediction interval.", out);
     evd_meta_write_topic(report, EVD_META_GROUPING, out);
     write_sensitivity(report->result, &survey, out);
     evd_meta_write_topic(report, EVD_META_SMALL_STUDIES, out);

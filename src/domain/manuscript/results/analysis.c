@@ -1,4 +1,5 @@
 /* The result of an analysis in words. Its numbers are rounded as in the plots. */
+#include "evidenced/domain/analysis/plan.h"
 #include "evidenced/domain/manuscript/analyses.h"
 #include "evidenced/domain/manuscript/meta_sentences.h"
 #include "evidenced/domain/manuscript/meta_size.h"
@@ -11,6 +12,9 @@
 
 #include <assert.h>
 #include <math.h>
+
+/* A sentence gives the estimates of at most so many subgroups. */
+enum { MOST_SUBGROUPS_IN_TEXT = 4 };
 
 struct writing {
     const struct evd_meta_report *report;
@@ -152,22 +156,27 @@ static void add_direction(const struct writing *writing, const struct evd_meta_f
     evd_buffer_print(writing->out, " This favours " EVD_TEXT_FMT ".", EVD_TEXT_ARG(favoured));
 }
 
-static void add_heterogeneity(const struct writing *writing, const struct evd_meta_fit *fit) {
-    struct evd_arena *arena = writing->out->arena;
+static void add_spread(const struct writing *writing, const struct evd_meta_fit *fit) {
     enum evd_meta_measure measure = writing->format.measure;
     if (fit->heterogeneity.df == 0) return;
-    evd_buffer_print(writing->out, " For heterogeneity, I² was %s%% (%s", evd_meta_fixed(fit->i2, 0, arena),
-                     evd_meta_test("Q", fit->heterogeneity, arena));
-    if (fit->has_levels)
-        evd_buffer_print(writing->out, "; %s",
-                         evd_meta_levels(fit->tau2_between_studies, fit->tau2_within_studies, arena));
-    else if (fit->has_tau2)
-        evd_buffer_print(writing->out, "; τ² = %s", evd_meta_significant(fit->tau2, arena));
-    evd_buffer_print(writing->out, ").");
+    evd_buffer_print(writing->out, "I² was %s%%", evd_meta_fixed(fit->i2, 0, writing->out->arena));
     if (fit->has_tau2 && fit->row_count > 2)
-        evd_buffer_print(writing->out, " The 95%% prediction interval was %s to %s.",
+        evd_buffer_print(writing->out, ", and the 95%% prediction interval was %s to %s",
                          value_of(writing, evd_meta_to_natural(measure, fit->prediction.lower)),
                          value_of(writing, evd_meta_to_natural(measure, fit->prediction.upper)));
+    evd_buffer_print(writing->out, ".");
+}
+
+static void add_heterogeneity_test(const struct writing *writing, const struct evd_meta_fit *fit) {
+    struct evd_arena *arena = writing->out->arena;
+    if (fit->heterogeneity.df == 0) return;
+    evd_buffer_print(writing->out, "The test for heterogeneity gave %s", evd_meta_test("Q", fit->heterogeneity, arena));
+    if (fit->has_levels)
+        evd_buffer_print(writing->out, " (%s)",
+                         evd_meta_levels(fit->tau2_between_studies, fit->tau2_within_studies, arena));
+    else if (fit->has_tau2)
+        evd_buffer_print(writing->out, " (τ² = %s)", evd_meta_significant(fit->tau2, arena));
+    evd_buffer_print(writing->out, ".");
 }
 
 /* "hazard ratio for death", or "incidence rate of falls". */
@@ -184,18 +193,15 @@ static void add_total(const struct writing *writing) {
     const struct evd_meta_fit *fit = &result->overall;
     const char *name = measure_of(writing),
                *count = evd_meta_count(writing->report->result, fit->row_count, fit->study_count, writing->out->arena);
-    if (fit->status == EVD_META_FITTED) {
+    if (fit->status == EVD_META_FITTED)
         evd_buffer_print(writing->out, "In %s, the %s%s was %s.", evidence_of(writing, fit),
                          fit->row_count > 1 ? "pooled " : "", name, effect_of(writing, fit));
-        add_direction(writing, fit);
-        add_heterogeneity(writing, fit);
-    } else if (fit->row_count == 0)
+    else if (fit->row_count == 0)
         add_no_estimate(writing, result->subgroup_count, "");
     else
         evd_buffer_print(writing->out, "The %s was estimated in %s, %s.", name, count,
                          fit->status == EVD_META_NOT_POOLED ? "and no overall total was calculated"
                                                             : "but the model gave no total");
-    if (fit->left_out.row_count > 0 && fit->row_count > 0) add_left_out(writing);
 }
 
 /* Of the results with an estimate, so that the counts add up to those of the total. */
@@ -257,9 +263,67 @@ static void add_subgroups(const struct writing *writing) {
         add_no_estimate(writing, order[i],
                         EVD_META_PRINT(arena, " for “%s”", evd_meta_name(subgroup->name, "Not stated", arena)));
     }
-    if (result->subgroup_test.df > 0)
-        evd_buffer_print(writing->out, " The test for differences between the subgroups gave %s.",
-                         evd_meta_test("Q", result->subgroup_test, arena));
+}
+
+/* "blinded" for "Pain: blinded", if the name of each subgroup begins with "Pain: ". */
+static const char *short_name_of(const struct evd_meta_result *result, size_t index, struct evd_arena *arena) {
+    const char *name = evd_meta_name(result->subgroups[index].name, "Not stated", arena), *colon = strstr(name, ": ");
+    if (colon == NULL) return name;
+    const struct evd_text start = {name, (size_t)(colon - name) + strlen(": ")};
+    for (size_t i = 0; i < result->subgroup_count; i++)
+        if (!evd_text_starts_with(result->subgroups[i].name, start)) return name;
+    return name + start.size_bytes;
+}
+
+static const char *brief_effect_of(const struct writing *writing, const struct evd_meta_fit *fit) {
+    const bool has_unit = evd_meta_measure_info(writing->format.measure)->has_unit;
+    return evd_effect_text(&writing->format, fit->shown,
+                           has_unit ? evd_meta_name(writing->report->unit, "", writing->out->arena) : "", "");
+}
+
+static void add_brief_subgroups(const struct writing *writing, size_t fitted) {
+    const struct evd_meta_result *result = writing->report->result;
+    struct evd_arena *arena = writing->out->arena;
+    const size_t *order = evd_meta_subgroup_order(writing->report, arena);
+    const char *p = result->subgroup_test.df > 0 ? evd_meta_p(result->subgroup_test.p, arena) : NULL;
+    if (result->subgroup_count > MOST_SUBGROUPS_IN_TEXT) {
+        evd_buffer_print(writing->out, "the results were in %zu subgroups", result->subgroup_count);
+    } else {
+        evd_buffer_print(writing->out, "the %s was ", measure_of(writing));
+        for (size_t i = 0, named = 0; i < result->subgroup_count; i++)
+            if (result->subgroups[order[i]].fit.status == EVD_META_FITTED)
+                evd_buffer_print(writing->out, "%s%s for “%s”", evd_list_separator(named++, fitted),
+                                 brief_effect_of(writing, &result->subgroups[order[i]].fit),
+                                 short_name_of(result, order[i], arena));
+        for (size_t i = 0; i < result->subgroup_count; i++)
+            if (result->subgroups[order[i]].fit.status != EVD_META_FITTED)
+                evd_buffer_print(writing->out, ", with no subtotal for “%s”", short_name_of(result, order[i], arena));
+    }
+    if (p != NULL) evd_buffer_print(writing->out, "; %s for a difference between subgroups", p);
+}
+
+/* One clause, without a full stop. */
+static void add_brief(const struct writing *writing, enum evd_analysis_role role) {
+    const struct evd_meta_result *result = writing->report->result;
+    const struct evd_meta_fit *total = &result->overall;
+    size_t fitted = 0;
+    for (size_t i = 0; i < result->subgroup_count; i++)
+        fitted += result->subgroups[i].fit.status == EVD_META_FITTED;
+    if (fitted > 0 &&
+        (total->status != EVD_META_FITTED || (role == EVD_ANALYSIS_SUBGROUP && result->subgroup_count > 1)))
+        add_brief_subgroups(writing, fitted);
+    else if (total->status == EVD_META_FITTED)
+        evd_buffer_print(writing->out, "the %s was %s, in %s", measure_of(writing), brief_effect_of(writing, total),
+                         evidence_of(writing, total));
+    else if (total->row_count > 0)
+        evd_buffer_print(writing->out, "the results of %s have no total",
+                         evd_meta_count(result, total->row_count, total->study_count, writing->out->arena));
+    else if (total->left_out.row_count > 0 && unestimated_of(result, result->subgroup_count).are_eventless)
+        evd_buffer_print(
+            writing->out, "no events occurred in %s",
+            evd_meta_count(result, total->left_out.row_count, total->left_out.study_count, writing->out->arena));
+    else
+        evd_buffer_print(writing->out, "no study gave an estimate");
 }
 
 /* Of a subgroup. The index after the last one gives the total. */
@@ -300,20 +364,22 @@ static void add_leave_one_out(const struct writing *writing) {
         add_range(writing, order[i], unit);
 }
 
-static void write_results(const struct evd_meta_report *report, const struct evd_analysis_result *view,
-                          struct evd_buffer *out) {
+/* The estimates of many subgroups would recite the plot. */
+static bool has_subgroups_in_text(const struct evd_meta_result *result) {
+    return result->subgroup_count <= MOST_SUBGROUPS_IN_TEXT || result->overall.status != EVD_META_FITTED;
+}
+
+static void add_remarks(const struct writing *writing) {
+    const struct evd_meta_report *report = writing->report;
     const struct evd_meta_result *result = report->result;
-    const struct writing writing = {.report = report, .format = evd_meta_format_of(result, out->arena), .out = out};
-    if (report->excess_row_count > 0) {
-        evd_meta_add(evd_meta_excess(report, out->arena), out);
-        return;
-    }
-    add_total(&writing);
+    struct evd_buffer *out = writing->out;
+    if (result->overall.left_out.row_count > 0 && result->overall.row_count > 0) add_left_out(writing);
     evd_meta_add_participant_subgroups(report, out);
-    add_risks(&writing, view);
-    add_subgroups(&writing);
-    evd_buffer_print(out, "\n");
-    add_leave_one_out(&writing);
+    if (has_subgroups_in_text(result)) add_subgroups(writing);
+    if (result->subgroup_test.df > 0)
+        evd_buffer_print(out, " The test for differences between the subgroups gave %s.",
+                         evd_meta_test("Q", result->subgroup_test, out->arena));
+    add_leave_one_out(writing);
     evd_meta_write_cautions(report, out);
     const struct evd_meta_lines lines =
         result->regression == NULL ? ((struct evd_meta_lines){0}) : evd_meta_regression_lines(report, out->arena);
@@ -331,6 +397,43 @@ struct keeping {
 static struct evd_text keep(struct keeping keeping, struct evd_text text) {
     keeping.written->size_bytes += text.size_bytes;
     return evd_text_copy(keeping.arena, text);
+}
+
+/* Empties the buffer. A line break at its start stays, because it begins a paragraph. */
+static struct evd_text keep_written(struct keeping keeping, struct evd_buffer *out) {
+    struct evd_text text = evd_buffer_text(out);
+    if (text.size_bytes > 0 && text.bytes[0] == ' ') text = (struct evd_text){text.bytes + 1, text.size_bytes - 1};
+    out->size_bytes = 0;
+    return keep(keeping, text);
+}
+
+static void keep_results(struct keeping keeping, const struct evd_meta_report *report,
+                         const struct evd_analysis_result *view, struct evd_buffer *out) {
+    struct evd_written_analysis *written = keeping.written;
+    const struct evd_meta_fit *total = &report->result->overall;
+    const struct writing writing = {
+        .report = report, .format = evd_meta_format_of(report->result, out->arena), .out = out};
+    if (report->excess_row_count > 0) {
+        written->estimate = keep(keeping, evd_text_from(evd_meta_excess(report, out->arena)));
+        written->brief = EVD_TEXT("it has too many results to be pooled");
+        return;
+    }
+    add_total(&writing);
+    written->estimate = keep_written(keeping, out);
+    if (total->status == EVD_META_FITTED) {
+        add_direction(&writing, total);
+        written->direction = keep_written(keeping, out);
+        add_spread(&writing, total);
+        written->spread = keep_written(keeping, out);
+        add_heterogeneity_test(&writing, total);
+    }
+    add_risks(&writing, view);
+    if (!has_subgroups_in_text(report->result)) add_subgroups(&writing);
+    written->details = keep_written(keeping, out);
+    add_remarks(&writing);
+    written->results = keep_written(keeping, out);
+    add_brief(&writing, written->role);
+    written->brief = keep_written(keeping, out);
 }
 
 static struct evd_figure_pages keep_pages(struct keeping keeping, struct evd_figure_pages pages) {
@@ -378,9 +481,17 @@ static void keep_subject(struct keeping keeping, const struct evd_meta_report *r
     written->measure =
         keep(keeping, info->estimator == NULL ? evd_text_from(info->name)
                                               : evd_text_print(scratch, "%s as %s", info->name, info->estimator));
-    if (info->has_comparator)
-        written->comparison = keep(keeping, evd_text_print(scratch, "%s versus %s", side_of(report, false, scratch),
-                                                           side_of(report, true, scratch)));
+    const struct evd_meta_settings *settings = &report->result->settings;
+    written->method = keep(
+        keeping, evd_text_print(scratch, "%d %d %d", (int)measure, (int)settings->model, (int)settings->conventions));
+    written->has_nothing_to_pool = report->result->overall.row_count < 2;
+    if (!info->has_comparator) return;
+    written->comparison = keep(keeping, evd_text_print(scratch, "%s versus %s", side_of(report, false, scratch),
+                                                       side_of(report, true, scratch)));
+    if (report->intervention.size_bytes == 0 || report->comparator.size_bytes == 0) return;
+    written->sides =
+        keep(keeping, evd_text_print(scratch, "“%s” versus “%s”", evd_meta_name(report->intervention, "", scratch),
+                                     evd_meta_name(report->comparator, "", scratch)));
 }
 
 static void keep_plots(struct keeping keeping, const struct evd_meta_report *report, struct evd_analysis_plots plots) {
@@ -422,12 +533,12 @@ struct evd_written_analysis evd_written_analysis_of(const struct evd_meta_report
                                                     const struct evd_analysis_result *view,
                                                     const struct evd_figure_renderer *renderer, struct evd_arena *arena,
                                                     struct evd_arena *scratch) {
-    struct evd_written_analysis written = {.id = view->analysis->id};
+    struct evd_written_analysis written = {.id = view->analysis->id,
+                                           .role = evd_analysis_role_of(view->analysis->definition)};
     const struct keeping keeping = {.written = &written, .arena = arena, .scratch = scratch};
     struct evd_buffer out;
     evd_buffer_init(&out, scratch, 4 * EVD_KIB);
-    write_results(report, view, &out);
-    written.results = keep(keeping, evd_buffer_text(&out));
+    keep_results(keeping, report, view, &out);
     for (enum evd_meta_topic topic = 0; topic < EVD_META_TOPICS; topic++) {
         out.size_bytes = 0;
         evd_meta_write_topic(report, topic, &out);

@@ -87,7 +87,9 @@ void evd_not_pooled_write_section(const struct evd_results_not_pooled *list, boo
                           !has_analyses              ? " as reported. Nothing was pooled"
                           : list->results.count == 1 ? " that is in no analysis, with the reason"
                                                      : " that are in no analysis, with the reasons");
+        if (has_analyses) evd_builder_begin_supplement(builder);
         const size_t rest = list->results.count - add_table(list, has_analyses, builder);
+        evd_builder_end_supplement(builder);
         if (rest > 0)
             evd_builder_gap(builder, EVD_PLACE_AUTHORS,
                             "The table has no room for %s. Supply not-pooled.csv, which has all. ",

@@ -12,6 +12,9 @@
 /* With more, the answers of a study are lines of one cell. A table with more than a few needs a landscape page. */
 enum { MOST_COLUMNS = 7, MOST_PORTRAIT_COLUMNS = 3 };
 
+/* About two pages. A larger table is in the supplement. */
+enum { MOST_ROWS_IN_PAPER = 30, MOST_BYTES_IN_PAPER = 4000 };
+
 struct evd_cited_studies evd_cited_studies_of(const struct evd_labelled_study *items, size_t count,
                                               struct evd_arena *arena) {
     struct evd_cited_studies studies = {.items = items, .count = count};
@@ -254,6 +257,17 @@ static void add_table(const struct evd_cited_studies *included, const struct evd
     if (has_blank) evd_builder_print(builder, "A dash means that nothing was recorded.");
 }
 
+static bool fits_paper(const struct evd_described_form *described) {
+    size_t row_count = 0, size_bytes = 0;
+    for (const struct evd_described_study *study = described->studies; study != NULL; study = study->next) {
+        row_count++;
+        for (size_t i = 0; i < study->answer_count; i++)
+            size_bytes += study->answers[i].text.size_bytes;
+    }
+    return row_count <= MOST_ROWS_IN_PAPER && size_bytes <= MOST_BYTES_IN_PAPER &&
+           count_answered(described) <= MOST_COLUMNS;
+}
+
 /* The included studies that no table has. Returns their number, and names them if `total` gives it. */
 static size_t name_others(const struct evd_cited_studies *included, const struct evd_uuid_map *tabled, size_t total,
                           struct evd_builder *builder) {
@@ -299,8 +313,11 @@ void evd_studies_write_characteristics(const struct evd_cited_studies *included,
                                    : "No study is included yet.");
     evd_prose_counted_gap(builder, EVD_PLACE_STUDIES, "Some references have no title", included->untitled,
                           "Complete them.");
-    for (size_t i = 0; i < form_count; i++)
-        if (count_answered(&forms[i]) > 0) add_table(included, &forms[i], table_count > 1, builder);
+    for (size_t i = 0; i < form_count; i++) {
+        if (count_answered(&forms[i]) == 0) continue;
+        (fits_paper(&forms[i]) ? evd_builder_end_supplement : evd_builder_begin_supplement)(builder);
+        add_table(included, &forms[i], table_count > 1, builder);
+    }
 }
 
 /* Exclusions. */

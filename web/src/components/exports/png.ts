@@ -13,17 +13,23 @@ function crc32(bytes: Uint8Array): number {
   return ~crc >>> 0;
 }
 
-function resolutionChunk(dpi: number): Uint8Array<ArrayBuffer> {
-  const perMetre = Math.ceil((dpi * 1000) / MM_PER_INCH);
-  const chunk = new Uint8Array(CHUNK_FRAME_BYTES + 9);
+export function chunkOf(type: string, data: Uint8Array): Uint8Array<ArrayBuffer> {
+  const chunk = new Uint8Array(CHUNK_FRAME_BYTES + data.length);
   const view = new DataView(chunk.buffer);
-  view.setUint32(0, 9);
-  chunk.set(new TextEncoder().encode('pHYs'), 4);
-  view.setUint32(8, perMetre);
-  view.setUint32(12, perMetre);
-  view.setUint8(16, 1); // the unit is the metre
-  view.setUint32(17, crc32(chunk.subarray(4, 17)));
+  view.setUint32(0, data.length);
+  chunk.set(new TextEncoder().encode(type), 4);
+  chunk.set(data, 8);
+  view.setUint32(8 + data.length, crc32(chunk.subarray(4, 8 + data.length)));
   return chunk;
+}
+
+export function resolutionChunk(dpi: number): Uint8Array<ArrayBuffer> {
+  const perMetre = Math.ceil((dpi * 1000) / MM_PER_INCH);
+  const data = new DataView(new ArrayBuffer(9));
+  data.setUint32(0, perMetre);
+  data.setUint32(4, perMetre);
+  data.setUint8(8, 1); // the unit is the metre
+  return chunkOf('pHYs', new Uint8Array(data.buffer));
 }
 
 /** A canvas states no resolution, or that of a screen. */

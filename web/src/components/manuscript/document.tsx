@@ -1,25 +1,29 @@
 // A manuscript as HTML. It needs no query or router. Its styles are in manuscript.css.
 import { createElement } from 'preact';
+import { useContext } from 'preact/hooks';
 import { ManuscriptFigure } from './figure';
 import { anchorOf } from './jump-link';
 import { doiUrl, printable, shownText, type Block, type Manuscript, type Reference, type Run } from './model';
-import { GapLinkContext, Runs } from './runs';
+import { GapLinkContext, PartContext, Runs } from './runs';
 import { ManuscriptTable } from './table';
 
-const References = ({ references }: { references: Reference[] }) => (
-  <ol>
-    {references.map(({ number, text, doi }) => (
-      <li id={anchorOf('reference', number)} value={number} tabIndex={-1}>
-        {shownText(text)}{' '}
-        {doi && (
-          <a href={doiUrl(printable(doi))} rel="noreferrer" target="_blank">
-            doi:{doi}
-          </a>
-        )}
-      </li>
-    ))}
-  </ol>
-);
+function References({ references }: { references: Reference[] }) {
+  const part = useContext(PartContext);
+  return (
+    <ol>
+      {references.map(({ number, text, doi }) => (
+        <li id={anchorOf(part, number)} value={number} tabIndex={-1}>
+          {shownText(text)}{' '}
+          {doi && (
+            <a href={doiUrl(printable(doi))} rel="noreferrer" target="_blank">
+              doi:{doi}
+            </a>
+          )}
+        </li>
+      ))}
+    </ol>
+  );
+}
 
 /** Consecutive list items are one group. Every other block is a group of its own. */
 function grouped(blocks: Block[]): Block[][] {
@@ -56,23 +60,26 @@ function Group({ blocks, references }: { blocks: Block[]; references: Reference[
 
 type Props = {
   document: Manuscript;
+  part: 'paper' | 'supplement';
   /** The address of the page that fills a gap, if it has one. */
   gapLink?: (gap: Run, sectionId: string) => string | undefined;
 };
 
 /** Its title is a second-level heading. */
-export function ManuscriptDocument({ document: { title, sections, references }, gapLink }: Props) {
+export function ManuscriptDocument({ document: { title, sections, references }, part, gapLink }: Props) {
   return (
     <article class="manuscript">
       <h2>{shownText(title)}</h2>
-      {sections.map(({ id, level, title, blocks }) => (
-        <GapLinkContext.Provider key={id} value={(gap) => gapLink?.(gap, id)}>
-          {createElement(`h${level + 2}`, { id: anchorOf('section', id), tabIndex: -1 }, shownText(title))}
-          {grouped(blocks).map((group) => (
-            <Group blocks={group} references={references} />
-          ))}
-        </GapLinkContext.Provider>
-      ))}
+      <PartContext.Provider value={part}>
+        {sections.map(({ id, level, title, blocks }) => (
+          <GapLinkContext.Provider key={id} value={(gap) => gapLink?.(gap, id)}>
+            {createElement(`h${level + 2}`, { id: anchorOf('item', id), tabIndex: -1 }, shownText(title))}
+            {grouped(blocks).map((group) => (
+              <Group blocks={group} references={references} />
+            ))}
+          </GapLinkContext.Provider>
+        ))}
+      </PartContext.Provider>
     </article>
   );
 }

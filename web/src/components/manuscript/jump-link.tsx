@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 
-export const anchorOf = (kind: 'section' | 'item' | 'reference', id: string | number): string =>
+/** An item is a section, a table or a figure. The paper and the supplement each number their references. */
+export const anchorOf = (kind: 'item' | 'paper' | 'supplement', id: string | number): string =>
   `manuscript-${kind}-${id}`;
 
 /** A link within the page. It leaves the URL's fragment alone, which is the console's route. */

@@ -2,48 +2,60 @@ import { useState } from 'preact/hooks';
 import { madeFrom } from '../exports/archive';
 import { savedName } from '../exports/downloads';
 import { IMAGE_TYPES } from '../exports/figure-files';
-import { figuresArchive, wordFile } from './downloads';
-import { figuresOf, type Manuscript } from './model';
+import { figuresArchive, wordFile, type Progress } from './downloads';
+import { figuresOf, sectionsOf, type Manuscript, type Parts } from './model';
 import { Download } from '../../ui/controls';
 
 type Props = {
-  manuscript: Manuscript;
-  /** The response that `manuscript` was read from. */
+  parts: Parts;
+  /** The response that `parts` was read from. */
   source: Blob;
-  /** Loads an archive of the Markdown and its figures. */
-  markdown: () => Promise<Blob>;
+  /** Loads both as one document. */
+  whole: () => Promise<Manuscript>;
+  /** Loads an archive of the Markdown and its figures: of the two parts, or of the one document. */
+  markdown: (of: 'parts' | 'whole') => Promise<Blob>;
   versionName?: string;
 };
 
-export function ManuscriptDownloads({ manuscript, source, markdown, versionName }: Props) {
-  const [figure, setFigure] = useState<number>();
-  const drawn = async (file: Promise<Blob>) => madeFrom(source, await file.finally(() => setFigure(undefined)));
+export function ManuscriptDownloads({ parts, source, whole, markdown, versionName }: Props) {
+  const [progress, setProgress] = useState<string>();
+  const report: Progress = (figure, count) => setProgress(`Drawing figure ${figure} of ${count}…`);
+  const drawn = async (file: Promise<Blob>) => madeFrom(source, await file.finally(() => setProgress(undefined)));
+  const word = (document: Manuscript) => drawn(wordFile(document, undefined, report));
+  const named = (title: string, type: string) => savedName([parts.paper.title, versionName, title], type);
+  const sections = sectionsOf(parts);
   return (
-    <div class="row">
-      <Download
-        kind="primary"
-        name={savedName([manuscript.title, versionName, 'Manuscript'], 'docx')}
-        load={() => drawn(wordFile(manuscript, undefined, setFigure))}
-      >
-        Download Word
-      </Download>
-      <Download name={savedName([manuscript.title, versionName, 'Markdown'], 'zip')} load={markdown}>
-        Download Markdown
-      </Download>
-      {figuresOf(manuscript).length > 0 &&
-        IMAGE_TYPES.map((type) => (
-          <Download
-            name={savedName([manuscript.title, versionName, `Figures as ${type.toUpperCase()}`], 'zip')}
-            load={() => drawn(figuresArchive(manuscript, type, setFigure))}
-          >
-            Figures ({type.toUpperCase()})
-          </Download>
-        ))}
-      {figure && (
-        <small role="status">
-          Drawing figure {figure} of {figuresOf(manuscript).length}…
-        </small>
-      )}
-    </div>
+    <>
+      <div class="row">
+        <Download kind="primary" name={named('Paper', 'docx')} load={() => word(parts.paper)}>
+          Paper (Word)
+        </Download>
+        <Download name={named('Supplement', 'docx')} load={() => word(parts.supplement)}>
+          Supplement (Word)
+        </Download>
+        <Download name={named('Paper and supplement', 'zip')} load={() => markdown('parts')}>
+          Both (Markdown)
+        </Download>
+        {figuresOf(sections).length > 0 &&
+          IMAGE_TYPES.map((type) => (
+            <Download
+              name={named(`Figures as ${type.toUpperCase()}`, 'zip')}
+              load={() => drawn(figuresArchive(sections, type, report))}
+            >
+              Figures ({type.toUpperCase()})
+            </Download>
+          ))}
+        {progress && <small role="status">{progress}</small>}
+      </div>
+      <div class="row tight">
+        <small>Both in one document:</small>
+        <Download kind="quiet" name={named('Manuscript', 'docx')} load={async () => word(await whole())}>
+          Download Word
+        </Download>
+        <Download kind="quiet" name={named('Markdown', 'zip')} load={() => markdown('whole')}>
+          Download Markdown
+        </Download>
+      </div>
+    </>
   );
 }

@@ -2,6 +2,7 @@
 import type { Schemas } from '@evidenced/client';
 
 export type Manuscript = Schemas['Manuscript'];
+export type Parts = Schemas['ManuscriptParts'];
 export type Section = Manuscript['sections'][number];
 export type Reference = Manuscript['references'][number];
 export type Block = Section['blocks'][number];
@@ -10,8 +11,10 @@ export type Figure = NonNullable<Block['figure']>;
 export type Row = Table['rows'][number];
 export type Run = Table['caption'][number];
 
-export const figuresOf = (manuscript: Manuscript): Figure[] =>
-  manuscript.sections.flatMap(({ blocks }) => blocks.flatMap(({ figure }) => figure ?? []));
+export const sectionsOf = ({ paper, supplement }: Parts): Section[] => [...paper.sections, ...supplement.sections];
+
+export const figuresOf = (sections: Section[]): Figure[] =>
+  sections.flatMap(({ blocks }) => blocks.flatMap(({ figure }) => figure ?? []));
 
 function runsOf({ runs = [], table, figure }: Block): Run[] {
   const parts = table ? [...[...table.head, ...table.rows].flatMap(({ cells }) => cells), ...table.footnotes] : [];

@@ -4,10 +4,13 @@ import { anchorOf, JumpLink } from './jump-link';
 import { shownText, type Run } from './model';
 
 export const GapLinkContext = createContext<(gap: Run) => string | undefined>(() => undefined);
+export const PartContext = createContext<'paper' | 'supplement'>('paper');
 
 function Piece({ run }: { run: Run }) {
   const gapLink = useContext(GapLinkContext);
+  const part = useContext(PartContext);
   const text = shownText(run.text);
+  if (run.target) return <JumpLink to={anchorOf('item', run.target)}>{text}</JumpLink>;
   switch (run.kind) {
     case 'emphasis':
       return <em>{text}</em>;
@@ -18,9 +21,7 @@ function Piece({ run }: { run: Run }) {
     case 'lineBreak':
       return <br />;
     case 'citation':
-      return <JumpLink to={anchorOf('reference', run.reference!)}>{text}</JumpLink>;
-    case 'crossReference':
-      return <JumpLink to={anchorOf('item', run.target!)}>{text}</JumpLink>;
+      return <JumpLink to={anchorOf(part, run.reference!)}>{text}</JumpLink>;
     case 'gap': {
       const href = gapLink(run);
       return <mark>{href ? <a href={href}>{text}</a> : text}</mark>;

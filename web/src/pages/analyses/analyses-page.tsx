@@ -4,6 +4,7 @@ import { Loaded, Note, Page } from '../../ui/layout';
 import { Proposals } from './proposals/proposals';
 import { NotPooled } from './result/not-pooled';
 import { ResultView } from './result/result-view';
+import { ROLE_NAMES, roleOf } from './role';
 import { comparisonText, nameText } from './wording';
 
 /** Without an `id`, the first analysis, or the proposals until there is one. */
@@ -42,6 +43,7 @@ export function AnalysesPage({ id }: { id?: string }) {
                     aria-current={each === shown && 'page'}
                   >
                     {nameText(each.definition)} <small>{comparisonText(each.definition, sorting)}</small>
+                    {roleOf(each.definition) !== 'main' && <small>{ROLE_NAMES[roleOf(each.definition)]}</small>}
                   </a>
                 ))}
               </div>

@@ -74,6 +74,7 @@ export const SETTINGS: Record<keyof Definition, string> = {
   onlyListedSubgroups: 'Leave out the other subgroups',
   totals: 'Totals',
   sharedControl: 'A control that rows share',
+  role: 'Role in the paper',
   order: 'Order of the rows',
   axisFrom: 'Left end of the axis',
   axisTo: 'Right end of the axis',

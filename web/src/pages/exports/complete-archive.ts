@@ -3,20 +3,22 @@ import { bytesOf, madeFrom, unzip, zipOf } from '../../components/exports/archiv
 import { pngOf } from '../../components/exports/png';
 import { wordFile } from '../../components/manuscript/downloads';
 
-const FIGURES = 'manuscript/figures/';
+const DOCUMENTS = ['submission/paper', 'submission/supplement', 'manuscript/manuscript'];
 
-/** Adds what only a browser can make to paper.zip: a PNG beside each SVG, and the manuscript in Word. */
+/** Adds what only a browser can make to paper.zip: a PNG beside each SVG, and each document in Word. */
 export async function completeArchive(archive: Blob): Promise<Blob> {
   const files = await unzip(archive);
-  const drawn = new Map<string, Uint8Array>();
+  const pngs = new Map<string, Uint8Array>();
   for (const path of Object.keys(files).filter((name) => name.endsWith('.svg'))) {
-    const png = await bytesOf(await pngOf(strFromU8(files[path]!)));
-    files[path.replace(/svg$/, 'png')] = png;
-    if (path.startsWith(FIGURES)) drawn.set(path.slice(FIGURES.length), png);
+    const svg = strFromU8(files[path]!);
+    if (!pngs.has(svg)) pngs.set(svg, await bytesOf(await pngOf(svg)));
+    files[path.replace(/svg$/, 'png')] = pngs.get(svg)!;
   }
-  // The README says so if the manuscript is left out.
-  const manuscript = files['manuscript/manuscript.json'];
-  if (manuscript)
-    files['manuscript/manuscript.docx'] = await bytesOf(await wordFile(JSON.parse(strFromU8(manuscript)), drawn));
+  const drawn = new Map<string, Uint8Array>();
+  for (const path of DOCUMENTS) {
+    // The README says so if the manuscript is left out.
+    const json = files[`${path}.json`];
+    if (json) files[`${path}.docx`] = await bytesOf(await wordFile(JSON.parse(strFromU8(json)), drawn));
+  }
   return madeFrom(archive, zipOf(files));
 }

@@ -1,9 +1,9 @@
-import { gapsOf, type Manuscript } from '../../components/manuscript/model';
+import { gapsOf, sectionsOf, type Parts } from '../../components/manuscript/model';
 import { count } from '../../rules/format';
 import { Note } from '../../ui/layout';
 
-export function GapNote({ manuscript }: { manuscript: Manuscript }) {
-  const gaps = manuscript.sections.flatMap(gapsOf);
+export function GapNote({ parts }: { parts: Parts }) {
+  const gaps = sectionsOf(parts).flatMap(gapsOf);
   const own = gaps.filter(({ place }) => place === 'authors').length;
   const open = gaps.length - own;
   const sentences = [

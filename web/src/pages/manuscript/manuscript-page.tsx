@@ -1,9 +1,8 @@
 import { useProject } from '../../api/context';
 import { madeFrom, unzip, zipOf } from '../../components/exports/archive';
 import { ReaderPageDownload } from '../../components/exports/reader-page-download';
-import { ManuscriptDocument } from '../../components/manuscript/document';
 import { ManuscriptDownloads } from '../../components/manuscript/manuscript-downloads';
-import { Outline } from '../../components/manuscript/outline';
+import { PartsView } from '../../components/manuscript/parts-view';
 import { useDraft } from '../../components/manuscript/use-draft';
 import { EarlierDay } from '../../components/prisma/earlier-day';
 import { useAsOf } from '../../components/prisma/flow-scope';
@@ -17,29 +16,25 @@ function Draft({ asOf }: { asOf?: string }) {
   const project = useProject();
   const draft = useDraft(asOf);
   /** Only the paper's archive has the Markdown and its figures from one moment. */
-  async function markdown() {
+  async function markdown(of: 'parts' | 'whole') {
     const archive = await project.api.file('/exports/paper.zip', {}, { asOf });
-    const files = Object.entries(await unzip(archive, 'manuscript/'));
+    const files = Object.entries(await unzip(archive, of === 'parts' ? 'submission/' : 'manuscript/'));
     if (files.length === 0) throw new Error('The manuscript is too large for Markdown.');
     return madeFrom(archive, zipOf(Object.fromEntries(files.filter(([path]) => !path.endsWith('.json')))));
   }
+  const whole = async () => JSON.parse(await (await project.api.file('/exports/manuscript.json', {}, { asOf })).text());
   return (
     <Loaded from={draft}>
-      {({ source, manuscript, withheld }) => (
+      {({ source, parts, withheld }) => (
         <>
-          <ManuscriptDownloads manuscript={manuscript} source={source} markdown={markdown} />
+          <ManuscriptDownloads parts={parts} source={source} whole={whole} markdown={markdown} />
           <details>
             <summary>A page for readers</summary>
-            <ReaderPageDownload title={manuscript.title} asOf={asOf} />
+            <ReaderPageDownload title={parts.paper.title} asOf={asOf} />
           </details>
           {withheld && <Note tone="warn">{withheldText(withheld)}</Note>}
-          <GapNote manuscript={manuscript} />
-          <div class="manuscript-columns">
-            <Outline document={manuscript} />
-            <div class="card">
-              <ManuscriptDocument document={manuscript} gapLink={(gap, section) => gapLink(project, gap, section)} />
-            </div>
-          </div>
+          <GapNote parts={parts} />
+          <PartsView parts={parts} gapLink={(gap, section) => gapLink(project, gap, section)} />
         </>
       )}
     </Loaded>

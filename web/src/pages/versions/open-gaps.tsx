@@ -1,5 +1,5 @@
 import { useProject } from '../../api/context';
-import { gapsOf } from '../../components/manuscript/model';
+import { gapsOf, sectionsOf } from '../../components/manuscript/model';
 import { useDraft } from '../../components/manuscript/use-draft';
 import { count } from '../../rules/format';
 import { Note } from '../../ui/layout';
@@ -8,7 +8,11 @@ import { Note } from '../../ui/layout';
 export function OpenGaps() {
   const { link } = useProject();
   const { value, error } = useDraft();
-  const open = value?.manuscript.sections.flatMap(gapsOf).filter(({ place }) => place !== 'authors').length;
+  const open =
+    value &&
+    sectionsOf(value.parts)
+      .flatMap(gapsOf)
+      .filter(({ place }) => place !== 'authors').length;
   let text = error ? 'The manuscript could not be read.' : 'Reading the manuscript…';
   if (value)
     text = open

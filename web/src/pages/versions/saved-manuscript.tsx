@@ -1,41 +1,48 @@
 import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../api/context';
 import { useRead } from '../../api/query';
-import { ManuscriptDocument } from '../../components/manuscript/document';
 import { markdownArchive } from '../../components/manuscript/downloads';
 import { ManuscriptDownloads } from '../../components/manuscript/manuscript-downloads';
-import { Outline } from '../../components/manuscript/outline';
+import { sectionsOf, type Parts } from '../../components/manuscript/model';
+import { PartsView } from '../../components/manuscript/parts-view';
 import { Loaded } from '../../ui/layout';
 
+/** Only for a version that has a manuscript. */
 export function SavedManuscript({ version, name }: { version: string; name: string }) {
   const { api } = useProject();
   async function read() {
+    const source = await api.file('/versions/{version}/manuscript-parts.json', { version });
+    const parts: Parts = JSON.parse(await source.text());
+    return { source, parts };
+  }
+  async function whole() {
     const source = await api.file('/versions/{version}/content', { version });
     const { manuscript }: Schemas['VersionContent'] = JSON.parse(await source.text());
-    return { source, manuscript };
+    return manuscript!;
   }
-  const content = useRead(['version content', version], read, { meta: { isSnapshot: true } });
-  const markdown = () => api.file('/versions/{version}/manuscript.md', { version });
+  const text = (part?: keyof Parts) => api.file('/versions/{version}/manuscript.md', { version }, { part });
+  const markdown = async (parts: Parts, of: 'parts' | 'whole') =>
+    of === 'whole'
+      ? markdownArchive((await whole()).sections, { 'manuscript.md': await text() })
+      : markdownArchive(sectionsOf(parts), {
+          'paper.md': await text('paper'),
+          'supplement.md': await text('supplement'),
+        });
+  const content = useRead(['version manuscript', version], read, { meta: { isSnapshot: true } });
   return (
     <Loaded from={content}>
-      {({ source, manuscript }) =>
-        manuscript && (
-          <>
-            <ManuscriptDownloads
-              manuscript={manuscript}
-              source={source}
-              versionName={name}
-              markdown={async () => markdownArchive(manuscript, await markdown())}
-            />
-            <div class="manuscript-columns">
-              <Outline document={manuscript} />
-              <div class="card">
-                <ManuscriptDocument document={manuscript} />
-              </div>
-            </div>
-          </>
-        )
-      }
+      {({ source, parts }) => (
+        <>
+          <ManuscriptDownloads
+            parts={parts}
+            source={source}
+            whole={whole}
+            versionName={name}
+            markdown={(of) => markdown(parts, of)}
+          />
+          <PartsView parts={parts} />
+        </>
+      )}
     </Loaded>
   );
 }

@@ -13,8 +13,8 @@ enum evd_meta_topic {
     EVD_META_RESTRICTION,
     EVD_META_PREPARATION,
     EVD_META_MODEL,
-    EVD_META_ZERO_CELLS,
     EVD_META_HETEROGENEITY,
+    EVD_META_RULES, /* each states its condition, so it holds for every analysis with the same settings */
     EVD_META_SENSITIVITY,
     EVD_META_SMALL_STUDIES,
     EVD_META_GROUPING, /* subgroups and meta-regression; only this one has users' text */

@@ -59,8 +59,10 @@ export const runsOf = (runs: Run[] | undefined, bookmarks: Bookmarks): Paragraph
 
 /** Its number is a field, so Word counts on when the authors add a table or a figure. */
 export function captionOf({ id, label, caption }: Table | Figure, bookmarks: Bookmarks, keepNext: boolean): Paragraph {
-  const [, name, number] = /^(\w+) (\d+)$/.exec(label) ?? [];
-  const children = name ? [new TextRun(`${name} `), ...field(`SEQ ${name} \\* ARABIC`, number!)] : textRuns(label);
+  const [, name, prefix, number] = /^(\w+) (S?)(\d+)$/.exec(label) ?? [];
+  const children = name
+    ? [new TextRun(`${name} ${prefix}`), ...field(`SEQ ${name} \\* ARABIC`, number!)]
+    : textRuns(label);
   return new Paragraph({
     style: 'Caption',
     keepNext,

@@ -3,10 +3,11 @@ import { savedName } from '../../../components/exports/downloads';
 import { figureFile, IMAGE_TYPES } from '../../../components/exports/figure-files';
 import { Download } from '../../../ui/controls';
 import { Card } from '../../../ui/layout';
+import { RoleSelect } from './role-select';
 import type { Result } from './use-result';
 
 export function PaperCard({ result }: { result: Result }) {
-  const { api } = useProject();
+  const { api, archived } = useProject();
   const ids = { analysis: result.analysis.id };
   const download = (title: string, type: string, load: () => Promise<Blob>) => (
     <Download name={savedName([result.title, title], type)} load={load}>
@@ -22,6 +23,7 @@ export function PaperCard({ result }: { result: Result }) {
   }
   return (
     <Card title="For your paper">
+      {!archived && <RoleSelect result={result} />}
       <p>{result.methods}</p>
       <div class="row tight">
         {figure('Forest plot', 'forest')}

@@ -1,0 +1,190 @@
+// The paper and its supplement, and the roles that decide which has an analysis.
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+import { confirm, pooled } from './support/analyses.js';
+import { Caller, type Schemas } from './support/caller.js';
+import { Daemon } from './support/daemon.js';
+import { testData } from './support/data.js';
+import { summaryOf } from './support/grade.js';
+import { ctl, dataOf } from './support/integrity.js';
+import { manuscriptOf, partsOf, textOf, type Manuscript } from './support/manuscript.js';
+import { reviewOf } from './support/outcome-form.js';
+import { read } from './support/publishing.js';
+import { Review } from './support/review.js';
+import { body } from './support/screening.js';
+import { TRIAL_QUESTIONS, trialWith } from './support/trials.js';
+
+let daemon: Daemon;
+before(async () => {
+  daemon = await Daemon.start();
+});
+after(() => daemon.done());
+
+type Parts = Schemas['ManuscriptParts'];
+
+/** Each block as text, with what a label or a citation stands for in place of its number. */
+function contentOf({ sections, references }: Manuscript): string[] {
+  const meaning = (member: string, value: any) => {
+    if (member === 'label' || member === 'file') return undefined;
+    if (value?.target) return value.target;
+    return value?.kind === 'citation' ? references[value.reference - 1]!.text : value;
+  };
+  // Only the paper cites the studies where it mentions their table.
+  const withoutStudies = (runs?: Schemas['ManuscriptRun'][]) => {
+    const at = runs?.findIndex(({ target }) => target?.startsWith('studies-')) ?? -1;
+    const cites = at >= 0 && runs![at + 2]?.kind === 'citation';
+    return runs?.filter((_, each) => !cites || (each !== at + 1 && each !== at + 2));
+  };
+  return sections.flatMap(({ id, blocks }) =>
+    blocks
+      .filter(({ kind }) => kind !== 'references')
+      .map(
+        (block) =>
+          id.replace(/-supplement$/, '') + JSON.stringify({ ...block, runs: withoutStudies(block.runs) }, meaning),
+      ),
+  );
+}
+
+function assertNothingLost(whole: Manuscript, { paper, supplement }: Parts) {
+  const works = (...documents: Manuscript[]) =>
+    new Set(documents.flatMap(({ references }) => references.map(({ text }) => text)));
+  assert.deepEqual([...contentOf(paper), ...contentOf(supplement)].sort(), contentOf(whole).sort());
+  assert.deepEqual(works(paper, supplement), works(whole));
+  assert.equal(paper.gapCount + supplement.gapCount, whole.gapCount);
+  const names = new Map(
+    [...paper.sections, ...supplement.sections].flatMap(({ id, title, blocks }) => [
+      [id, title] as const,
+      ...blocks.flatMap(({ table, figure }) => table ?? figure ?? []).map((item) => [item.id, item.label] as const),
+    ]),
+  );
+  JSON.stringify([paper, supplement], (_, value) => {
+    if (value?.target) assert.equal(value.text, names.get(value.target), value.target);
+    return value;
+  });
+}
+
+const pain = (drug: number) =>
+  trialWith(
+    { '8 weeks': [drug, 40] },
+    { outcome: { scale: 'VAS', direction: 'lower' }, study: { biasOverall: 'Low', children: drug % 2 === 0 } },
+  );
+
+async function variedReview() {
+  const review = await reviewOf(daemon, [30, 31, 35, 28].map(pain), TRIAL_QUESTIONS);
+  const main = await confirm(review, { name: 'Pain', biasFormId: review.form });
+  const { definition } = (await pooled(review, main)).analysis;
+  const vary = async (changes: object): Promise<string> =>
+    (await body(review.admin.post(`${review.path}/analyses`, { definition: { ...definition, ...changes } }))).id;
+  const byAge = await vary({ name: 'By age', role: 'subgroup', subgroupQuestionId: 'children' });
+  const common = await vary({ name: 'Common effect', role: 'sensitivity', model: 'inverseVariance' });
+  return { review, main, byAge, common };
+}
+
+const analysesIn = ({ sections }: Manuscript) =>
+  sections.flatMap(({ blocks }) =>
+    blocks.flatMap(({ figure }) => (figure?.kind === 'forest' ? figure.analysisId : [])),
+  );
+
+test('a main analysis is in the paper, and each other one has a sentence there', async () => {
+  const { review, main, byAge, common } = await variedReview();
+  const parts = await partsOf(review);
+  const { paper, supplement } = parts;
+  assertNothingLost(await manuscriptOf(review), parts);
+  assert.deepEqual(analysesIn(paper), [main]);
+  assert.deepEqual(analysesIn(supplement), [byAge, common]);
+  assert.match(
+    textOf(paper, 'further-subgroup'),
+    /^By age.* \(analysis 2, Figure S\d\): the mean difference was −11\.00 VAS \(.*\) for “Yes” and −7\.00 VAS \(.*\) for “No”; p = [\d.]+ for a difference between subgroups\.$/,
+  );
+  assert.match(textOf(paper, 'further-sensitivity'), /: the mean difference was −9\.00 VAS \(.*\), in 4 studies/);
+  assert.doesNotMatch(textOf(paper, 'synthesis'), /common-effect|\(analys/);
+  assert.match(
+    textOf(paper, 'synthesis'),
+    /We also made 1 subgroup analysis and 1 sensitivity analysis \(see “Appendix/,
+  );
+  assert.match(textOf(supplement, 'synthesis'), /common-effect model[^.]* \(analysis 3\)\./);
+  assert.doesNotMatch(textOf(supplement, 'synthesis'), /Cochran/, 'what all share is said once');
+  assert.doesNotMatch(textOf(paper), /approved without changes/);
+  assert.match(textOf(supplement, 'collection'), /approved without changes \(4 studies\)/);
+});
+
+test('only main analyses are proposed for the summary of findings, and an older client keeps a role', async () => {
+  const { review, main, common } = await variedReview();
+  const proposed = async () => (await summaryOf(review)).proposals[0]!.definition.rows.map((row) => row.analysisId);
+  const update = async (changes: object, resetsOmitted?: boolean) => {
+    const { version, definition } = (await pooled(review, common)).analysis;
+    const request = { baseVersion: version, definition: { ...definition, ...changes }, resetsOmitted };
+    return review.admin.post(`${review.path}/analyses/${common}`, request);
+  };
+  assert.deepEqual(await proposed(), [main]);
+  await body(update({ role: undefined, name: 'Renamed' }));
+  assert.equal((await pooled(review, common)).analysis.definition.role, 'sensitivity');
+  const unknown = await update({ role: 'primary' });
+  assert.equal(unknown.status, 400);
+  assert.match(unknown.text, /role/);
+
+  const { amendments } = await read(review, '/protocol');
+  await body(update({ role: undefined }, true));
+  assert.deepEqual(await proposed(), [main, common]);
+  assert.deepEqual((await read(review, '/protocol')).amendments, amendments, 'a role is no amendment');
+});
+
+test('a paper whose analyses all have another role reports them in full', async () => {
+  const review = await reviewOf(daemon, [30, 31].map(pain), TRIAL_QUESTIONS);
+  const only = await confirm(review, { role: 'other' });
+  assert.deepEqual(analysesIn((await partsOf(review)).paper), [only]);
+});
+
+test('a version gives the parts as they were, and evidencectl writes each', async () => {
+  const { review, byAge } = await variedReview();
+  const { id } = await body(review.admin.post(`${review.path}/versions`, { name: 'Submitted' }));
+  await body(review.admin.post(`${review.path}/analyses/${byAge}/delete`, { baseVersion: 1 }));
+  const parts: Parts = await read(review, `/versions/${id}/manuscript-parts.json`);
+  assertNothingLost((await read(review, `/versions/${id}/content`)).manuscript, parts);
+  assert.ok(analysesIn(parts.supplement).includes(byAge));
+
+  const [token, file] = [`${dataOf(daemon)}/token`, `${dataOf(daemon)}/part.md`];
+  writeFileSync(token, review.admin.token, { mode: 0o600 });
+  const run = (...words: string[]) =>
+    ctl([...words, '--token-file', token, '--server', daemon.api, '--project', review.project]);
+  run('version', 'export', id, '--part', 'supplement', '-o', file);
+  assert.match(readFileSync(file, 'utf8'), /^% .*: supplement\n.*By age/s);
+  assert.doesNotMatch(run('export', 'manuscript', '--part', 'paper'), /By age|^# Appendix/m);
+  assert.deepEqual(await manuscriptOf(review, '?part=paper'), (await partsOf(review)).paper);
+  assert.equal((await review.admin.get(`${review.path}/exports/manuscript.md?part=both`)).status, 400);
+
+  const frozen = await body(review.admin.post(`${review.path}/prisma/reports`, { name: 'Frozen' }));
+  await review.admin.refused('NotFound', 'GET', `${review.path}/versions/${frozen.id}/manuscript-parts.json`);
+});
+
+async function imported(path: string) {
+  const admin = new Caller(daemon, 'evidenced:create-project');
+  const request = { text: readFileSync(path), headers: { 'Content-Type': 'application/octet-stream' } };
+  const { id, report }: Schemas['ProjectImportReceipt'] = await body(admin.ask('POST', '/v1/project-imports', request));
+  const numbers = (wanted: string) => report.analyses.flatMap(({ number, role }) => (role === wanted ? number! : []));
+  return { review: Review.of(daemon, admin, id), numbers };
+}
+
+const soreThroat = testData('reviews/sore-throat.rm5');
+test('the main analyses of a published review are the six of its own table', { skip: soreThroat.skip }, async () => {
+  const { review, numbers } = await imported(soreThroat.path);
+  assert.deepEqual(numbers('main'), ['1.1', '1.5', '4.1', '4.4', '4.7', '4.8']);
+  assert.deepEqual(numbers('subgroup'), ['1.2', '1.3', '1.4', '1.6', '1.7', '2.2', '2.3', '3.2', '4.3', '4.5']);
+  assert.deepEqual(numbers('sensitivity'), ['4.2']);
+  assert.deepEqual(numbers('other'), ['2.1', '2.4', '3.1', '4.6']);
+  assert.equal((await summaryOf(review)).proposals[0]!.definition.rows.length, 6);
+  const parts = await partsOf(review);
+  assertNothingLost(await manuscriptOf(review), parts);
+  assert.equal(analysesIn(parts.paper).length, 6);
+  assert.doesNotMatch(textOf(parts.paper, 'synthesis'), /\(analys/, 'the six share their methods');
+  assert.equal(parts.paper.references.filter(({ studyId }) => studyId).length, 28);
+});
+
+const amyloid = testData('reviews/amyloid-data-package.zip');
+test('without a summary of findings, whatever repeats nothing is main', { skip: amyloid.skip }, async () => {
+  const { numbers } = await imported(amyloid.path);
+  assert.ok(['1.1', '2.1', '5.1', '6.1'].every((number) => numbers('main').includes(number)));
+  assert.ok(['12.15', '13.1'].every((number) => numbers('sensitivity').includes(number)));
+  assert.deepEqual(numbers('other'), []);
+});

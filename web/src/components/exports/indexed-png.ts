@@ -1,0 +1,77 @@
+// A figure as a PNG file with a palette. A plot has few colours, so this is a quarter of what a canvas writes.
+import { zlibSync } from 'fflate';
+import { chunkOf, resolutionChunk } from './png';
+import { draw } from './raster';
+
+const SIGNATURE = Uint8Array.of(0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a);
+const PALETTE_SIZE = 256;
+const INDEXED_COLOUR = 3;
+/** Colours that agree in the first four bits of red, green and blue are one shade. */
+const SHADES = 1 << 12;
+
+type Pixels = { width: number; height: number; data: Uint8ClampedArray };
+type Colour = [number, number, number];
+
+const shadeAt = (data: Uint8ClampedArray, at: number) =>
+  ((data[at]! >> 4) << 8) | ((data[at + 1]! >> 4) << 4) | (data[at + 2]! >> 4);
+
+/** The shades that occur, the commonest first, each with the mean colour of its pixels. */
+function shadesOf({ data }: Pixels): { shade: number; colour: Colour }[] {
+  const sums = new Float64Array(4 * SHADES);
+  for (let at = 0; at < data.length; at += 4) {
+    const first = 4 * shadeAt(data, at);
+    for (let channel = 0; channel < 3; channel++) sums[first + channel]! += data[at + channel]!;
+    sums[first + 3]!++;
+  }
+  const countOf = (shade: number) => sums[4 * shade + 3]!;
+  const mean = (shade: number, channel: number) => Math.round(sums[4 * shade + channel]! / countOf(shade));
+  return Array.from({ length: SHADES }, (_, shade) => shade)
+    .filter((shade) => countOf(shade) > 0)
+    .sort((a, b) => countOf(b) - countOf(a))
+    .map((shade) => ({ shade, colour: [mean(shade, 0), mean(shade, 1), mean(shade, 2)] }));
+}
+
+function nearest(palette: Colour[], colour: Colour): number {
+  const distances = palette.map((each) => Math.hypot(...each.map((value, channel) => value - colour[channel]!)));
+  return distances.indexOf(Math.min(...distances));
+}
+
+/** Ignores transparency. Beyond 256 shades, a rare one takes the nearest colour of the palette. */
+export function indexedPng(pixels: Pixels, dpi: number): Uint8Array {
+  const { width, height, data } = pixels;
+  const shades = shadesOf(pixels);
+  const palette = shades.slice(0, PALETTE_SIZE).map(({ colour }) => colour);
+  const indexes = new Uint8Array(SHADES);
+  for (const { shade, colour } of shades) indexes[shade] = nearest(palette, colour);
+  // Each row begins with its filter, which is 0 for none.
+  const rows = new Uint8Array((width + 1) * height);
+  for (let y = 0; y < height; y++)
+    for (let x = 0; x < width; x++) rows[y * (width + 1) + 1 + x] = indexes[shadeAt(data, 4 * (y * width + x))]!;
+  const header = new DataView(new ArrayBuffer(13));
+  header.setUint32(0, width);
+  header.setUint32(4, height);
+  header.setUint8(8, 8); // bits for each pixel
+  header.setUint8(9, INDEXED_COLOUR);
+  const chunks = [
+    SIGNATURE,
+    chunkOf('IHDR', new Uint8Array(header.buffer)),
+    resolutionChunk(dpi),
+    chunkOf('PLTE', Uint8Array.from(palette.flat())),
+    chunkOf('IDAT', zlibSync(rows)),
+    chunkOf('IEND', new Uint8Array()),
+  ];
+  const file = new Uint8Array(chunks.reduce((size, { length }) => size + length, 0));
+  let written = 0;
+  for (const chunk of chunks) {
+    file.set(chunk, written);
+    written += chunk.length;
+  }
+  return file;
+}
+
+export async function indexedPngOf(svg: string, dpi: number): Promise<Uint8Array> {
+  const context = await draw(svg, dpi);
+  const pixels = context.getImageData(0, 0, context.canvas.width, context.canvas.height);
+  context.canvas.width = 0; // Safari limits the memory of all canvases, and frees it late
+  return indexedPng(pixels, dpi);
+}

@@ -1,0 +1,25 @@
+import { ManuscriptDocument } from './document';
+import type { Parts, Run } from './model';
+import { Outline } from './outline';
+
+type Props = {
+  parts: Parts;
+  /** The address of the page that fills a gap, if it has one. */
+  gapLink?: (gap: Run, sectionId: string) => string | undefined;
+};
+
+/** The paper above its supplement, with one outline. */
+export function PartsView({ parts, gapLink }: Props) {
+  return (
+    <div class="manuscript-columns">
+      <Outline parts={parts} />
+      <div class="manuscript-parts">
+        {(['paper', 'supplement'] as const).map((part) => (
+          <div class="card" key={part}>
+            <ManuscriptDocument document={parts[part]} part={part} gapLink={gapLink} />
+          </div>
+        ))}
+      </div>
+    </div>
+  );
+}
