@@ -177,6 +177,8 @@ tags:
     description: The publications under review.
   - name: Summary of findings
     description: Tables of outcomes with absolute effects and GRADE ratings. See docs/api/summary-of-findings.md.
+  - name: Syntheses
+    description: Counts of studies, themes and outside results, which pool nothing. See docs/api/syntheses.md.
   - name: Tags
     description: Members' private or shared labels on studies. See docs/api/studies.md.
   - name: Versions
@@ -25617,6 +25619,321 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+  /v1/projects/{project}/syntheses:
+    get:
+      operationId: listSyntheses
+      tags:
+        - Syntheses
+      summary: List the stored syntheses
+      description: |-
+        Returns their definitions in the order of their creation. It reads no study.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SynthesisList"
+              example:
+                items:
+                  - id: 7c2e3f4a-5b6c-8d7e-9f80-1a2b3c4d5e6f
+                    version: 1
+                    definition:
+                      name: Studies by design
+                      counts:
+                        formId: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                        rows:
+                          questionId: design
+                        display: table
+                    actorId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4e
+                    at: 2026-03-01T09:30:00.000Z
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/ListProjectsConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListSyntheses
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+    post:
+      operationId: createSynthesis
+      tags:
+        - Syntheses
+      summary: Store a synthesis
+      description: |-
+        Refused until the upgrade is activated.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CreateSynthesisRequest"
+            example:
+              definition:
+                name: Studies by design
+                counts:
+                  formId: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                  rows:
+                    questionId: design
+                  display: table
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 7c2e3f4a-5b6c-8d7e-9f80-1a2b3c4d5e6f
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/RequestDisclosureConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: CreateSynthesis
+      x-capability: export
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/syntheses/{synthesis}:
+    post:
+      operationId: updateSynthesis
+      tags:
+        - Syntheses
+      summary: Replace a synthesis's definition
+      description: |-
+        It keeps its kind. A result as of an earlier time keeps the earlier definition.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Synthesis"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/UpdateSynthesisRequest"
+            example:
+              baseVersion: 1
+              definition:
+                name: Studies by design
+                counts:
+                  formId: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                  rows:
+                    questionId: design
+                  display: table
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 7c2e3f4a-5b6c-8d7e-9f80-1a2b3c4d5e6f
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/SetMemberConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: UpdateSynthesis
+      x-capability: export
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/syntheses/{synthesis}/delete:
+    post:
+      operationId: deleteSynthesis
+      tags:
+        - Syntheses
+      summary: Delete a synthesis
+      description: |-
+        Versions, and results as of an earlier time, keep it.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Synthesis"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/DeleteSynthesisRequest"
+            example:
+              baseVersion: 1
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 7c2e3f4a-5b6c-8d7e-9f80-1a2b3c4d5e6f
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/RecordExternalStepConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: DeleteSynthesis
+      x-capability: export
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
   /v1/projects/{project}/stages/{stage}/change-requests:
     post:
       operationId: requestChange
@@ -31628,6 +31945,279 @@ paths:
         - StoreUnavailable
         - StoreCorrupt
         - OutOfMemory
+  /v1/projects/{project}/syntheses/{synthesis}/result:
+    get:
+      operationId: getSynthesisResult
+      tags:
+        - Syntheses
+      summary: Compute a synthesis
+      description: |-
+        Reads the final answers of the included studies, all from one cut.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Synthesis"
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/SynthesisResult"
+              example:
+                synthesis:
+                  id: 7c2e3f4a-5b6c-8d7e-9f80-1a2b3c4d5e6f
+                  version: 1
+                  definition:
+                    name: Studies by design
+                    counts:
+                      formId: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                      rows:
+                        questionId: design
+                      display: table
+                  actorId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4e
+                  at: 2026-03-01T09:30:00.000Z
+                summary:
+                  id: 7c2e3f4a-5b6c-8d7e-9f80-1a2b3c4d5e6f
+                  name: Studies by design
+                  groups:
+                    - key: 8d3f4a5b-6c7d-8e8f-80a1-2b3c4d5e6f70
+                      name: Cohort
+                      studies:
+                        - id: 6f5e4d3c-2b1a-8f0e-9d8c-7b6a59483726
+                          label: Lee 2020
+                counts:
+                  studyCount: 1
+                  rows:
+                    label: Design
+                    categories:
+                      - label: Cohort
+                        studyCount: 1
+                    overlaps: false
+                  cells:
+                    - row: 0
+                      column: 0
+                      studyCount: 1
+                  uncounted: []
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/GetVersionContentConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: GetSynthesisResult
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/syntheses/{synthesis}/exports/table.csv:
+    get:
+      operationId: exportSynthesisTable
+      tags:
+        - Syntheses
+      summary: Download a synthesis's table
+      description: |-
+        Its columns depend on the kind. A count has a line for each cell, including the empty ones.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Synthesis"
+        - $ref: "#/components/parameters/Spreadsheet"
+        - name: bom
+          in: query
+          description: Start the file with a byte order mark, which Excel needs to recognise UTF-8.
+          schema:
+            type: boolean
+            default: false
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
+          content:
+            text/csv:
+              schema:
+                type: string
+              example: row,column,studies,studies_counted,study_labels
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/GetVersionContentConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportSynthesisTable
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/syntheses/{synthesis}/exports/figure.svg:
+    get:
+      operationId: exportSynthesisFigure
+      tags:
+        - Syntheses
+      summary: Download a synthesis's figure
+      description: |-
+        In a journal's layout, with its pages below each other. NotFound if it has no figure, as for a count that is shown as a table.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Synthesis"
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
+          content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is `image/svg+xml`.
+            image/svg+xml:
+              schema:
+                type: string
+              example: <svg xmlns="http://www.w3.org/2000/svg"/>
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/GetVersionContentConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportSynthesisFigure
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
   /v1/projects/{project}/exports/manuscript.json:
     get:
       operationId: exportManuscript
@@ -34470,6 +35060,97 @@ components:
           maxLength: 40
           x-max-bytes: 40
           description: Its two-sided p value.
+    AnalysisConversions:
+      type: object
+      description: What the analysis may estimate for a study that lacks the numbers of its measure. No answer is changed.
+      properties:
+        medians:
+          type: boolean
+          description: Estimate a mean and an SD from a median with its quartiles, its range or both.
+        tests:
+          type: boolean
+          description: Calculate a missing SD or standard error from a p or t value.
+        changeCorrelation:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The correlation between baseline and final scores, above -1 and below 1. It gives the SD of a change.
+        otherStudies:
+          type: boolean
+          description: Take a missing SD from the other studies on the same scale.
+        otherMeasures:
+          type: boolean
+          description: Convert between odds ratios, SMDs and correlations.
+        signs:
+          type: array
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/ConversionSign"
+          description: For `otherMeasures`, which way the converted results run.
+        otherRatios:
+          type: boolean
+          description: Pool odds ratios, risk ratios and hazard ratios together. They are taken as equal, as for a rare event,
+            unless there is a `comparatorRisk`.
+        comparatorRisk:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: For `otherRatios`, the comparator's risk at which one ratio is converted to another, above 0 and below 1.
+    AnalysisConversionsInputOrNull:
+      type:
+        - object
+        - "null"
+      description: What the analysis may estimate for a study that lacks the numbers of its measure. No answer is changed.
+      properties:
+        medians:
+          type:
+            - boolean
+            - "null"
+          description: Estimate a mean and an SD from a median with its quartiles, its range or both.
+        tests:
+          type:
+            - boolean
+            - "null"
+          description: Calculate a missing SD or standard error from a p or t value.
+        changeCorrelation:
+          type:
+            - string
+            - "null"
+          maxLength: 40
+          x-max-bytes: 40
+          description: The correlation between baseline and final scores, above -1 and below 1. It gives the SD of a change.
+        otherStudies:
+          type:
+            - boolean
+            - "null"
+          description: Take a missing SD from the other studies on the same scale.
+        otherMeasures:
+          type:
+            - boolean
+            - "null"
+          description: Convert between odds ratios, SMDs and correlations.
+        signs:
+          type:
+            - array
+            - "null"
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/ConversionSignInput"
+          description: For `otherMeasures`, which way the converted results run.
+        otherRatios:
+          type:
+            - boolean
+            - "null"
+          description: Pool odds ratios, risk ratios and hazard ratios together. They are taken as equal, as for a rare event,
+            unless there is a `comparatorRisk`.
+        comparatorRisk:
+          type:
+            - string
+            - "null"
+          maxLength: 40
+          x-max-bytes: 40
+          description: For `otherRatios`, the comparator's risk at which one ratio is converted to another, above 0 and below 1.
+      additionalProperties: false
     AnalysisDefinition:
       type: object
       description: What one meta-analysis pools, and how.
@@ -34498,7 +35179,7 @@ components:
           type: string
           maxLength: 100
           x-max-bytes: 100
-          description: The comparator, likewise.
+          description: The comparator, likewise. A single mean has none either.
         outcomes:
           type: array
           maxItems: 500
@@ -34651,6 +35332,19 @@ components:
           maxLength: 400
           x-max-bytes: 400
           description: "With `subgroupsWithin: participants`: what the subgroups are formed by, in the plot and the methods."
+        conversions:
+          $ref: "#/components/schemas/AnalysisConversions"
+          description: By default, none. An update that omits stored ones needs `resetsOmitted`.
+        singleMean:
+          type: boolean
+          description: Pool the mean of the intervention's arms, without a comparison. Needs the measure `MD`.
+        smallStudyTests:
+          type: boolean
+          description: Give the funnel plot, its tests, and trim and fill from three studies instead of ten.
+        role:
+          $ref: "#/components/schemas/AnalysisRole"
+          description: Its place in the paper. By default `main`, or `sensitivity` with `withoutHighRisk`. An update that omits it
+            keeps it, unless it has `resetsOmitted`.
         event:
           $ref: "#/components/schemas/OutcomeEvent"
           description: What its counts, rates or hazards are of. Read only for outcomes whose entry in the form's list has no
@@ -34687,7 +35381,7 @@ components:
             - "null"
           maxLength: 100
           x-max-bytes: 100
-          description: The comparator, likewise.
+          description: The comparator, likewise. A single mean has none either.
         outcomes:
           type: array
           maxItems: 500
@@ -34884,6 +35578,23 @@ components:
           maxLength: 400
           x-max-bytes: 400
           description: "With `subgroupsWithin: participants`: what the subgroups are formed by, in the plot and the methods."
+        conversions:
+          $ref: "#/components/schemas/AnalysisConversionsInputOrNull"
+          description: By default, none. An update that omits stored ones needs `resetsOmitted`.
+        singleMean:
+          type:
+            - boolean
+            - "null"
+          description: Pool the mean of the intervention's arms, without a comparison. Needs the measure `MD`.
+        smallStudyTests:
+          type:
+            - boolean
+            - "null"
+          description: Give the funnel plot, its tests, and trim and fill from three studies instead of ten.
+        role:
+          $ref: "#/components/schemas/AnalysisRoleOrNull"
+          description: Its place in the paper. By default `main`, or `sensitivity` with `withoutHighRisk`. An update that omits it
+            keeps it, unless it has `resetsOmitted`.
         event:
           $ref: "#/components/schemas/OutcomeEventInputOrNull"
           description: What its counts, rates or hazards are of. Read only for outcomes whose entry in the form's list has no
@@ -34987,7 +35698,7 @@ components:
           description: The part between the experiments of a study.
     AnalysisImpact:
       type: object
-      description: An analysis with and without one study.
+      description: An analysis with and without one study, or all retracted ones.
       required:
         - analysisId
         - name
@@ -35284,6 +35995,9 @@ components:
         pooled:
           $ref: "#/components/schemas/AnalysisFit"
           description: Absent if nothing can be pooled, or if `totals` is not `all`.
+        withoutConverted:
+          $ref: "#/components/schemas/AnalysisFit"
+          description: The total without the rows that have `conversions`. Absent if there are none, or no others.
         subgroups:
           type: array
           maxItems: 1000
@@ -35346,6 +36060,9 @@ components:
           x-max-bytes: 40
           description: "Why there is no total: `control` (set `sharedControl`), `undeclared` (set `totals` to `all` if the
             subgroups share nobody) or `participants` (some are in several subgroups)."
+        retractions:
+          $ref: "#/components/schemas/AnalysisRetractions"
+          description: Present if a study with rows is retracted.
         cautions:
           type: string
           maxLength: 1048576
@@ -35380,6 +36097,49 @@ components:
           items:
             $ref: "#/components/schemas/ImportDoubt"
           description: The open doubts of the project's import that concern its outcomes.
+    AnalysisRetractions:
+      type: object
+      description: An analysis without all its retracted studies.
+      required:
+        - studyIds
+        - text
+      properties:
+        studyIds:
+          type: array
+          maxItems: 1000
+          items:
+            type: string
+            format: uuid
+          description: The studies with rows that have a retracted report.
+        pooled:
+          $ref: "#/components/schemas/AnalysisFit"
+          description: The total of the other studies. Absent if they have none.
+        text:
+          type: string
+          maxLength: 1048576
+          x-max-bytes: 1048576
+          description: The result without them in words, also of each subtotal if there is no total.
+    AnalysisRole:
+      type: string
+      description: A `main` analysis is in the paper's text, and is proposed for the summary of findings. The others get a
+        sentence there, and are in the supplement. `other` is for a further outcome or comparison.
+      enum:
+        - main
+        - subgroup
+        - sensitivity
+        - other
+    AnalysisRoleOrNull:
+      type:
+        - string
+        - "null"
+      description: A `main` analysis is in the paper's text, and is proposed for the summary of findings. The others get a
+        sentence there, and are in the supplement. `other` is for a further outcome or comparison.
+      enum:
+        - main
+        - subgroup
+        - sensitivity
+        - other
+        - null
     AnalysisRow:
       type: object
       description: A row of the forest plot.
@@ -35460,6 +36220,14 @@ components:
         new:
           type: boolean
           description: Only in an update. The record was added, or the row's study was included, after the previous version.
+        conversions:
+          type: array
+          maxItems: 20
+          items:
+            type: string
+            maxLength: 40
+            x-max-bytes: 40
+          description: The members of the definition's `conversions` that its numbers rest on.
     AnalysisScale:
       type: object
       description: How results in one unit or scale join the analysis.
@@ -35574,6 +36342,14 @@ components:
           items:
             $ref: "#/components/schemas/AnalysisObstacle"
           description: The first few additions that would bring the study, or more of it, into the analysis.
+        offeredConversions:
+          type: array
+          maxItems: 20
+          items:
+            type: string
+            maxLength: 40
+            x-max-bytes: 40
+          description: Members of the definition's `conversions`. Each would give numbers to this study, which has no row.
     AnalysisSubgroup:
       type: object
       description: A subgroup of the rows.
@@ -35588,6 +36364,9 @@ components:
         pooled:
           $ref: "#/components/schemas/AnalysisFit"
           description: Its subtotal.
+        withoutConverted:
+          $ref: "#/components/schemas/AnalysisFit"
+          description: The subtotal without the rows that have `conversions`. Absent if it has none, or no others.
     AnalysisTest:
       type: object
       description: A significance test.
@@ -35948,6 +36727,141 @@ components:
           type: string
           format: uuid
           description: The revision that DuplicateUnit copied this one from.
+    AppraisalAspect:
+      type: string
+      description: "What an appraisal tool rates: the risk of `bias`, the `quality`, or the `applicability` to the review."
+      enum:
+        - bias
+        - quality
+        - applicability
+    AppraisalCutOff:
+      type: object
+      description: The overall rating of the totals from `atLeast` up to the cut-off before it.
+      required:
+        - atLeast
+        - label
+        - countsAs
+      properties:
+        atLeast:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 100000
+          description: The lowest total.
+        label:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The rating, such as "Good".
+        countsAs:
+          $ref: "#/components/schemas/Judgement"
+          description: The risk of bias that it gives to analyses.
+    AppraisalCutOffInput:
+      type: object
+      description: The overall rating of the totals from `atLeast` up to the cut-off before it.
+      required:
+        - atLeast
+        - label
+        - countsAs
+      properties:
+        atLeast:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 100000
+          description: The lowest total.
+        label:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The rating, such as "Good".
+        countsAs:
+          $ref: "#/components/schemas/Judgement"
+          description: The risk of bias that it gives to analyses.
+      additionalProperties: false
+    AppraisalTool:
+      type: object
+      description: An appraisal tool of a form. Its items are the questions with its `toolId`, and their conditions select the
+        designs that it serves.
+      required:
+        - name
+        - rates
+      properties:
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its name in tables, figures and the methods.
+        rates:
+          $ref: "#/components/schemas/AppraisalAspect"
+          description: What it rates. Applicability gives no risk of bias to analyses.
+        citation:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The reference that the methods cite.
+        doi:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its DOI.
+        cutOffs:
+          type: array
+          maxItems: 10
+          items:
+            $ref: "#/components/schemas/AppraisalCutOff"
+          description: Turn the total of the points into an overall rating. They descend, and the last is at 0. The tool then has
+            no overall question.
+        cutOffsInPercent:
+          type: boolean
+          description: The cut-offs are percentages of the points that the study could get, without the items that do not apply.
+    AppraisalToolInputOrNull:
+      type:
+        - object
+        - "null"
+      description: An appraisal tool of a form. Its items are the questions with its `toolId`, and their conditions select the
+        designs that it serves.
+      required:
+        - name
+        - rates
+      properties:
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its name in tables, figures and the methods.
+        rates:
+          $ref: "#/components/schemas/AppraisalAspect"
+          description: What it rates. Applicability gives no risk of bias to analyses.
+        citation:
+          type:
+            - string
+            - "null"
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The reference that the methods cite.
+        doi:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its DOI.
+        cutOffs:
+          type:
+            - array
+            - "null"
+          maxItems: 10
+          items:
+            $ref: "#/components/schemas/AppraisalCutOffInput"
+          description: Turn the total of the points into an overall rating. They descend, and the last is at 0. The tool then has
+            no overall question.
+        cutOffsInPercent:
+          type:
+            - boolean
+            - "null"
+          description: The cut-offs are percentages of the points that the study could get, without the items that do not apply.
+      additionalProperties: false
     ApprovalCounts:
       type: object
       description: The open tasks that a bulk approval examined.
@@ -37641,6 +38555,42 @@ components:
             maxLength: 100
             x-max-bytes: 100
           description: The sections that report it.
+        parts:
+          type: array
+          maxItems: 6
+          items:
+            $ref: "#/components/schemas/ChecklistPart"
+          description: Its lettered rows. With them, PRISMA 2020 has 42 rows.
+    ChecklistPart:
+      type: object
+      description: A lettered row of an item, such as 10a.
+      required:
+        - letter
+        - topic
+        - status
+        - sectionIds
+      properties:
+        letter:
+          type: string
+          maxLength: 1
+          x-max-bytes: 1
+          description: Its letter.
+        topic:
+          type: string
+          maxLength: 200
+          x-max-bytes: 200
+          description: What it asks for, in our own words.
+        status:
+          $ref: "#/components/schemas/ChecklistStatus"
+          description: The stage's status.
+        sectionIds:
+          type: array
+          maxItems: 8
+          items:
+            type: string
+            maxLength: 100
+            x-max-bytes: 100
+          description: The sections that report it.
     ChecklistStatus:
       type: string
       description: A `filled` item has content and no gap, a `partial` one has both, and a `missing` one has only gaps. The
@@ -38419,6 +39369,37 @@ components:
             - "null"
           format: uuid
           description: The `revision` the answer was changed from; null when there was none.
+    ConversionSign:
+      type: object
+      description: Whether a result that is converted to another measure runs against the analysis.
+      required:
+        - reversed
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: The study. Absent for all studies without an entry, unless their final answers settle it.
+        reversed:
+          type: boolean
+          description: More events, a higher score or a positive correlation in this result mean a lower value of the analysis's
+            outcome.
+    ConversionSignInput:
+      type: object
+      description: Whether a result that is converted to another measure runs against the analysis.
+      required:
+        - reversed
+      properties:
+        studyId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The study. Absent for all studies without an entry, unless their final answers settle it.
+        reversed:
+          type: boolean
+          description: More events, a higher score or a positive correlation in this result mean a lower value of the analysis's
+            outcome.
+      additionalProperties: false
     CopyReason:
       type: string
       description: "Why a copy was kept: a Save got no slot or its stage was completed (`notAdmitted`), another tab held the
@@ -38465,6 +39446,283 @@ components:
             x-max-bytes: 40
           description: Names of fields to remove.
       additionalProperties: false
+    CountAxis:
+      type: object
+      description: What divides the studies. Give `questionId` or `publicationYear`.
+      properties:
+        questionId:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: A question of any kind but reference and series.
+        publicationYear:
+          type: boolean
+          description: Count by the year of each study's main report.
+        label:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The heading. By default, the question's label.
+        width:
+          type: integer
+          format: int64
+          minimum: 1
+          maximum: 1000000000
+          description: Puts numbers, years and the years of dates in ranges of this width, which start at its multiples.
+        mostFirst:
+          type: boolean
+          description: Sorts the categories by their number of studies. Otherwise options keep the form's order, and numbers ascend.
+    CountAxisInput:
+      type: object
+      description: What divides the studies. Give `questionId` or `publicationYear`.
+      properties:
+        questionId:
+          type:
+            - string
+            - "null"
+          maxLength: 100
+          x-max-bytes: 100
+          description: A question of any kind but reference and series.
+        publicationYear:
+          type:
+            - boolean
+            - "null"
+          description: Count by the year of each study's main report.
+        label:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: The heading. By default, the question's label.
+        width:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 1
+          maximum: 1000000000
+          description: Puts numbers, years and the years of dates in ranges of this width, which start at its multiples.
+        mostFirst:
+          type:
+            - boolean
+            - "null"
+          description: Sorts the categories by their number of studies. Otherwise options keep the form's order, and numbers ascend.
+      additionalProperties: false
+    CountAxisInputOrNull:
+      type:
+        - object
+        - "null"
+      description: What divides the studies. Give `questionId` or `publicationYear`.
+      properties:
+        questionId:
+          type:
+            - string
+            - "null"
+          maxLength: 100
+          x-max-bytes: 100
+          description: A question of any kind but reference and series.
+        publicationYear:
+          type:
+            - boolean
+            - "null"
+          description: Count by the year of each study's main report.
+        label:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: The heading. By default, the question's label.
+        width:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 1
+          maximum: 1000000000
+          description: Puts numbers, years and the years of dates in ranges of this width, which start at its multiples.
+        mostFirst:
+          type:
+            - boolean
+            - "null"
+          description: Sorts the categories by their number of studies. Otherwise options keep the form's order, and numbers ascend.
+      additionalProperties: false
+    CountCategory:
+      type: object
+      description: A row or a column.
+      required:
+        - label
+        - studyCount
+      properties:
+        label:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The answer or the range.
+        studyCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Its distinct studies.
+        missing:
+          type: boolean
+          description: It is "Not reported", "Not applicable" or "Not sought". These come last.
+    CountCell:
+      type: object
+      description: A cell that has studies. They are in the group of the summary with the same index.
+      required:
+        - row
+        - column
+        - studyCount
+      properties:
+        row:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 2147483647
+          description: An index into the rows' categories.
+        column:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 2147483647
+          description: An index into the columns' categories, or 0 without columns.
+        studyCount:
+          type: integer
+          format: int64
+          minimum: 1
+          description: Its studies.
+    CountDefinition:
+      type: object
+      description: The included studies of a form, counted by one or two questions.
+      required:
+        - formId
+        - rows
+        - display
+      properties:
+        formId:
+          type: string
+          format: uuid
+          description: A published form.
+        rows:
+          $ref: "#/components/schemas/CountAxis"
+          description: The first question.
+        columns:
+          $ref: "#/components/schemas/CountAxis"
+          description: The second question.
+        display:
+          $ref: "#/components/schemas/CountDisplay"
+          description: How the manuscript shows it.
+    CountDefinitionInputOrNull:
+      type:
+        - object
+        - "null"
+      description: The included studies of a form, counted by one or two questions.
+      required:
+        - formId
+        - rows
+        - display
+      properties:
+        formId:
+          type: string
+          format: uuid
+          description: A published form.
+        rows:
+          $ref: "#/components/schemas/CountAxisInput"
+          description: The first question.
+        columns:
+          $ref: "#/components/schemas/CountAxisInputOrNull"
+          description: The second question.
+        display:
+          $ref: "#/components/schemas/CountDisplay"
+          description: How the manuscript shows it.
+      additionalProperties: false
+    CountDimension:
+      type: object
+      description: The rows or the columns of a count.
+      required:
+        - label
+        - categories
+        - overlaps
+      properties:
+        label:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Their heading.
+        categories:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/CountCategory"
+          description: In the order in which they are shown.
+        overlaps:
+          type: boolean
+          description: Some study is in several of them.
+        lowest:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The lowest number or year, as it is printed.
+        highest:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The highest.
+    CountDisplay:
+      type: string
+      description: A table shows one or two questions, bars show one, and a map of bubbles shows two.
+      enum:
+        - table
+        - bars
+        - map
+    CountResult:
+      type: object
+      description: The result of a count.
+      required:
+        - studyCount
+        - cells
+        - uncounted
+      properties:
+        studyCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The studies that were counted.
+        rows:
+          $ref: "#/components/schemas/CountDimension"
+          description: Absent if there is a problem.
+        columns:
+          $ref: "#/components/schemas/CountDimension"
+          description: Absent for one question, or if there is a problem.
+        cells:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/CountCell"
+          description: By row, and then by column.
+        uncounted:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/SynthesisStudy"
+          description: Included studies without current final answers.
+        sentence:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The manuscript's sentence. Absent if no study was counted.
+        note:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: What the numbers mean, for below a table.
+        problem:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Why nothing could be counted.
     CoverageGap:
       type: object
       description: History that the service has not observed.
@@ -38658,6 +39916,16 @@ components:
         profile:
           $ref: "#/components/schemas/ProfileDefinitionInputOrNull"
           description: "Instead of `profileId`: a profile to create under the stage's name, and publish as version 1."
+      additionalProperties: false
+    CreateSynthesisRequest:
+      type: object
+      description: A new synthesis.
+      required:
+        - definition
+      properties:
+        definition:
+          $ref: "#/components/schemas/SynthesisDefinitionInput"
+          description: What it shows.
       additionalProperties: false
     DaemonView:
       type: object
@@ -39217,6 +40485,18 @@ components:
           format: int64
           minimum: 1
           description: The table's version that you saw.
+      additionalProperties: false
+    DeleteSynthesisRequest:
+      type: object
+      description: The synthesis to delete.
+      required:
+        - baseVersion
+      properties:
+        baseVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The version that you saw.
       additionalProperties: false
     DescribeSearchRequest:
       type: object
@@ -40378,8 +41658,12 @@ components:
         - `outcomeUnitChanged`: A published outcome keeps its unit, because its numbers are in that unit. Add another outcome with the new unit. If only its label was wrong, list the outcome in `correctedUnits`.
         - `additionsNotAskable`: Only a form can ask for additions, and only while its completed sessions still count.
         - `measureRepeated`: Another question beside this one measures the same.
-        - `biasApart`: All risk-of-bias judgements of a form must repeat together, or not at all.
-        - `unknownJudgement`: A risk-of-bias option is Low, Some concerns, Unclear, Moderate, High, Serious, Critical or No information.
+        - `biasApart`: All judgements of one appraisal tool must repeat together, or not at all.
+        - `unknownJudgement`: Say in its rating what this option counts as, or call it Low, Some concerns, Unclear, Moderate, High, Serious, Critical or No information.
+        - `toolUndescribed`: Exactly one question of an appraisal tool must describe and name the tool, and at least one must be a judgement.
+        - `tooManyTools`: A form can have at most 20 appraisal tools.
+        - `cutOffsUnordered`: Cut-offs must descend to 0 from a total that a study can reach. Each needs a name, and cannot count as not applicable.
+        - `cutOffsUnusable`: Cut-offs need options with points, and a tool without an overall question.
         - `unknownQuestion`: This question is not in the form.
         - `wrongPath`: This question is not asked at this path.
         - `malformedElement`: The id of an instance is a UUID in lower case.
@@ -40488,6 +41772,7 @@ components:
         - `notASearch`: Only records that were found in a named source come from a search.
         - `sourceIsRecorded`: The source is that of the import or step. Change it there.
         - `invalidAnalysis`: The settings of the analysis do not fit together.
+        - `invalidSynthesis`: The settings of the synthesis do not fit together.
         - `invalidGradeTable`: The settings of the summary of findings do not fit together.
         - `invalidRating`: The rating does not follow the rules of GRADE.
         - `notAUuid`: This cell must hold an id (a UUID).
@@ -40544,6 +41829,7 @@ components:
         - `outsideRecord`: These lines belong to no record: a start tag such as "TY  - " is missing before them.
         - `unterminatedRecord`: This record has no end, such as "ER  - ": the file ends inside it, or another starts in the middle of a line. It may be cut off.
         - `emptyFile`: The file is empty. Its download may have failed.
+        - `invalidFigure`: A figure is a whole PNG or JPEG file.
         - `webPage`: This is a web page (HTML), not a PDF. It may be a publisher's sign-in page: download the PDF again.
       enum:
         - malformedId
@@ -40581,6 +41867,10 @@ components:
         - measureRepeated
         - biasApart
         - unknownJudgement
+        - toolUndescribed
+        - tooManyTools
+        - cutOffsUnordered
+        - cutOffsUnusable
         - unknownQuestion
         - wrongPath
         - malformedElement
@@ -40689,6 +41979,7 @@ components:
         - notASearch
         - sourceIsRecorded
         - invalidAnalysis
+        - invalidSynthesis
         - invalidGradeTable
         - invalidRating
         - notAUuid
@@ -40745,6 +42036,7 @@ components:
         - outsideRecord
         - unterminatedRecord
         - emptyFile
+        - invalidFigure
         - webPage
     EventValue:
       type: string
@@ -41723,6 +43015,8 @@ components:
         - forest
         - funnel
         - bubble
+        - counts
+        - outside
         - trafficLight
         - biasSummary
     FileAnalysis:
@@ -41765,6 +43059,9 @@ components:
           items:
             $ref: "#/components/schemas/FileTotal"
           description: The overall total, then the subtotals.
+        role:
+          $ref: "#/components/schemas/AnalysisRole"
+          description: The role that the import proposes for it. Absent from a sheet, whose analyses are all main ones.
     FileCandidate:
       type: object
       description: A study, with its title and authors shortened.
@@ -43487,6 +44784,16 @@ components:
           maxLength: 100
           x-max-bytes: 100
           description: The comparator, as in the analyses.
+        population:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Who the findings apply to. By default, the protocol's population.
+        setting:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Where the studies were done.
         rows:
           type: array
           maxItems: 50
@@ -43520,6 +44827,20 @@ components:
           maxLength: 100
           x-max-bytes: 100
           description: The comparator, as in the analyses.
+        population:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: Who the findings apply to. By default, the protocol's population.
+        setting:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: Where the studies were done.
         rows:
           type: array
           maxItems: 50
@@ -43786,6 +45107,10 @@ components:
           type: string
           format: uuid
           description: The analysis, which must make the table's comparison.
+        outsideResultId:
+          type: string
+          format: uuid
+          description: An outside result.
         subgroup:
           type: string
           maxLength: 2000
@@ -43861,6 +45186,12 @@ components:
             - "null"
           format: uuid
           description: The analysis, which must make the table's comparison.
+        outsideResultId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: An outside result.
         subgroup:
           type:
             - string
@@ -44283,6 +45614,11 @@ components:
           maxLength: 20000
           x-max-bytes: 20000
           description: Its abbreviations.
+        population:
+          type: string
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: That of the definition, or else that of the protocol.
     HeadersTooLarge:
       type: object
       description: The headers are too large. The client has a bug.
@@ -44700,6 +46036,11 @@ components:
           type: string
           format: uuid
           description: Identifies the file's bytes and the chosen sheet. Absent for imports made before 0.3.0.
+        fileName:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The name that the request gave the file.
         repeats:
           $ref: "#/components/schemas/EarlierImport"
           description: A warning, also in a dry run, that the same file was imported before.
@@ -45226,6 +46567,45 @@ components:
             - "null"
           description: Fail with the error `namesake` if a member has the same name. Otherwise the administrators get a notice.
       additionalProperties: false
+    JointImpact:
+      type: object
+      description: All retracted studies of one version, or of the review as it is now.
+      required:
+        - version
+        - labels
+        - analyses
+      properties:
+        version:
+          $ref: "#/components/schemas/ReviewVersionOrNull"
+          description: Null for the review as it is now.
+        labels:
+          type: array
+          maxItems: 2000
+          items:
+            type: string
+            maxLength: 2000
+            x-max-bytes: 2000
+          description: The studies.
+        analyses:
+          type: array
+          maxItems: 200
+          items:
+            $ref: "#/components/schemas/AnalysisImpact"
+          description: Those in which any of them has a row, with and without all of them.
+    Judgement:
+      type: string
+      description: A risk of bias, on the scales of several tools. `noInformation` ranks like `unclear`, and `notApplicable`
+        is no risk.
+      enum:
+        - low
+        - someConcerns
+        - unclear
+        - moderate
+        - high
+        - serious
+        - critical
+        - noInformation
+        - notApplicable
     LeaveClaimRequest:
       type: object
       description: The page that leaves.
@@ -46261,6 +47641,9 @@ components:
         figure:
           $ref: "#/components/schemas/ManuscriptFigure"
           description: The figure.
+        supplement:
+          type: boolean
+          description: The block is left out of the paper, and is in its supplement. So are the appendices, without this mark.
     ManuscriptCell:
       type: object
       description: A cell of a table.
@@ -46415,6 +47798,9 @@ components:
           type: string
           format: uuid
           description: The record that it is, if the project has it.
+        fields:
+          $ref: "#/components/schemas/ReferenceFields"
+          description: Its parts, if they are known.
     ManuscriptRow:
       type: object
       description: A row of a table.
@@ -46592,6 +47978,32 @@ components:
             format: uuid
           description: Their ids.
       additionalProperties: false
+    MatchedStudy:
+      type: object
+      description: A study that has the title of a retracted paper.
+      required:
+        - studyId
+        - metadataVersion
+        - reference
+        - match
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: The study.
+        metadataVersion:
+          type: integer
+          format: int64
+          minimum: 0
+          description: For the correction that confirms the match. That sets `retraction` to the match's `mark`.
+        reference:
+          type: string
+          maxLength: 1048576
+          x-max-bytes: 1048576
+          description: The study as a manuscript cites it.
+        match:
+          $ref: "#/components/schemas/RetractionMatch"
+          description: The retracted paper.
     MeView:
       type: object
       description: The caller.
@@ -46668,6 +48080,8 @@ components:
         - falseNegatives
         - trueNegatives
         - adjustedFor
+        - pValue
+        - tValue
     MeasureOrNull:
       type:
         - string
@@ -46716,6 +48130,8 @@ components:
         - falseNegatives
         - trueNegatives
         - adjustedFor
+        - pValue
+        - tValue
         - null
     MemberBaseOrNull:
       type:
@@ -48073,6 +49489,41 @@ components:
           x-max-bytes: 100
           description: An option of the new version.
       additionalProperties: false
+    OptionRating:
+      type: object
+      description: What an option of an appraisal item means.
+      required:
+        - countsAs
+      properties:
+        countsAs:
+          $ref: "#/components/schemas/Judgement"
+          description: Its symbol in the figures. For an overall judgement, also the risk of bias in analyses.
+        points:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 100
+          description: "What it adds to the total. Absent: 0."
+    OptionRatingInputOrNull:
+      type:
+        - object
+        - "null"
+      description: What an option of an appraisal item means.
+      required:
+        - countsAs
+      properties:
+        countsAs:
+          $ref: "#/components/schemas/Judgement"
+          description: Its symbol in the figures. For an overall judgement, also the risk of bias in analyses.
+        points:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 0
+          maximum: 100
+          description: "What it adds to the total. Absent: 0."
+      additionalProperties: false
     OriginKind:
       type: string
       description: "`sheet`: CSV, TSV or XLSX. `revman5`: a RevMan 5 file. `revmanPackage`: a RevMan data package."
@@ -48410,6 +49861,242 @@ components:
         cause:
           $ref: "#/components/schemas/DecisionViewOrNull"
           description: "Null: a re-evaluation after the profile changed."
+    OutsideDefinition:
+      type: object
+      description: A result that another program computed.
+      required:
+        - source
+      properties:
+        source:
+          $ref: "#/components/schemas/OutsideSource"
+          description: What it was computed from.
+        method:
+          type: string
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: How it was computed.
+        text:
+          type: string
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: What it shows.
+        estimate:
+          $ref: "#/components/schemas/OutsideEstimate"
+          description: Its main estimate.
+        studyCount:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 1000000
+          description: Its studies. By default, those of the export.
+        participants:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 10000000000
+          description: Its participants.
+        figureId:
+          type: string
+          format: uuid
+          description: Its figure.
+        caption:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The figure's caption.
+    OutsideDefinitionInputOrNull:
+      type:
+        - object
+        - "null"
+      description: A result that another program computed.
+      required:
+        - source
+      properties:
+        source:
+          $ref: "#/components/schemas/OutsideSourceInput"
+          description: What it was computed from.
+        method:
+          type:
+            - string
+            - "null"
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: How it was computed.
+        text:
+          type:
+            - string
+            - "null"
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: What it shows.
+        estimate:
+          $ref: "#/components/schemas/OutsideEstimateInputOrNull"
+          description: Its main estimate.
+        studyCount:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 0
+          maximum: 1000000
+          description: Its studies. By default, those of the export.
+        participants:
+          type:
+            - integer
+            - "null"
+          format: int64
+          minimum: 0
+          maximum: 10000000000
+          description: Its participants.
+        figureId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: Its figure.
+        caption:
+          type:
+            - string
+            - "null"
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The figure's caption.
+      additionalProperties: false
+    OutsideEstimate:
+      type: object
+      description: An estimate, as decimals on the scale that people read.
+      required:
+        - measure
+        - value
+      properties:
+        measure:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: Its name, such as "Odds ratio".
+        value:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The estimate.
+        lower:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The lower limit of its 95% interval.
+        upper:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The upper limit.
+        credible:
+          type: boolean
+          description: It is a credible interval.
+    OutsideEstimateInputOrNull:
+      type:
+        - object
+        - "null"
+      description: An estimate, as decimals on the scale that people read.
+      required:
+        - measure
+        - value
+      properties:
+        measure:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: Its name, such as "Odds ratio".
+        value:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The estimate.
+        lower:
+          type:
+            - string
+            - "null"
+          maxLength: 40
+          x-max-bytes: 40
+          description: The lower limit of its 95% interval.
+        upper:
+          type:
+            - string
+            - "null"
+          maxLength: 40
+          x-max-bytes: 40
+          description: The upper limit.
+        credible:
+          type:
+            - boolean
+            - "null"
+          description: It is a credible interval.
+      additionalProperties: false
+    OutsideExport:
+      type: string
+      description: The export that an outside result was computed from.
+      enum:
+        - network
+        - rows
+        - results
+    OutsideSource:
+      type: object
+      description: The export that an outside result was computed from.
+      required:
+        - export
+      properties:
+        export:
+          $ref: "#/components/schemas/OutsideExport"
+          description: Which export.
+        analysisId:
+          type: string
+          format: uuid
+          description: The analysis, for its rows or its network.
+        formId:
+          type: string
+          format: uuid
+          description: The form, for its final answers.
+        dataId:
+          type: string
+          format: uuid
+          description: A digest of the export's data.
+        asOf:
+          type: string
+          format: date-time
+          description: When the export had those data.
+    OutsideSourceInput:
+      type: object
+      description: The export that an outside result was computed from.
+      required:
+        - export
+      properties:
+        export:
+          $ref: "#/components/schemas/OutsideExport"
+          description: Which export.
+        analysisId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The analysis, for its rows or its network.
+        formId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The form, for its final answers.
+        dataId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: A digest of the export's data.
+        asOf:
+          type:
+            - string
+            - "null"
+          format: date-time
+          description: When the export had those data.
+      additionalProperties: false
     Overview:
       type: object
       description: Where a review stands, for one member.
@@ -49984,6 +51671,18 @@ components:
           items:
             $ref: "#/components/schemas/RetractedStudy"
           description: In the order in which they were added.
+        together:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/JointImpact"
+          description: The review as it is now and each version, newest first, if it holds several retracted studies.
+        matches:
+          type: array
+          maxItems: 2000
+          items:
+            $ref: "#/components/schemas/MatchedStudy"
+          description: Studies without a DOI that may be retracted, for a person to confirm.
     ProjectRow:
       type: object
       description: A project the caller works in.
@@ -50790,6 +52489,14 @@ components:
           $ref: "#/components/schemas/Measure"
           description: What the question measures, for the effect table and the risk-of-bias exports. It is read from the newest
             published version that has the question, and applies to earlier answers too.
+        toolId:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The appraisal tool that it belongs to, as an item, as the overall judgement or as their reasons.
+        tool:
+          $ref: "#/components/schemas/AppraisalTool"
+          description: The description of that tool. Exactly one question of each `toolId` has it.
     QuestionChange:
       type: object
       description: One question that differs.
@@ -50931,6 +52638,16 @@ components:
           $ref: "#/components/schemas/MeasureOrNull"
           description: What the question measures, for the effect table and the risk-of-bias exports. It is read from the newest
             published version that has the question, and applies to earlier answers too.
+        toolId:
+          type:
+            - string
+            - "null"
+          maxLength: 100
+          x-max-bytes: 100
+          description: The appraisal tool that it belongs to, as an item, as the overall judgement or as their reasons.
+        tool:
+          $ref: "#/components/schemas/AppraisalToolInputOrNull"
+          description: The description of that tool. Exactly one question of each `toolId` has it.
       additionalProperties: false
     QuestionKind:
       type: string
@@ -50966,6 +52683,10 @@ components:
         outcome:
           $ref: "#/components/schemas/ListedOutcome"
           description: Makes the option one of the review's outcomes. Read only where the question measures `listedOutcome`.
+        rating:
+          $ref: "#/components/schemas/OptionRating"
+          description: What it means. Read only where the question measures `biasDomain` or `biasOverall`. Without it, the label
+            must name a risk of bias.
     QuestionOptionInput:
       type: object
       description: The selectable options.
@@ -50986,6 +52707,10 @@ components:
         outcome:
           $ref: "#/components/schemas/ListedOutcomeInputOrNull"
           description: Makes the option one of the review's outcomes. Read only where the question measures `listedOutcome`.
+        rating:
+          $ref: "#/components/schemas/OptionRatingInputOrNull"
+          description: What it means. Read only where the question measures `biasDomain` or `biasOverall`. Without it, the label
+            must name a risk of bias.
       additionalProperties: false
     QuestionParent:
       type: object
@@ -51692,6 +53417,61 @@ components:
           maximum: 10000
           description: Its height.
       additionalProperties: false
+    ReferenceFields:
+      type: object
+      description: What a reference manager needs of a cited work.
+      properties:
+        type:
+          type: string
+          maxLength: 33554432
+          x-max-bytes: 33554432
+          description: The kind of publication.
+        authors:
+          type: string
+          maxLength: 33554432
+          x-max-bytes: 33554432
+          description: As the record lists them.
+        title:
+          type: string
+          maxLength: 33554432
+          x-max-bytes: 33554432
+          description: Its title.
+        journal:
+          type: string
+          maxLength: 33554432
+          x-max-bytes: 33554432
+          description: Its journal or book.
+        volume:
+          type: string
+          maxLength: 33554432
+          x-max-bytes: 33554432
+          description: Its volume.
+        issue:
+          type: string
+          maxLength: 33554432
+          x-max-bytes: 33554432
+          description: Its issue.
+        pages:
+          type: string
+          maxLength: 33554432
+          x-max-bytes: 33554432
+          description: Its pages.
+        publisher:
+          type: string
+          maxLength: 33554432
+          x-max-bytes: 33554432
+          description: Its publisher.
+        pmid:
+          type: string
+          maxLength: 33554432
+          x-max-bytes: 33554432
+          description: Its PubMed identifier.
+        year:
+          type: integer
+          format: int64
+          minimum: -2147483648
+          maximum: 2147483647
+          description: Its year.
     RefusalReason:
       type: string
       description: The rule that refused the request.
@@ -51818,6 +53598,12 @@ components:
         base:
           $ref: "#/components/schemas/MemberBaseOrNull"
           description: If given, the request fails with `StaleBase` when the membership has changed since.
+        keepRoles:
+          type:
+            - boolean
+            - "null"
+          description: For a member who is no longer a reviewer, but stays in another role. They keep that role and their
+            comparisons.
       additionalProperties: false
     ReleasePlaceRequest:
       type: object
@@ -52604,6 +54390,38 @@ components:
           format: int64
           minimum: 0
           description: Rows without a Record ID or a known RetractionNature, or with too many cells. They are left out.
+    RetractionMatch:
+      type: object
+      description: A retracted paper of the server's list that has a study's title and about its year.
+      required:
+        - mark
+      properties:
+        mark:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The `retraction` that the study would get.
+        doi:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The paper's DOI.
+        firstAuthor:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its first author.
+        journal:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its journal.
+        year:
+          type: integer
+          format: int64
+          minimum: 1
+          maximum: 9999
+          description: Its year.
     RetrievalRequest:
       type: object
       description: A new retrieval status.
@@ -52772,6 +54590,12 @@ components:
           items:
             $ref: "#/components/schemas/AnalysisChange"
           description: Those of the later time in their order, then the deleted ones.
+        syntheses:
+          type: array
+          maxItems: 200
+          items:
+            $ref: "#/components/schemas/SynthesisChange"
+          description: Likewise, the syntheses that pool nothing.
         notes:
           type: array
           maxItems: 4
@@ -56421,6 +58245,215 @@ components:
           maxLength: 20000
           x-max-bytes: 20000
           description: Its label.
+    Synthesis:
+      type: object
+      description: A stored synthesis.
+      required:
+        - id
+        - version
+        - definition
+        - actorId
+        - at
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: Its id.
+        version:
+          type: integer
+          format: int64
+          minimum: 1
+          description: Rises with each change.
+        definition:
+          $ref: "#/components/schemas/SynthesisDefinition"
+          description: What it shows.
+        actorId:
+          type: string
+          format: uuid
+          description: Who changed it last.
+        at:
+          type: string
+          format: date-time
+          description: When.
+    SynthesisChange:
+      type: object
+      description: How a synthesis differs between two times.
+      required:
+        - synthesisId
+        - name
+        - status
+        - details
+      properties:
+        synthesisId:
+          type: string
+          format: uuid
+          description: The synthesis.
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its latest name.
+        status:
+          $ref: "#/components/schemas/AnalysisChangeStatus"
+          description: Whether it changed.
+        details:
+          type: array
+          maxItems: 2147483647
+          items:
+            type: string
+            maxLength: 80000
+            x-max-bytes: 80000
+          description: A sentence or two for each difference of a changed synthesis.
+    SynthesisDefinition:
+      type: object
+      description: A synthesis that pools nothing. It has a name and exactly one other member.
+      required:
+        - name
+      properties:
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its name, which is also the caption of its table or figure.
+        counts:
+          $ref: "#/components/schemas/CountDefinition"
+          description: Studies counted by their answers.
+        themes:
+          $ref: "#/components/schemas/ThemeGrouping"
+          description: Extracted statements grouped into themes.
+        outside:
+          $ref: "#/components/schemas/OutsideDefinition"
+          description: A result that another program computed.
+    SynthesisDefinitionInput:
+      type: object
+      description: A synthesis that pools nothing. It has a name and exactly one other member.
+      required:
+        - name
+      properties:
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its name, which is also the caption of its table or figure.
+        counts:
+          $ref: "#/components/schemas/CountDefinitionInputOrNull"
+          description: Studies counted by their answers.
+        themes:
+          $ref: "#/components/schemas/ThemeGroupingInputOrNull"
+          description: Extracted statements grouped into themes.
+        outside:
+          $ref: "#/components/schemas/OutsideDefinitionInputOrNull"
+          description: A result that another program computed.
+      additionalProperties: false
+    SynthesisGroup:
+      type: object
+      description: Studies that a synthesis puts together, such as those of a cell or a theme.
+      required:
+        - key
+        - name
+        - studies
+      properties:
+        key:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: Identifies the group across versions.
+        name:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its name.
+        text:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The authors' text about it.
+        studies:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/SynthesisStudy"
+          description: Its studies.
+    SynthesisList:
+      type: object
+      description: A project's syntheses.
+      required:
+        - items
+      properties:
+        items:
+          type: array
+          maxItems: 100
+          items:
+            $ref: "#/components/schemas/Synthesis"
+          description: In the order of their creation.
+    SynthesisResult:
+      type: object
+      description: A synthesis with the result of its kind.
+      required:
+        - synthesis
+        - summary
+      properties:
+        synthesis:
+          $ref: "#/components/schemas/Synthesis"
+          description: The stored synthesis at the cut.
+        summary:
+          $ref: "#/components/schemas/SynthesisSummary"
+          description: Its groups of studies.
+        figurePages:
+          type: array
+          maxItems: 2147483647
+          items:
+            type: string
+            maxLength: 67108864
+            x-max-bytes: 67108864
+          description: Its figure, as one SVG for each page. In a count, the `data-row` of a bar or bubble is an index into `cells`.
+        counts:
+          $ref: "#/components/schemas/CountResult"
+          description: The result of a count.
+    SynthesisStudy:
+      type: object
+      description: A study in a synthesis.
+      required:
+        - id
+        - label
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: The id of its main report.
+        label:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Its label.
+    SynthesisSummary:
+      type: object
+      description: What a version stores of a synthesis, and what the changes compare.
+      required:
+        - id
+        - name
+        - groups
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: The synthesis.
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its name.
+        text:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: What it says as a whole.
+        groups:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/SynthesisGroup"
+          description: Its groups of studies.
     TagList:
       type: object
       description: Tags, sorted by name.
@@ -56812,6 +58845,173 @@ components:
             maxLength: 100
             x-max-bytes: 100
           description: The ids of the template's questions that it leaves out.
+    Theme:
+      type: object
+      description: What several studies found.
+      required:
+        - id
+        - name
+      properties:
+        id:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: Your id for it, unique in the synthesis.
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its name.
+        text:
+          type: string
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: The authors' account of it.
+    ThemeAssignment:
+      type: object
+      description: The themes of one extracted statement.
+      required:
+        - id
+        - themeIds
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: The statement, by its study and its words.
+        answerId:
+          type: string
+          format: uuid
+          description: The answer that holds it, which a correction keeps.
+        themeIds:
+          type: array
+          maxItems: 10
+          items:
+            type: string
+            maxLength: 100
+            x-max-bytes: 100
+          description: Its themes. None sets it aside.
+        example:
+          type: boolean
+          description: The manuscript's text quotes it.
+    ThemeAssignmentInput:
+      type: object
+      description: The themes of one extracted statement.
+      required:
+        - id
+        - themeIds
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: The statement, by its study and its words.
+        answerId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The answer that holds it, which a correction keeps.
+        themeIds:
+          type: array
+          maxItems: 10
+          items:
+            type: string
+            maxLength: 100
+            x-max-bytes: 100
+          description: Its themes. None sets it aside.
+        example:
+          type:
+            - boolean
+            - "null"
+          description: The manuscript's text quotes it.
+      additionalProperties: false
+    ThemeGrouping:
+      type: object
+      description: How the final answers to one text question are grouped into themes.
+      required:
+        - formId
+        - questionId
+        - themes
+        - statements
+      properties:
+        formId:
+          type: string
+          format: uuid
+          description: A published form.
+        questionId:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The question.
+        themes:
+          type: array
+          maxItems: 100
+          items:
+            $ref: "#/components/schemas/Theme"
+          description: In their order.
+        statements:
+          type: array
+          maxItems: 5000
+          items:
+            $ref: "#/components/schemas/ThemeAssignment"
+          description: Those that are sorted.
+    ThemeGroupingInputOrNull:
+      type:
+        - object
+        - "null"
+      description: How the final answers to one text question are grouped into themes.
+      required:
+        - formId
+        - questionId
+        - themes
+        - statements
+      properties:
+        formId:
+          type: string
+          format: uuid
+          description: A published form.
+        questionId:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The question.
+        themes:
+          type: array
+          maxItems: 100
+          items:
+            $ref: "#/components/schemas/ThemeInput"
+          description: In their order.
+        statements:
+          type: array
+          maxItems: 5000
+          items:
+            $ref: "#/components/schemas/ThemeAssignmentInput"
+          description: Those that are sorted.
+      additionalProperties: false
+    ThemeInput:
+      type: object
+      description: What several studies found.
+      required:
+        - id
+        - name
+      properties:
+        id:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: Your id for it, unique in the synthesis.
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its name.
+        text:
+          type:
+            - string
+            - "null"
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: The authors' account of it.
+      additionalProperties: false
     TicketReceipt:
       type: object
       description: A ticket for the event stream.
@@ -57134,6 +59334,22 @@ components:
             type: string
             format: uuid
           description: The stages that were completed and are active again.
+    UpdateSynthesisRequest:
+      type: object
+      description: The next version of a synthesis.
+      required:
+        - baseVersion
+        - definition
+      properties:
+        baseVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The version that you saw.
+        definition:
+          $ref: "#/components/schemas/SynthesisDefinitionInput"
+          description: What it shows.
+      additionalProperties: false
     UpgradeRequest:
       type: object
       description: The form version to upgrade to.
@@ -57568,6 +59784,12 @@ components:
           items:
             $ref: "#/components/schemas/GradeTableView"
           description: The summary of findings, without who rated it.
+        syntheses:
+          type: array
+          maxItems: 100
+          items:
+            $ref: "#/components/schemas/SynthesisSummary"
+          description: The groups of studies of each synthesis that pools nothing.
         manuscript:
           $ref: "#/components/schemas/Manuscript"
           description: Its manuscript. Absent if it is recomputed.
@@ -57987,6 +60209,11 @@ components:
           format: int64
           minimum: 0
           description: If they only leave, their completed forms that stay. The other counts then cover what is freed.
+        additions:
+          type: integer
+          format: int64
+          minimum: 0
+          description: If they only leave, those of the kept forms that lack additions, for which they are no longer asked.
     WorkPage:
       type: object
       description: One page of the caller's work.
@@ -58322,6 +60549,14 @@ components:
       in: path
       required: true
       description: The study's id.
+      schema:
+        type: string
+        format: uuid
+    Synthesis:
+      name: synthesis
+      in: path
+      required: true
+      description: The id of a synthesis.
       schema:
         type: string
         format: uuid

@@ -6,6 +6,7 @@
 #include "export/manuscript/manuscript.h"
 #include "export/manuscript/reader_page.h"
 #include "export/results/results.h"
+#include "export/syntheses/syntheses.h"
 #include "export/versions/retractions.h"
 #include "export/versions/versions.h"
 
@@ -122,6 +123,15 @@ EXPORT(analysis_metafor, "ExportAnalysisMetafor", ANALYSIS("metafor.R"), analysi
 
 EXPORT(grade_summary, "GetSummaryOfFindings", "summary-of-findings", grade_summary,
        .query = EVD_QUERY(&evd_parameter_as_of), .answer = &evd_type_grade_summary);
+
+#define SYNTHESIS(file) "syntheses/{synthesis}/" file
+
+EXPORT(synthesis_result, "GetSynthesisResult", SYNTHESIS("result"), synthesis_result,
+       .query = EVD_QUERY(&evd_parameter_as_of), .answer = &evd_type_synthesis_result);
+EXPORT(synthesis_table, "ExportSynthesisTable", SYNTHESIS("exports/table.csv"), synthesis_table,
+       CSV(&evd_parameter_as_of));
+EXPORT(synthesis_figure, "ExportSynthesisFigure", SYNTHESIS("exports/figure.svg"), synthesis_figure,
+       .content_type = "image/svg+xml; charset=utf-8", .query = EVD_QUERY(&evd_parameter_as_of));
 
 EXPORT(retractions, "GetRetractions", "retractions", retractions, .answer = &evd_type_project_retractions);
 

@@ -655,7 +655,8 @@ static void pin_exports(void) {
                      "get membership 1\nscan study 2\n" TWO_STAGES "get form 2\nget studyTags 2\n");
         else if (strstr(table[i]->path, "/exports/") != NULL || table[i]->refuse == evd_command_export_checks.refuse)
             pin_view(table[i], session_ids(&house), house.admin,
-                     "get membership 1\nget analysisHead 1\nget protocolHead 1\nget gradeHead 1\nget retractionCursor "
+                     "get membership 1\nget analysisHead 1\nget protocolHead 1\nget gradeHead 1\nget synthesisHead "
+                     "1\nget retractionCursor "
                      "1\nscan study 1\nscan "
                      "deletedDefinition 0\nscan form 2\n"
                      "scan profile 0\nscan stage 2\n");

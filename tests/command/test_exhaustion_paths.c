@@ -386,6 +386,10 @@ static void analyse(void) {
     body = json_of("{'definition':{'name':'A','formId':'%s','outcomes':['E'],'times':[''],'measure':'rate'}}", form);
     ids.analysis = create(&evd_command_create_analysis, ids.project, 930006, body);
     free(body);
+    body = json_of("{'definition':{'name':'C','counts':{'formId':'%s','rows':{'questionId':'b'},'display':'bars'}}}",
+                   form);
+    ids.synthesis = create(&evd_command_create_synthesis, ids.project, 930007, body);
+    free(body);
     write_protocol(ids);
     ask_for(&evd_command_add_studies, ids, house.admin, 930005, "{\"studies\":[{\"title\":\"First\"}]}");
     evd_test_clock_advance(&house.clock, 600000); /* an old cut needs no watermark */
@@ -414,6 +418,9 @@ static void analyse(void) {
     view(&evd_command_export_analysis_methods, ids, house.admin);
     view(&evd_command_export_analysis_metafor, ids, house.admin);
     view(&evd_command_export_grade_summary, ids, house.admin);
+    view(&evd_command_export_synthesis_result, ids, house.admin);
+    view(&evd_command_export_synthesis_table, ids, house.admin);
+    view(&evd_command_export_synthesis_figure, ids, house.admin);
     update(ids);
 }
 

@@ -105,6 +105,7 @@ const rights: [Role[], string[]][] = [
     'listResultsNotPooled', 'exportNotPooledCsv', 'exportNotPooledXlsx',
   ]],
   [['admin', 'reconciler'], ['listGradeTables', 'createGradeTable', 'updateGradeTable', 'deleteGradeTable', 'rateCertainty', 'confirmRating', 'withdrawRating', 'getSummaryOfFindings']],
+  [['admin', 'reconciler'], ['listSyntheses', 'createSynthesis', 'updateSynthesis', 'deleteSynthesis', 'getSynthesisResult', 'exportSynthesisTable', 'exportSynthesisFigure']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getProtocol']],
   [['admin'], ['setProtocol', 'describeSearch', 'explainAmendment']],
   [['admin'], ['setHighlights']],

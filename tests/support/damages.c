@@ -65,6 +65,12 @@ static void no_grade_set(void) {
     BEHIND_INSERT(damaged.house, grade_head, &head);
 }
 
+static void no_synthesis_set(void) {
+    struct evd_synthesis_head head = {.base = {.id = damaged.house->project, .project_id = damaged.house->project},
+                                      .seq = 1};
+    BEHIND_INSERT(damaged.house, synthesis_head, &head);
+}
+
 static void no_analysis_plan(void) {
     struct evd_analysis_head head = {.base = {.id = damaged.house->project, .project_id = damaged.house->project},
                                      .seq = 1};
@@ -444,6 +450,7 @@ const struct damage damages[] = {
     {"unbound form", unbound_form, "binding", "form"},
     {"no settings", no_settings, "binding", "settingsVersion"},
     {"no set of grade tables", no_grade_set, "report", "gradeHead"},
+    {"no set of syntheses", no_synthesis_set, "report", "synthesisHead"},
     {"no plan of analyses", no_analysis_plan, "report", "analysisHead"},
     {"no entry of the protocol", no_protocol_entry, "report", "protocolHead"},
     {"no identity", no_identity, "identity", "studyIdentity"},

@@ -134,6 +134,17 @@ static void run_grade(struct run *run) {
     run->ids.table = evd_uuid_nil();
 }
 
+#define COUNT "'definition':{'name':'C','counts':{'formId':%s,'rows':{'publicationYear':true},'display':'bars'}}"
+
+static void run_syntheses(struct run *run) {
+    step(run, &evd_command_create_synthesis, 0, 8, json_of("{" COUNT "}", quote(run->ids.form).text));
+    run->ids.synthesis = imports_id(&run->last, "id");
+    step(run, &evd_command_update_synthesis, 0, 9, json_of("{'baseVersion':1," COUNT "}", quote(run->ids.form).text));
+    step(run, &evd_command_list_syntheses, 0, 3, NULL);
+    step(run, &evd_command_delete_synthesis, 0, 7, json_of("{'baseVersion':2}"));
+    run->ids.synthesis = evd_uuid_nil();
+}
+
 static void run_analyses(struct run *run) {
     step(run, &evd_command_sort_arms, 0, 6, json_of("{'sorting':{'version':0,'interventions':[],'arms':[]}}"));
     step(run, &evd_command_sort_outcomes, 0, 7, json_of("{'outcomeSorting':{'version':0,'outcomes':[],'times':[]}}"));
@@ -144,6 +155,7 @@ static void run_analyses(struct run *run) {
     step(run, &evd_command_update_analysis, 0, 8, json_of("{'baseVersion':1," ANALYSIS "}", quote(run->ids.form).text));
     step(run, &evd_command_list_analyses, 0, 4, NULL);
     run_grade(run);
+    run_syntheses(run);
     step(run, &evd_command_delete_analysis, 0, 7, json_of("{'baseVersion':2}"));
     run->ids.analysis = evd_uuid_nil();
 }

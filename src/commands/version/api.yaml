@@ -187,6 +187,7 @@ types:
       studies: The included reports, by label.
       analyses: Each analysis with its definition, rows, sources and result.
       findings: The summary of findings, without who rated it.
+      syntheses: The groups of studies of each synthesis that pools nothing.
       manuscript: Its manuscript. Absent if it is recomputed.
   changed_study:
     description: A study in a list of changes.
@@ -251,4 +252,5 @@ types:
       amendments: The protocol's amendments in between.
       ratings: Changes of certainty.
       analyses: Those of the later time in their order, then the deleted ones.
+      syntheses: Likewise, the syntheses that pool nothing.
       notes: Sentences to show with the results.

@@ -1,4 +1,5 @@
 #include "evidenced/domain/versions/changes.h"
+#include "evidenced/domain/synthesis/changes.h"
 
 #include "evidenced/domain/versions/steps.h"
 
@@ -198,6 +199,10 @@ struct evd_review_changes evd_review_changes_of(const struct evd_change_inputs *
     compare_studies(inputs, &changes, arena);
     compare_ratings(inputs->before, inputs->after, &changes, arena);
     *ret_formats = compare_analyses(inputs, &changes, arena, scratch);
+    changes.syntheses.items = evd_synthesis_changes_of(
+        (struct evd_synthesis_summaries){inputs->before->syntheses.items, inputs->before->syntheses.count},
+        (struct evd_synthesis_summaries){inputs->after->syntheses.items, inputs->after->syntheses.count}, arena,
+        &changes.syntheses.count);
     evd_corrections_find(&inputs->pair, &changes, arena, scratch);
     add_notes(&changes, arena);
     return changes;

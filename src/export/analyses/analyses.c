@@ -13,6 +13,7 @@
 #include "evidenced/runtime/result_cache.h"
 #include "evidenced/workflow/analysis_plan.h"
 #include "evidenced/workflow/grade_set.h"
+#include "evidenced/workflow/synthesis_set.h"
 #include "export/analyses/analysis_report.h"
 #include "export/results/results.h"
 
@@ -31,6 +32,7 @@ struct file {
     struct evd_text content;
     const struct evd_analysis_plan *plan;
     const struct evd_grade_set *grade;
+    const struct evd_synthesis_set *syntheses;
 };
 
 /* NULL after a refusal. */
@@ -165,7 +167,9 @@ static void definitions_read(struct evd_call *call, const struct evd_export_stre
     (void)stream;
     file->plan = evd_analysis_plan_read(call, call->cut.stamp);
     file->grade = evd_grade_set_read(call, call->cut.stamp);
-    if (file->plan == NULL || file->grade == NULL) file->outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT);
+    file->syntheses = evd_synthesis_set_read(call, call->cut.stamp);
+    if (file->plan == NULL || file->grade == NULL || file->syntheses == NULL)
+        file->outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT);
 }
 
 static int64_t add_rows(struct evd_sheet_writer *writer, const char *kind, const struct evd_type *type,
@@ -196,6 +200,8 @@ static bool definitions_write(struct evd_call *call, struct evd_export_stream *s
                       out->arena);
     *rows += add_rows(&writer, "grade_table", &evd_type_grade_table, file->grade->tables.items,
                       file->grade->tables.count, out->arena);
+    *rows += add_rows(&writer, "synthesis", &evd_type_synthesis, file->syntheses->syntheses.items,
+                      file->syntheses->syntheses.count, out->arena);
     return false;
 }
 

@@ -22,6 +22,7 @@
 #include "export/analyses/grade.h"
 #include "export/analyses/not_pooled.h"
 #include "export/report/parts.h"
+#include "export/syntheses/syntheses.h"
 #include "export/versions/retractions.h"
 #include "export/versions/versions.h"
 
@@ -37,6 +38,7 @@ struct evd_manuscript_reading {
     struct evd_exclusions exclusions;
     struct evd_retraction_facts retractions;
     struct evd_written_analyses analyses;
+    struct evd_synthesis_results syntheses;
     struct evd_outcome outcome; /* the first failure */
 };
 
@@ -216,6 +218,18 @@ static bool has_certainty(const struct evd_manuscript_reading *reading) {
     return reading->analyses.count > 0 || reading->analyses.certainty.tables.count > 0;
 }
 
+/* The methods of the analyses end in sections of their own, so those without pooling then need a heading. */
+static void write_synthesis_methods(const struct evd_manuscript_reading *reading) {
+    if (reading->analyses.count > 0 || reading->syntheses.count == 0)
+        evd_analyses_write_methods(reading->analyses, reading->builder);
+    if (reading->syntheses.count == 0) return;
+    if (reading->analyses.count > 0)
+        evd_prose_section(reading->builder, 2, "other-syntheses", "Other synthesis methods");
+    else
+        evd_prose_section(reading->builder, 2, "synthesis", "Synthesis methods");
+    evd_syntheses_write_methods(reading->syntheses, reading->builder);
+}
+
 static void write_methods(const struct evd_manuscript_reading *reading) {
     const struct evd_methods *methods = &reading->report->methods;
     struct evd_builder *builder = reading->builder;
@@ -226,7 +240,7 @@ static void write_methods(const struct evd_manuscript_reading *reading) {
     evd_retractions_write_methods(&reading->retractions, builder);
     evd_methods_write_collection(methods, builder);
     evd_methods_write_bias(methods, builder);
-    evd_analyses_write_methods(reading->analyses, builder);
+    write_synthesis_methods(reading);
     if (has_certainty(reading)) {
         evd_prose_section(builder, 2, "certainty-methods", "Assessment of certainty");
         evd_grade_write_methods(&reading->analyses.certainty, builder);
@@ -246,6 +260,7 @@ static void write_results(const struct evd_manuscript_reading *reading) {
     evd_studies_write_characteristics(&reading->included, reading->forms, report->form_count, builder);
     evd_bias_write_section(reading->forms, report->form_count, &evd_journal_renderer, builder, scratch);
     evd_analyses_write_results(reading->analyses, builder);
+    evd_syntheses_write_results(reading->syntheses, builder, scratch);
     evd_not_pooled_write_section(evd_report_not_pooled(reading->call, report), reading->analyses.count > 0, builder);
     if (has_certainty(reading)) {
         evd_prose_section(builder, 2, "certainty", "Certainty of the evidence");
@@ -284,6 +299,7 @@ struct evd_outcome evd_manuscript_finish(struct evd_manuscript_reading *reading,
     evd_report_count_pooled(reading->call, reading->report);
     if (reading->outcome.code == EVD_OK) read_lists(reading);
     if (reading->outcome.code == EVD_OK) pool_analyses(reading);
+    if (reading->outcome.code == EVD_OK) reading->outcome = evd_report_syntheses(reading->report, &reading->syntheses);
     if (reading->outcome.code == EVD_OK)
         reading->outcome = evd_report_grade(reading->call, reading->report, &reading->analyses.certainty);
     if (reading->outcome.code != EVD_OK) return reading->outcome;

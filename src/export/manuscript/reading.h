@@ -9,7 +9,7 @@
 /* What the report must be read with. With EVD_REPORT_CHECKS too, the manuscript shows the open findings. */
 #define EVD_MANUSCRIPT_PARTS                                                                                           \
     (EVD_REPORT_RESULTS | EVD_REPORT_ANALYSES | EVD_REPORT_LISTS | EVD_REPORT_METHODS | EVD_REPORT_AMENDMENTS |        \
-     EVD_REPORT_CHANGES | EVD_REPORT_FINAL_RESULTS)
+     EVD_REPORT_CHANGES | EVD_REPORT_FINAL_RESULTS | EVD_REPORT_SYNTHESES)
 
 /**
  * Visit every form and build the manuscript, in report->totals. Fetches. Its cut is sealed if call->cut is.

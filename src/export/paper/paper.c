@@ -7,6 +7,7 @@
 #include "export/analyses/not_pooled.h"
 #include "export/manuscript/manuscript.h"
 #include "export/results/results.h"
+#include "export/syntheses/syntheses.h"
 #include "export/versions/versions.h"
 
 #define AS_CSV "The same table as CSV."
@@ -162,6 +163,7 @@ static void add_files(struct evd_paper *paper, bool is_earlier) {
     }
     if (paper->outcome.code != EVD_OK) return;
     evd_paper_add_analyses(paper);
+    evd_paper_add_syntheses(paper);
     evd_report_count_pooled(paper->call, paper->report);
     paper->folder = EVD_TEXT("");
     evd_paper_add_not_pooled(paper);

@@ -82,7 +82,7 @@ static int64_t seq_of(const struct evd_call *call, const struct evd_gold_snapsho
 }
 
 /* Gold is published under the newest form, also if its reviewers never saw that. */
-static void read_answered_versions(struct evd_call *call, const struct evd_gold_batch *batch) {
+void evd_gold_batch_add_answered_versions(struct evd_call *call, const struct evd_gold_batch *batch) {
     struct evd_result_study *const end = batch->studies + batch->count;
     const struct evd_form_session_version **inputs = EVD_NEW_ARRAY(
         evd_call_arena(call), const struct evd_form_session_version *, batch->count *EVD_PREFETCHED_PEOPLE);
@@ -104,5 +104,5 @@ void evd_gold_batch_add_history(struct evd_call *call, const struct evd_result_f
                                 const struct evd_gold_batch *batch) {
     if (!form->effects.has_results) return;
     read_former_names(call, form, batch);
-    read_answered_versions(call, batch);
+    evd_gold_batch_add_answered_versions(call, batch);
 }

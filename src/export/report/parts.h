@@ -31,6 +31,9 @@ void evd_report_forms_add(struct evd_call *call, struct evd_report *report, stru
 void evd_gold_batch_add_history(struct evd_call *call, const struct evd_result_form *form,
                                 const struct evd_gold_batch *batch);
 
+/** Only their `answered_seq`. Fetches. */
+void evd_gold_batch_add_answered_versions(struct evd_call *call, const struct evd_gold_batch *batch);
+
 void evd_report_lists_begin(struct evd_report *report);
 void evd_report_lists_add(struct evd_report *report, struct evd_cut_studies studies);
 void evd_report_lists_finish(struct evd_call *call, struct evd_report *report);

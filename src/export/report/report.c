@@ -9,6 +9,7 @@
 #include "export/analyses/analyses.h"
 #include "export/report/checks.h"
 #include "export/report/printed_labels.h"
+#include "export/syntheses/syntheses.h"
 #include "export/versions/versions.h"
 
 #include <assert.h>
@@ -186,6 +187,8 @@ static struct evd_outcome read_records(struct evd_call *call, struct evd_report 
     if (outcome.code == EVD_OK && has_any(report, EVD_REPORT_ANALYSES))
         outcome = evd_report_analyses_read(call, report);
     if (outcome.code == EVD_OK && report->analyses != NULL) outcome = evd_report_mark_new_studies(call, report);
+    if (outcome.code == EVD_OK && has_any(report, EVD_REPORT_SYNTHESES))
+        outcome = evd_report_syntheses_read(call, report);
     if (outcome.code == EVD_OK) outcome = begin_labels(&walk);
     if (outcome.code != EVD_OK) return outcome;
     if (report->form_count > 0) evd_report_gold_heads_read(call, report);
@@ -236,6 +239,7 @@ static void visit_batch(struct evd_arena *arena, const struct evd_report *report
         if (is_analysed) evd_review_data_add(&report->analyses->data, &form->results, &batch->studies[i], arena);
         if (has_any(report, EVD_REPORT_FINAL_RESULTS))
             evd_final_results_add(&report->analyses->finals, &form->results, &batch->studies[i], arena);
+        evd_report_syntheses_add(report, &form->results, &batch->studies[i], arena);
         if (visitor.visit != NULL) visitor.visit(visitor.self, &form->results, &batch->studies[i]);
         evd_arena_rewind(arena, mark);
     }
@@ -252,6 +256,7 @@ struct evd_outcome evd_report_visit(struct evd_call *call, const struct evd_repo
         struct evd_reader_scope scope = evd_reader_scope_inherit(call);
         batch = evd_gold_batch_read(call, report, form, batch.after);
         if (evd_report_analyses_need(report, &form->results)) evd_gold_batch_add_history(call, &form->results, &batch);
+        if (evd_report_syntheses_need(report, form->results.id)) evd_gold_batch_add_answered_versions(call, &batch);
         if (checks != NULL) evd_gold_checks_add(call, checks, &batch);
         visit_batch(evd_call_arena(call), report, form, &batch, visitor);
         evd_reader_scope_end(call, &scope);

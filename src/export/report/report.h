@@ -31,6 +31,7 @@ enum evd_report_part {
     EVD_REPORT_INCLUDED_ONLY = 256,  /* of each form's studies; not with lists, methods or checks */
     EVD_REPORT_AMENDMENTS = 512,     /* only with the methods */
     EVD_REPORT_FINAL_RESULTS = 2048, /* only with all analyses: every result as text, to list those not pooled */
+    EVD_REPORT_SYNTHESES = 65536,    /* only with the results: those that pool nothing */
     EVD_REPORT_CHANGES = 1024        /* since the previous version; it uses all of call->parts.arenas */
 };
 
@@ -89,6 +90,7 @@ struct evd_report {
     const struct evd_review_changes *changes; /* NULL unless they were asked for, and this is an update */
     struct evd_report_checks *checks;
     struct evd_report_analyses *analyses;
+    struct evd_report_syntheses *syntheses;
 };
 
 /**

@@ -62,6 +62,8 @@ void evd_cut_read(struct evd_call *call, const struct evd_cut_search *search) {
     EVD_WANT(call, PROTOCOL_HEAD, call->ids.project, &protocol);
     const struct evd_grade_head *grade;
     EVD_WANT(call, GRADE_HEAD, call->ids.project, &grade);
+    const struct evd_synthesis_head *syntheses;
+    EVD_WANT(call, SYNTHESIS_HEAD, call->ids.project, &syntheses);
     const struct evd_retraction_cursor *retractions;
     EVD_WANT(call, RETRACTION_CURSOR, call->ids.project, &retractions);
     EVD_WANT(call, ANALYSIS_HEAD, call->ids.project, &analyses);
@@ -69,6 +71,7 @@ void evd_cut_read(struct evd_call *call, const struct evd_cut_search *search) {
     if (retractions != NULL) last->stamp = retractions->checked;
     if (protocol != NULL) cover(last, &protocol->base);
     if (grade != NULL) cover(last, &grade->base);
+    if (syntheses != NULL) cover(last, &syntheses->base);
     if (analyses != NULL) cover(last, &analyses->base);
     for (size_t i = 0, count; i < sizeof newest / sizeof *newest; i++) {
         evd_reader_scan(call, &newest[i], &records, &count);

@@ -14,6 +14,7 @@
 #include "evidenced/workflow/protocol.h"
 #include "evidenced/workflow/screening_history.h"
 #include "export/analyses/grade.h"
+#include "export/syntheses/syntheses.h"
 #include "export/versions/parts.h"
 #include "export/versions/versions.h"
 
@@ -67,8 +68,11 @@ static struct evd_outcome read_side(const struct comparison *comparison, struct 
     struct evd_call *call = comparison->call;
     const struct evd_version_file *stored =
         side->version == NULL ? NULL : evd_version_file_find(side->version, EVD_VERSION_SUMMARY);
-    const struct evd_analysed_request request = {
-        .stamp = side->stamp, .also = other->state.plan, .arena = comparison->arena, .keeps_sources = true};
+    const struct evd_analysed_request request = {.stamp = side->stamp,
+                                                 .also = other->state.plan,
+                                                 .arena = comparison->arena,
+                                                 .keeps_sources = true,
+                                                 .has_syntheses = stored == NULL};
     struct evd_uuids included = {0};
     struct evd_report *report = NULL;
     struct evd_grade_summary findings;
@@ -80,7 +84,9 @@ static struct evd_outcome read_side(const struct comparison *comparison, struct 
     data->history = side->history; /* the report's is freed with it */
     side->state.data = data;
     if (stored != NULL) return outcome;
-    outcome = evd_report_grade(call, report, &findings);
+    outcome = evd_report_synthesis_summaries(report, comparison->arena, &side->summary.syntheses.items,
+                                             &side->summary.syntheses.count);
+    if (outcome.code == EVD_OK) outcome = evd_report_grade(call, report, &findings);
     if (outcome.code != EVD_OK) return outcome;
     evd_version_ratings_add(&findings, comparison->arena, &side->summary);
     const int64_t marks_ms = side->version == NULL ? INT64_MAX : evd_stamp_ms(side->stamp);

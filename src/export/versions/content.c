@@ -10,6 +10,7 @@
 #include "export/analyses/grade.h"
 #include "export/manuscript/manuscript.h"
 #include "export/report/printed_labels.h"
+#include "export/syntheses/syntheses.h"
 #include "export/versions/analyses.h"
 #include "export/versions/versions.h"
 
@@ -34,6 +35,9 @@ struct evd_outcome evd_version_content_read(struct evd_call *call, const struct 
     const struct evd_uuids included = evd_flow_studies_of(counted->entries, EVD_FLOW_TOTAL_REPORTS, report->totals);
     struct evd_grade_summary findings;
     struct evd_outcome outcome = evd_version_studies_read(call, report, included, marks_ms, report->totals, summary);
+    if (outcome.code == EVD_OK)
+        outcome = evd_report_synthesis_summaries(report, evd_call_arena(call), &summary->syntheses.items,
+                                                 &summary->syntheses.count);
     if (outcome.code == EVD_OK) outcome = evd_report_grade(call, report, &findings);
     if (outcome.code != EVD_OK) return outcome;
     evd_version_ratings_add(&findings, evd_call_arena(call), summary);
@@ -43,6 +47,8 @@ struct evd_outcome evd_version_content_read(struct evd_call *call, const struct 
     content->flow = counted->flow;
     content->studies.items = summary->studies.items;
     content->studies.count = summary->studies.count;
+    content->syntheses.items = summary->syntheses.items;
+    content->syntheses.count = summary->syntheses.count;
     return evd_ok();
 }
 
@@ -158,7 +164,8 @@ const struct evd_flow_report *evd_version_write(struct evd_call *call, const str
 
 static struct evd_outcome recompute(struct evd_call *call, const struct evd_flow_report *version,
                                     struct evd_text *ret_json) {
-    const struct evd_analysed_request request = {.stamp = evd_version_cut(version), .keeps_sources = true};
+    const struct evd_analysed_request request = {
+        .stamp = evd_version_cut(version), .keeps_sources = true, .has_syntheses = true};
     struct evd_version_content content = {.name = version->name, .is_recomputed = true};
     struct evd_report *report = NULL;
     struct evd_outcome outcome = evd_analysed_report_read(call, request, &report);

@@ -5,6 +5,7 @@
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/batch.h"
+#include "export/syntheses/syntheses.h"
 
 #include <assert.h>
 
@@ -23,9 +24,9 @@ static struct evd_outcome visit_forms(struct evd_call *call, struct evd_report *
     struct evd_outcome outcome = evd_ok();
     for (size_t i = 0; outcome.code == EVD_OK && i < report->form_count; i++) {
         const evd_uuid form = report->forms[i].results.id;
-        bool is_used = uses_form(analyses->plan, form);
-        if (!is_used && (also == NULL || !uses_form(also, form))) continue;
-        const struct evd_analysis_plan *user = is_used ? analyses->plan : also;
+        bool is_used = uses_form(analyses->plan, form), is_also_used = also != NULL && uses_form(also, form);
+        if (!is_used && !is_also_used && !evd_report_syntheses_need(report, form)) continue;
+        const struct evd_analysis_plan *user = is_used || !is_also_used ? analyses->plan : also;
         analyses->items = user->analyses.items;
         analyses->count = user->analyses.count;
         outcome = evd_report_visit(call, report, &report->forms[i], (struct evd_study_visitor){0});
@@ -38,8 +39,9 @@ static struct evd_outcome visit_forms(struct evd_call *call, struct evd_report *
 struct evd_outcome evd_analysed_report_read(struct evd_call *call, struct evd_analysed_request request,
                                             struct evd_report **ret_report) {
     const evd_stamp time = request.stamp == EVD_SNAPSHOT_STAMP ? UINT64_MAX : request.stamp;
-    const struct evd_report_request whole = {.parts =
-                                                 EVD_REPORT_RESULTS | EVD_REPORT_INCLUDED_ONLY | EVD_REPORT_ANALYSES,
+    const struct evd_report_request whole = {.parts = EVD_REPORT_RESULTS | EVD_REPORT_INCLUDED_ONLY |
+                                                      EVD_REPORT_ANALYSES |
+                                                      (request.has_syntheses ? EVD_REPORT_SYNTHESES : 0),
                                              .stamp = request.stamp,
                                              .flow_time = {.studies = time, .searches = time},
                                              .arena = &call->parts.arenas[EVD_ARENA_OF_REPORT]};

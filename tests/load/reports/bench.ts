@@ -160,6 +160,19 @@ async function measureAnalysis(): Promise<void> {
   await daemon.done();
 }
 
+async function measureCounts(): Promise<void> {
+  const daemon = await Daemon.start();
+  const review = await generate(daemon, scale);
+  const { admin, path, form } = review;
+  const counts = { formId: form, rows: { questionId: 'outcome' }, columns: { publicationYear: true }, display: 'map' };
+  const { id } = await admin.post(`${path}/syntheses`, { definition: { name: 'Outcomes by year', counts } });
+  const read = () => admin.get(`${path}/syntheses/${id}/result`);
+  assert.equal(JSON.parse((await read()).toString()).counts.studyCount, Math.ceil(USUAL.included * scale));
+  const effects = await costOf(review, () => reads.effects(review));
+  report('counts', (await costOf(review, read)).cpuMs, 'CPU ms', 1, effects.cpuMs);
+  await daemon.done();
+}
+
 async function measureProjectImport(): Promise<void> {
   const daemon = await Daemon.start();
   const small = [];
@@ -189,6 +202,7 @@ async function measureEmbedded(): Promise<void> {
   await measureScale();
   if (wants('changes-scale-memory')) await measureChanges();
   if (wants('analysis')) await measureAnalysis();
+  if (wants('counts')) await measureCounts();
 }
 
 /** The lowest count, because the daemon's counter includes the jobs that ran meanwhile. */

@@ -8,6 +8,7 @@ import { AnalysisEditorPage } from '../pages/analyses/editor/editor-page';
 import { ProposalsPage } from '../pages/analyses/proposals/proposals-page';
 import { ArmSortingPage, OutcomeSortingPage, TimeSortingPage } from '../pages/analyses/sorting/sorting-page';
 import { SourcesPage } from '../pages/analyses/sources/sources-page';
+import { SynthesisEditorPage } from '../pages/analyses/syntheses/editor-page';
 import { FindingsPage } from '../pages/findings/findings-page';
 import { ProtocolPage } from '../pages/protocol/protocol-page';
 import { ChecksPage } from '../pages/checks/checks-page';
@@ -187,6 +188,9 @@ export const MENU: MenuEntry[] = [
           { path: 'analyses/new', page: AnalysisEditorPage },
           { path: 'analyses/:id', page: AnalysesPage, hasTabs: true },
           { path: 'analyses/:id/edit', page: AnalysisEditorPage },
+          { path: 'syntheses/new/:id', page: SynthesisEditorPage },
+          { path: 'syntheses/:id', page: AnalysesPage, hasTabs: true },
+          { path: 'syntheses/:id/edit', page: SynthesisEditorPage },
           { path: 'sources/:id/:study', page: SourcesPage },
           { path: 'import-report', page: ImportReportPage },
           { path: 'arms', page: ArmSortingPage },

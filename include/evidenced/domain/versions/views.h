@@ -5,6 +5,7 @@
 #include "evidenced/domain/analysis/views.h"
 #include "evidenced/domain/grade/views.h"
 #include "evidenced/domain/protocol/views.h"
+#include "evidenced/domain/synthesis/views.h"
 #include "evidenced/records/manuscript.h"
 
 #define EVD_SCHEMA_FILE "domain/versions/views.def"

@@ -1,6 +1,7 @@
 /* The manuscript's section on the changes since the previous version. */
 #include "evidenced/domain/manuscript/changes/section.h"
 #include "evidenced/base/ascii.h"
+#include "evidenced/domain/manuscript/changes/syntheses.h"
 #include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/domain/versions/changes.h"
 #include "evidenced/domain/wording/dates.h"
@@ -246,6 +247,7 @@ void evd_changes_write_section(const struct evd_review_changes *changes, struct 
     evd_prose_section(builder, 2, "changes", "Changes since the previous version");
     write_overview(changes, builder);
     write_analyses(changes, builder);
+    evd_changes_write_syntheses(changes, builder);
     write_corrections(changes, builder);
     write_ratings(changes, builder);
 }

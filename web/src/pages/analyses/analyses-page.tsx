@@ -1,26 +1,37 @@
 import { useProject } from '../../api/context';
 import { useGet } from '../../api/query';
 import { Loaded, Note, Page } from '../../ui/layout';
-import { Proposals } from './proposals/proposals';
+import { NewAnalysis } from './proposals/new-analysis';
 import { NotPooled } from './result/not-pooled';
 import { ResultView } from './result/result-view';
 import { ROLE_NAMES, roleOf } from './role';
+import { kindOf } from './syntheses/kinds';
+import { SynthesisView } from './syntheses/synthesis-view';
 import { comparisonText, nameText } from './wording';
 
-/** Without an `id`, the first analysis, or the proposals until there is one. */
+/** `id` is an analysis or a synthesis without pooling. Without it, the first of them, or the proposals until there is one. */
 export function AnalysesPage({ id }: { id?: string }) {
   const { link, archived } = useProject();
   const list = useGet('/analyses', {});
+  const others = useGet('/syntheses', {});
+  const syntheses = others.value?.items ?? [];
+  const isScoping = useGet('/protocol', {}, { statementsOnly: true }).value?.statements.kind === 'scoping';
   const origin = useGet('', {}).value?.origin;
   const shown = list.value?.items.find((each) => !id || each.id === id);
-  const actions = !archived && list.value?.items[0] && (
+  const synthesis = shown ? undefined : syntheses.find((each) => !id || each.id === id);
+  const pools = Boolean(list.value?.items[0]);
+  const actions = !archived && (pools || syntheses.length > 0) && (
     <div class="row">
-      <a class="button" href={link(shown ? `arms?analysis=${shown.id}` : 'arms')}>
-        Group the arms
-      </a>
-      <a class="button" href={link(shown ? `outcomes?analysis=${shown.id}` : 'outcomes')}>
-        Group outcomes and times
-      </a>
+      {pools && !synthesis && (
+        <>
+          <a class="button" href={link(shown ? `arms?analysis=${shown.id}` : 'arms')}>
+            Group the arms
+          </a>
+          <a class="button" href={link(shown ? `outcomes?analysis=${shown.id}` : 'outcomes')}>
+            Group outcomes and times
+          </a>
+        </>
+      )}
       <a class="button" href={link('analyses', 'proposals')}>
         New analysis
       </a>
@@ -31,9 +42,17 @@ export function AnalysesPage({ id }: { id?: string }) {
       <Loaded from={list}>
         {({ items, sorting }) => (
           <>
-            {id && !shown && <Note tone="warn">This analysis no longer exists.</Note>}
-            {items.length === 0 && <Proposals />}
-            {items.some((each) => each !== shown) && (
+            {!shown && !synthesis && (
+              <Loaded from={others}>
+                {() => (
+                  <>
+                    {id && <Note tone="warn">This analysis no longer exists.</Note>}
+                    {!pools && syntheses.length === 0 && <NewAnalysis />}
+                  </>
+                )}
+              </Loaded>
+            )}
+            {[...items, ...syntheses].some((each) => each !== (shown ?? synthesis)) && (
               <div class="row tight analysis-list" role="group" aria-label="Analyses">
                 {items.map((each) => (
                   <a
@@ -46,10 +65,21 @@ export function AnalysesPage({ id }: { id?: string }) {
                     {roleOf(each.definition) !== 'main' && <small>{ROLE_NAMES[roleOf(each.definition)]}</small>}
                   </a>
                 ))}
+                {syntheses.map((each) => (
+                  <a
+                    key={each.id}
+                    class="button"
+                    href={link('syntheses', each.id)}
+                    aria-current={each === synthesis && 'page'}
+                  >
+                    {each.definition.name} <small>{kindOf(each.definition)?.label}</small>
+                  </a>
+                ))}
               </div>
             )}
             {shown && <ResultView key={shown.id} analysis={shown} sorting={sorting} />}
-            <NotPooled />
+            {synthesis && <SynthesisView key={synthesis.id} synthesis={synthesis} />}
+            {(pools || !isScoping) && <NotPooled />}
             {origin && (
               <p>
                 <a href={link('import-report')}>Import report</a>: how {origin.fileName || 'the file'} was read, and

@@ -1,8 +1,8 @@
 import { Page } from '../../../ui/layout';
-import { Proposals } from './proposals';
+import { NewAnalysis } from './new-analysis';
 
 export const ProposalsPage = () => (
   <Page title="New analysis">
-    <Proposals />
+    <NewAnalysis />
   </Page>
 );

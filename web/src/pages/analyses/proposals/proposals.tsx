@@ -9,7 +9,8 @@ import { explainStale } from '../../../api/failure';
 import { NoData } from './no-data';
 import { ProposalRow } from './proposal-row';
 
-export function Proposals() {
+/** With `isOptional`, a review without results to pool sees nothing. */
+export function Proposals({ isOptional }: { isOptional?: boolean }) {
   const { api, link } = useProject();
   const navigate = useNavigate();
   const action = useAction();
@@ -53,7 +54,7 @@ export function Proposals() {
             </Card>
           </>
         ) : (
-          <NoData forms={forms} />
+          !isOptional && <NoData forms={forms} />
         )
       }
     </Loaded>

@@ -5,6 +5,7 @@ import { AnalysisChange } from './analysis-change';
 import { Corrections } from './corrections';
 import { MissedCopies } from './missed-copies';
 import { StudyChanges } from './study-changes';
+import { SynthesisChanges } from './synthesis-changes';
 import { useChanges, type Changes } from './use-changes';
 
 const totalsOf = ({ to, studiesBefore, studiesAfter, added, dropped, corrections }: Changes) => ({
@@ -31,6 +32,7 @@ export function ChangesView({ version }: { version: string }) {
           {changes.analyses.map((change) => (
             <AnalysisChange key={change.analysisId} change={change} changes={changes} />
           ))}
+          <SynthesisChanges changes={changes.syntheses ?? []} />
           <StudyChanges title="Retracted since" studies={changes.retracted}>
             <a href={link('retractions')}>See the results without them</a>
           </StudyChanges>

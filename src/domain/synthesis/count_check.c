@@ -1,0 +1,57 @@
+/* Validates the definition of a count. */
+#include "evidenced/domain/synthesis/count_values.h"
+#include "evidenced/domain/synthesis/counts.h"
+
+#define COUNTS "/definition/counts"
+
+static void check_axis(const struct evd_count_axis *axis, const char *pointer, struct evd_errors *errors) {
+    if (axis->is_year == (axis->question.size_bytes > 0))
+        evd_synthesis_error(errors, pointer, "Count by either a question or the year of publication.");
+}
+
+void evd_counts_check(const struct evd_count_definition *counts, struct evd_errors *errors) {
+    const int display = counts->display.value;
+    if (counts->rows == NULL) {
+        evd_errors_note(errors, EVD_TEXT(COUNTS "/rows"), EVD_ERROR_EMPTY);
+        return;
+    }
+    check_axis(counts->rows, COUNTS "/rows", errors);
+    if (counts->columns != NULL) check_axis(counts->columns, COUNTS "/columns", errors);
+    if (counts->columns != NULL && evd_text_equal(counts->rows->question, counts->columns->question))
+        evd_synthesis_error(errors, COUNTS "/columns", "The rows and the columns need different questions.");
+    if (display == EVD_NONE_OF_count_display)
+        evd_synthesis_error(errors, COUNTS "/display", "Choose a table, bars or a map.");
+    if (display == EVD_COUNT_BARS && counts->columns != NULL)
+        evd_synthesis_error(errors, COUNTS "/display", "Bars show one question. For two, choose a table or a map.");
+    if (display == EVD_COUNT_MAP && counts->columns == NULL)
+        evd_synthesis_error(errors, COUNTS "/display", "A map needs a second question for its columns.");
+}
+
+static bool is_stored(const struct evd_count_definition *stored, struct evd_text question) {
+    return stored != NULL && ((stored->rows != NULL && evd_text_equal(stored->rows->question, question)) ||
+                              (stored->columns != NULL && evd_text_equal(stored->columns->question, question)));
+}
+
+static void check_question(const struct evd_count_axis *axis, const char *pointer,
+                           const struct evd_count_definition *stored, const struct evd_form_version *newest,
+                           struct evd_errors *errors) {
+    const struct evd_question *question = NULL;
+    if (axis == NULL || axis->is_year) return;
+    for (size_t i = 0; i < newest->questions.count; i++)
+        if (evd_text_equal(newest->questions.items[i].id, axis->question)) question = &newest->questions.items[i];
+    if (question == NULL) {
+        if (!is_stored(stored, axis->question))
+            evd_errors_note(errors, evd_text_from(pointer), EVD_ERROR_UNKNOWN_QUESTION);
+    } else if (!evd_question_is_countable(question->kind.value)) {
+        evd_synthesis_error(errors, pointer, "Studies cannot be counted by a reference or a series.");
+    } else if (axis->width > 0 && !evd_question_has_ranges(question->kind.value)) {
+        evd_synthesis_error(errors, pointer, "Only numbers, dates and years can be put in ranges.");
+    }
+}
+
+void evd_counts_check_questions(const struct evd_count_definition *counts, const struct evd_count_definition *stored,
+                                const struct evd_form_version *newest, struct evd_errors *errors) {
+    if (stored != NULL && !evd_uuid_equal(stored->form, counts->form)) stored = NULL;
+    check_question(counts->rows, COUNTS "/rows/questionId", stored, newest, errors);
+    check_question(counts->columns, COUNTS "/columns/questionId", stored, newest, errors);
+}

@@ -1,0 +1,55 @@
+/* A kind of synthesis that pools nothing. Each kind is one constant in a file of its own, listed in kinds.c. */
+#ifndef EXPORT_SYNTHESES_KIND_H
+#define EXPORT_SYNTHESES_KIND_H
+
+#include "evidenced/domain/manuscript/figures.h"
+#include "evidenced/domain/synthesis/set.h"
+#include "export/report/report.h"
+#include "export/stream/sheet.h"
+
+/* One synthesis while a report is read. */
+struct evd_synthesis_reading {
+    struct evd_call *call;
+    const struct evd_report *report;
+    const struct evd_synthesis *synthesis; /* it passed `check` */
+    struct evd_arena *arena;               /* lasts as long as the report's totals */
+    void *state;                           /* the kind's own; NULL at first */
+};
+
+/* All functions but is_of, check, finish and write_results may be NULL. */
+struct evd_synthesis_kind {
+    bool (*is_of)(const struct evd_synthesis_definition *definition);
+    /* Pure. Pointers begin with `/definition`. */
+    void (*check)(const struct evd_synthesis_definition *definition, struct evd_errors *errors);
+    /* In a command, after `check`: does what it refers to exist? May fetch. `stored` is NULL for a new one. */
+    void (*check_references)(struct evd_call *call, const struct evd_synthesis_definition *definition,
+                             const struct evd_synthesis_definition *stored, struct evd_errors *errors);
+
+    unsigned parts; /* of the report, which `finish` needs besides the forms: 0 or EVD_REPORT_ANALYSES */
+    /* Does it need the final answers of this form? */
+    bool (*reads)(const struct evd_synthesis_definition *definition, evd_uuid form);
+    /* For each included study of such a form, with or without gold. Only the study's label outlasts the call. */
+    void (*add_study)(struct evd_synthesis_reading *reading, const struct evd_result_form *form,
+                      const struct evd_result_study *study, struct evd_arena *scratch);
+    /* Sets the kind's member of the result, and the text and groups of its summary. May fetch. */
+    struct evd_outcome (*finish)(struct evd_synthesis_reading *reading, struct evd_synthesis_result *result);
+
+    /* These two get all results of the kind, at least one. The first continues the section "Synthesis methods", and
+     * the second begins its own sections. */
+    void (*write_methods)(struct evd_synthesis_results results, struct evd_builder *builder);
+    void (*write_results)(struct evd_synthesis_results results, struct evd_builder *builder, struct evd_arena *scratch);
+    /* With its header. */
+    void (*write_csv)(const struct evd_synthesis_result *result, struct evd_sheet_writer *writer);
+    /* No pages if this result has no figure. */
+    struct evd_figure_pages (*figure)(const struct evd_synthesis_result *result, struct evd_arena *arena);
+};
+
+/* In the order of their sections in a manuscript. The last is NULL. */
+extern const struct evd_synthesis_kind *const evd_synthesis_kinds[];
+
+/** NULL unless the definition is of exactly one kind. */
+const struct evd_synthesis_kind *evd_synthesis_kind_of(const struct evd_synthesis_definition *definition);
+
+extern const struct evd_synthesis_kind evd_synthesis_counts;
+
+#endif

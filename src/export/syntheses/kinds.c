@@ -1,0 +1,38 @@
+#include "evidenced/export/syntheses/check.h"
+#include "export/syntheses/kind.h"
+
+const struct evd_synthesis_kind *const evd_synthesis_kinds[] = {
+    &evd_synthesis_counts,
+    NULL,
+};
+
+const struct evd_synthesis_kind *evd_synthesis_kind_of(const struct evd_synthesis_definition *definition) {
+    const struct evd_synthesis_kind *found = NULL;
+    for (const struct evd_synthesis_kind *const *kind = evd_synthesis_kinds; *kind != NULL; kind++) {
+        if (!(*kind)->is_of(definition)) continue;
+        if (found != NULL) return NULL;
+        found = *kind;
+    }
+    return found;
+}
+
+void evd_synthesis_check(const struct evd_synthesis_definition *definition, struct evd_errors *errors) {
+    const struct evd_synthesis_kind *kind = evd_synthesis_kind_of(definition);
+    if (evd_text_trim(definition->name).size_bytes == 0)
+        evd_errors_note(errors, EVD_TEXT("/definition/name"), EVD_ERROR_BLANK);
+    if (kind == NULL)
+        evd_synthesis_error(errors, "/definition", "Give exactly one of `counts`, `themes` and `outside`.");
+    else
+        kind->check(definition, errors);
+}
+
+void evd_synthesis_check_edit(struct evd_call *call, const struct evd_synthesis_definition *definition,
+                              const struct evd_synthesis_definition *stored, struct evd_errors *errors) {
+    const struct evd_synthesis_kind *kind = evd_synthesis_kind_of(definition);
+    evd_synthesis_check(definition, errors);
+    if (errors->total > 0) return;
+    if (stored != NULL && evd_synthesis_kind_of(stored) != kind)
+        evd_synthesis_error(errors, "/definition", "A synthesis keeps its kind. Create another instead.");
+    else if (kind->check_references != NULL)
+        kind->check_references(call, definition, stored, errors);
+}

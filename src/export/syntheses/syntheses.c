@@ -1,0 +1,123 @@
+/* Computes the syntheses while a report is read, and writes their part of the manuscript. */
+#include "export/syntheses/syntheses.h"
+
+#include "evidenced/domain/versions/totals.h"
+#include "evidenced/export/syntheses/check.h"
+#include "evidenced/workflow/synthesis_set.h"
+#include "export/syntheses/kind.h"
+
+#include <assert.h>
+
+struct entry {
+    const struct evd_synthesis_kind *kind;
+    struct evd_synthesis_reading reading;
+};
+
+struct evd_report_syntheses {
+    struct entry *entries;
+    struct evd_synthesis_result *results; /* parallel; the first `finished` are set */
+    size_t count, finished;
+};
+
+struct evd_outcome evd_report_syntheses_read(struct evd_call *call, struct evd_report *report) {
+    const struct evd_synthesis_set *set = evd_synthesis_set_read(call, report->request.stamp);
+    if (set == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+    const bool is_one = !evd_uuid_is_nil(call->ids.synthesis);
+    const struct evd_synthesis *items = is_one ? evd_synthesis_find(set, call->ids.synthesis) : set->syntheses.items;
+    if (is_one && items == NULL)
+        return (struct evd_outcome){
+            .code = EVD_NOT_FOUND, .detail = EVD_TEXT("This project has no such synthesis, or had none at that time.")};
+    struct evd_report_syntheses *all = report->syntheses = EVD_NEW(report->totals, struct evd_report_syntheses);
+    struct evd_errors errors;
+    evd_errors_init(&errors, evd_call_arena(call));
+    all->count = is_one ? 1 : set->syntheses.count;
+    all->entries = EVD_NEW_ARRAY(report->totals, struct entry, all->count);
+    all->results = EVD_NEW_ARRAY(report->totals, struct evd_synthesis_result, all->count);
+    for (size_t i = 0; i < all->count; i++) {
+        evd_synthesis_check(items[i].definition, &errors);
+        all->entries[i] = (struct entry){
+            .kind = evd_synthesis_kind_of(items[i].definition),
+            .reading = {.call = call, .report = report, .synthesis = &items[i], .arena = report->totals}};
+    }
+    return evd_outcome_of(errors.total == 0 ? EVD_OK : EVD_STORE_IS_CORRUPT);
+}
+
+static bool reads(const struct entry *entry, evd_uuid form) {
+    return entry->kind->reads != NULL && entry->kind->reads(entry->reading.synthesis->definition, form);
+}
+
+bool evd_report_syntheses_need(const struct evd_report *report, evd_uuid form) {
+    for (size_t i = 0; report->syntheses != NULL && i < report->syntheses->count; i++)
+        if (reads(&report->syntheses->entries[i], form)) return true;
+    return false;
+}
+
+void evd_report_syntheses_add(const struct evd_report *report, const struct evd_result_form *form,
+                              const struct evd_result_study *study, struct evd_arena *scratch) {
+    for (size_t i = 0; report->syntheses != NULL && study->is_included && i < report->syntheses->count; i++) {
+        struct entry *entry = &report->syntheses->entries[i];
+        if (entry->kind->add_study != NULL && reads(entry, form->id))
+            entry->kind->add_study(&entry->reading, form, study, scratch);
+    }
+}
+
+struct evd_outcome evd_report_syntheses(const struct evd_report *report, struct evd_synthesis_results *ret_results) {
+    struct evd_report_syntheses *all = report->syntheses;
+    assert(all != NULL);
+    for (; all->finished < all->count; all->finished++) {
+        struct entry *entry = &all->entries[all->finished];
+        const struct evd_synthesis *synthesis = entry->reading.synthesis;
+        const struct evd_synthesis_summary summary = {.id = synthesis->id, .name = synthesis->definition->name};
+        struct evd_synthesis_result *result = &all->results[all->finished];
+        *result =
+            (struct evd_synthesis_result){.synthesis = evd_arena_copy(report->totals, synthesis, sizeof *synthesis),
+                                          .summary = evd_arena_copy(report->totals, &summary, sizeof summary)};
+        const struct evd_outcome outcome = entry->kind->finish(&entry->reading, result);
+        if (outcome.code != EVD_OK) return outcome;
+    }
+    *ret_results = (struct evd_synthesis_results){all->results, all->count};
+    return evd_ok();
+}
+
+struct evd_outcome evd_report_synthesis_summaries(const struct evd_report *report, struct evd_arena *arena,
+                                                  struct evd_synthesis_summary **ret_items, size_t *ret_count) {
+    struct evd_synthesis_results results = {0};
+    const struct evd_outcome outcome = report->syntheses == NULL ? evd_ok() : evd_report_syntheses(report, &results);
+    if (outcome.code != EVD_OK) return outcome;
+    struct evd_synthesis_summary *items =
+        results.count == 0 ? NULL : EVD_NEW_ARRAY(arena, struct evd_synthesis_summary, results.count);
+    for (size_t i = 0; i < results.count; i++)
+        items[i] = *(struct evd_synthesis_summary *)evd_view_copy(&evd_type_synthesis_summary, results.items[i].summary,
+                                                                  arena);
+    *ret_items = items;
+    *ret_count = results.count;
+    return outcome;
+}
+
+/* The manuscript. */
+
+static struct evd_synthesis_results of_kind(struct evd_synthesis_results all, const struct evd_synthesis_kind *kind,
+                                            struct evd_arena *arena) {
+    struct evd_synthesis_result *items = EVD_NEW_ARRAY(arena, struct evd_synthesis_result, all.count);
+    size_t count = 0;
+    for (size_t i = 0; i < all.count; i++)
+        if (kind->is_of(all.items[i].synthesis->definition)) items[count++] = all.items[i];
+    return (struct evd_synthesis_results){items, count};
+}
+
+void evd_syntheses_write_methods(struct evd_synthesis_results results, struct evd_builder *builder) {
+    for (const struct evd_synthesis_kind *const *kind = evd_synthesis_kinds; *kind != NULL; kind++) {
+        const struct evd_synthesis_results own = of_kind(results, *kind, evd_builder_arena(builder));
+        if (own.count == 0 || (*kind)->write_methods == NULL) continue;
+        evd_builder_paragraph(builder);
+        (*kind)->write_methods(own, builder);
+    }
+}
+
+void evd_syntheses_write_results(struct evd_synthesis_results results, struct evd_builder *builder,
+                                 struct evd_arena *scratch) {
+    for (const struct evd_synthesis_kind *const *kind = evd_synthesis_kinds; *kind != NULL; kind++) {
+        const struct evd_synthesis_results own = of_kind(results, *kind, evd_builder_arena(builder));
+        if (own.count > 0) (*kind)->write_results(own, builder, scratch);
+    }
+}

@@ -1,0 +1,45 @@
+/* The newest set of syntheses is the one that its head names, and the commands would accept it. */
+#include "evidenced/export/syntheses/check.h"
+#include "evidenced/workflow/synthesis_set.h"
+#include "verify/verify.h"
+
+struct sets {
+    const struct evd_synthesis_set *newest, *later;
+};
+
+static void syntheses_read(struct evd_call *call, struct evd_verification *verification) {
+    struct evd_verify_page *page = EVD_CALL_STATE(call, evd_verify_page);
+    struct sets *read = page->extra = EVD_NEW(evd_call_arena(call), struct sets);
+    const struct evd_synthesis_head *head;
+    (void)verification;
+    page->ends = true;
+    EVD_WANT(call, SYNTHESIS_HEAD, call->ids.project, &head);
+    evd_reader_fetch(call);
+    EVD_WANT(call, SYNTHESIS_SET, evd_synthesis_set_id(call->ids.project, head == NULL ? 1 : head->seq + 1),
+             &read->later);
+    read->newest = evd_synthesis_set_at(call, head, INT64_MAX);
+}
+
+static void check_set(struct evd_call *call, const struct evd_synthesis_set *set) {
+    struct evd_errors errors;
+    evd_errors_init(&errors, evd_call_arena(call));
+    for (size_t i = 0; i < set->syntheses.count; i++)
+        evd_synthesis_check(set->syntheses.items[i].definition, &errors);
+    if (errors.count > 0)
+        evd_verify_note(call, EVD_CHECK_REPORT, EVD_IN_SYNTHESIS_SET, set->base.id, EVD_TEXT("valid syntheses"),
+                        errors.items[0].pointer);
+}
+
+static void syntheses_check(struct evd_call *call, struct evd_verification *verification) {
+    const struct evd_verify_page *page = call->state;
+    const struct sets *read = page->extra;
+    if (read->newest == NULL || read->later != NULL)
+        evd_verify_note(call, EVD_CHECK_REPORT, EVD_IN_SYNTHESIS_HEAD, call->ids.project,
+                        EVD_TEXT("the number of the newest set of syntheses"),
+                        EVD_TEXT("that of a missing or earlier one"));
+    else
+        check_set(call, read->newest);
+    evd_verify_page_done(verification, page);
+}
+
+const struct evd_verify_part evd_verify_syntheses = {.read = syntheses_read, .judge = syntheses_check};

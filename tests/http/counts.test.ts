@@ -1,0 +1,222 @@
+// Counts of studies, from their definition to the manuscript, versions and archives.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { unzipSync } from 'fflate';
+import { by, cellsOf, Charted, CHARTED, options, totalsOf } from './support/counts.js';
+import { Daemon } from './support/daemon.js';
+import { manuscriptOf, textOf } from './support/manuscript.js';
+import { republish, settled } from './support/publishing.js';
+import { cells, complete, type Tree } from './support/results.js';
+import { body, refusal, Screening } from './support/screening.js';
+
+let daemon: Daemon;
+before(async () => {
+  daemon = await Daemon.start();
+});
+after(() => daemon.done());
+
+const STUDIES: Tree[] = [
+  { design: 'trial', blinded: true, topics: ['sleep', 'pain'], country: 'Ghana', size: 12 },
+  { design: 'trial', topics: ['pain'], country: 'ghana', size: 250 },
+  { design: 'cohort', topics: ['sleep'], country: 'Chile', size: 99 },
+  { country: 'Peru' },
+];
+
+test('one question: options without a study stay, and a missing answer says why', async () => {
+  const made = await Charted.of(daemon, STUDIES);
+  const design = await made.count(by('design'));
+  assert.deepEqual(totalsOf(design.counts!.rows), ['Trial 2', 'Cohort 1', 'Survey 0', 'Not reported 1']);
+  assert.deepEqual(cellsOf(design), ['Trial: A0 A1', 'Cohort: A2', 'Not reported: A3']);
+  assert.equal(
+    design.counts!.sentence,
+    '“Design” was “Trial” in 2 studies (50%) and “Cohort” in 1 (25%); it was not reported in 1 study (25%).',
+  );
+  const rowsBy = async (question: string) => totalsOf((await made.count(by(question))).counts!.rows);
+  assert.deepEqual(await rowsBy('blinded'), ['Yes 1', 'No 0', 'Not reported 2', 'Not applicable 1']);
+  assert.deepEqual(await rowsBy('country'), ['Ghana 2', 'Chile 1', 'Peru 1']);
+});
+
+test('numbers and years keep the ranges that have no study', async () => {
+  const made = await Charted.of(daemon, STUDIES);
+  const sizes = (await made.count({ rows: { questionId: 'size', width: 100 }, display: 'bars' })).counts!;
+  assert.deepEqual(totalsOf(sizes.rows), ['0 to 99 2', '100 to 199 0', '200 to 299 1', 'Not reported 1']);
+  assert.match(sizes.sentence!, /^“Size” ranged from 12 to 250, most often 0 to 99, with 2 studies \(50%\);/);
+  const years = (await made.count({ rows: { publicationYear: true }, display: 'bars' })).counts!;
+  assert.deepEqual(totalsOf(years.rows), ['2010 1', '2011 0', '2012 1', '2013 0', '2014 1', '2015 0', '2016 1']);
+  assert.equal(years.sentence, 'The studies were published from 2010 to 2016.');
+});
+
+test('two questions: choices overlap, and a total counts each study once', async () => {
+  const made = await Charted.of(daemon, STUDIES);
+  const id = await made.store(by('design', 'topics', 'map'));
+  const result = await made.result(id);
+  const { rows, columns, note, studyCount } = result.counts!;
+  assert.deepEqual(cellsOf(result), [
+    'Trial × Sleep: A0',
+    'Trial × Pain: A0 A1',
+    'Cohort × Sleep: A2',
+    'Not reported × Not reported: A3',
+  ]);
+  assert.deepEqual(totalsOf(rows), ['Trial 2', 'Cohort 1', 'Survey 0', 'Not reported 1']);
+  assert.deepEqual([studyCount, rows!.overlaps, columns!.overlaps], [4, false, true]);
+  assert.match(note!, /Studies with several answers for “Topics” count in several columns\.$/);
+  const lines = cells(await made.text(`syntheses/${id}/exports/table.csv`), 'row', 'column', 'studies', 'study_labels');
+  assert.equal(lines.length, 16);
+  assert.deepEqual(lines.slice(1, 3), ['Trial|Pain|2|A0 2010; A1 2012', 'Trial|Mood|0|']);
+  const svg = await made.text(`syntheses/${id}/exports/figure.svg`);
+  const [one, two] = [...svg.matchAll(/<circle [^>]* r="([\d.]+)"/g)].map(([, radius]) => Number(radius) ** 2);
+  assert.ok(Math.abs(two! / one! - 2) < 0.01, 'twice the studies have twice the area');
+  assert.deepEqual(result.figurePages, [svg]);
+});
+
+test('answers about different arms are not paired', async () => {
+  const arms = [
+    { arm: 'Pill', route: 'oral', daily: true },
+    { arm: 'Cream', route: 'topical', daily: false },
+    { arm: 'Syrup', route: 'oral' },
+  ];
+  const made = await Charted.of(daemon, [{ design: 'trial', arm: { instances: arms } }]);
+  assert.deepEqual(cellsOf(await made.count(by('route', 'daily'))), [
+    'Oral × Yes: A0',
+    'Oral × Not reported: A0',
+    'Topical × No: A0',
+  ]);
+  assert.deepEqual(cellsOf(await made.count(by('design', 'route'))), ['Trial × Oral: A0', 'Trial × Topical: A0']);
+  assert.deepEqual(cellsOf(await made.count(by('arm'))), ['Cream: A0', 'Pill: A0', 'Syrup: A0']);
+});
+
+test('a linked report is no further study', async () => {
+  const made = await Charted.of(daemon, STUDIES);
+  const [main, report] = made.review.studies;
+  await made.post(`studies/${report}/link`, { mainReportId: main });
+  const result = await made.count(by('design'));
+  assert.deepEqual(cellsOf(result), ['Trial: A0', 'Cohort: A2', 'Not reported: A3']);
+  assert.deepEqual([result.counts!.studyCount, result.counts!.uncounted], [3, []]);
+});
+
+test('a question that joined the form later was not sought', async () => {
+  const made = await Charted.of(daemon, STUDIES.slice(0, 1));
+  const later = { id: 'funded', label: 'Funded', kind: 'boolean' } as const;
+  await republish(made.review, [...CHARTED, later], { policy: { completed: 'keepCounted' } });
+  await made.add([{ funded: true }, { size: 1 }], 2);
+  assert.deepEqual(cellsOf(await made.count(by('funded'))), ['Yes: A1', 'Not reported: A2', 'Not sought: A0']);
+});
+
+test('a count is the same whatever a colleague answered, until the answers are final', async () => {
+  const seen = [];
+  for (const design of ['trial', 'survey']) {
+    const made = await Charted.of(daemon, STUDIES.slice(2));
+    await made.post('blinding', { blinding: 'strict' });
+    const id = await made.store(by('design', undefined, 'bars'));
+    await complete(made.review, made.reviewer, await made.record(), { design });
+    const { counts, figurePages } = await made.result(id);
+    const uncounted = counts!.uncounted.map(({ label }) => label);
+    seen.push([{ ...counts, uncounted }, figurePages, await made.text(`syntheses/${id}/exports/table.csv`)]);
+    assert.deepEqual(uncounted, ['A2 2014']);
+    assert.equal(await refusal(made.reviewer.get(`${made.review.path}/syntheses/${id}/result`)), 'Refused');
+    assert.match(textOf(await manuscriptOf(made.review), 'counts'), /without current final answers are not counted/);
+  }
+  assert.deepEqual(seen[0], seen[1]);
+});
+
+test('an edit needs the current version, and an earlier time keeps the earlier definition', async () => {
+  const made = await Charted.of(daemon, STUDIES);
+  const { admin, path } = made.review;
+  const id = await made.store(by('design'));
+  const { at } = (await made.result(id)).synthesis;
+  const edit = { baseVersion: 1, definition: made.definition(by('country')) };
+  assert.equal((await made.post(`syntheses/${id}`, edit)).version, 2);
+  assert.equal(await refusal(admin.post(`${path}/syntheses/${id}`, edit)), 'StaleBase');
+  assert.equal((await made.result(id)).counts!.rows!.label, 'Country');
+  assert.equal(await refusal(admin.get(`${path}/syntheses/${id}/exports/figure.svg`)), 'NotFound');
+  await made.post(`syntheses/${id}/delete`, { baseVersion: 2 });
+  assert.deepEqual((await made.get('syntheses')).items, []);
+  assert.equal(await refusal(admin.get(`${path}/syntheses/${id}/result`)), 'NotFound');
+  assert.equal((await made.result(id, `?asOf=${at}`)).counts!.rows!.label, 'Design');
+});
+
+test('a definition that cannot be counted is refused with its place', async () => {
+  const made = await Charted.of(daemon, []);
+  const { admin, path } = made.review;
+  const cases: [object, string][] = [
+    [{ name: 'Nothing' }, '/definition'],
+    [made.definition(by('design'), ' '), '/definition/name'],
+    [made.definition(by('unknown')), '/definition/counts/rows/questionId'],
+    [made.definition(by('design', 'compared')), '/definition/counts/columns/questionId'],
+    [made.definition(by('design', 'design')), '/definition/counts/columns'],
+    [made.definition(by('design', 'topics', 'bars')), '/definition/counts/display'],
+    [made.definition(by('design', undefined, 'map')), '/definition/counts/display'],
+    [made.definition({ rows: {}, display: 'table' }), '/definition/counts/rows'],
+    [made.definition({ ...by(''), rows: { questionId: 'country', width: 5 } }), '/definition/counts/rows/questionId'],
+    [{ name: 'Elsewhere', counts: { ...by('design'), formId: made.review.stage } }, '/definition/counts/formId'],
+  ];
+  for (const [definition, pointer] of cases) {
+    const { json } = await admin.post(`${path}/syntheses`, { definition });
+    assert.deepEqual(
+      json.errors?.map((error: { pointer: string }) => error.pointer),
+      [pointer],
+    );
+  }
+});
+
+test('too many categories are a problem that the result and the manuscript name', async () => {
+  const labels = Array.from({ length: 61 }, (_, at) => `Option${at}`);
+  const many = { id: 'many', label: 'Many', kind: 'multichoice', options: options(...labels) } as const;
+  const made = await Charted.of(daemon, [{ many: many.options.map(({ id }) => id) }], [...CHARTED, many]);
+  assert.equal((await made.count(by('many', 'design'))).counts!.cells.length, 61);
+  const { problem, rows } = (await made.count(by('design', 'many'))).counts!;
+  assert.match(problem!, /^“Many” has more than 60 categories, the limit for columns\./);
+  assert.equal(rows, undefined);
+  assert.ok(textOf(await manuscriptOf(made.review), 'counts').includes(problem!));
+});
+
+test('counts reach the manuscript, a version, its changes, the reader’s page and the archives', async () => {
+  const made = await Charted.of(daemon, STUDIES);
+  const { review } = made;
+  const screening = await Screening.add(review, { agreement: { mode: 'single' } });
+  await settled(review);
+  for (const study of review.studies) await body(screening.decide(made.reviewer, study, 'include'));
+  await made.store(by('design'), 'Designs');
+  await made.store(by('design', 'topics', 'map'), 'The <map>');
+  await made.store(by('blinded', 'topics'), 'Blinding');
+  const manuscript = await manuscriptOf(review);
+  const lines = textOf(manuscript, 'counts').split('\n');
+  assert.match(lines[0]!, /^We counted 4 studies\. “Design” was “Trial” in 2 studies \(50%\).* \(Table 2\)\. /);
+  assert.ok(lines[0]!.includes('covered 3 of the 9 combinations of “Design” and “Topics”; the most studied was'));
+  assert.deepEqual(lines.slice(1, 4), ['Designs', 'Design | Studies | Share', 'Trial | 2 | 50%']);
+  assert.ok(lines.includes('Yes | 1 | 1 | 0 | 0 | 1') && lines.includes('All studies | 2 | 2 | 0 | 1 | 4'));
+  assert.match(textOf(manuscript, 'synthesis'), /^We counted the included studies .* in an evidence map\./);
+  assert.equal(manuscript.checklist[17]!.status, 'filled');
+  assert.doesNotMatch(textOf(manuscript), /pool|meta-analys|risk of bias|GRADE|certainty|No analysis/i);
+
+  const version = (await made.post('versions', { name: 'First' })).id;
+  await made.post('update', { versionId: version });
+  await made.add([{ design: 'cohort', topics: ['mood'] }]);
+  await body(screening.decide(made.reviewer, review.studies[4]!, 'include'));
+  const { syntheses } = await made.get(`versions/${version}/changes`);
+  assert.deepEqual(syntheses[0].details, ['“Cohort” went from 1 to 2 studies. Added: A4 2010.']);
+  assert.deepEqual(syntheses[1].details, ['“Cohort × Mood” is new, with 1 study. Added: A4 2010.']);
+  assert.match(textOf(await manuscriptOf(review), 'changes'), /“Designs”, “The <map>” and “Blinding” have changed/);
+  assert.equal((await made.get(`versions/${version}/content`)).syntheses[0].groups[1].studies.length, 1);
+  assert.match(await made.text(`versions/${version}/review.html`), /We counted 4 studies[^]*The &lt;map&gt;[^]*<circle/);
+  async function zip(name: string) {
+    const headers = { Authorization: `Bearer ${review.admin.token}` };
+    const response = await fetch(`${daemon.api}${review.path}/exports/${name}`, { headers });
+    return unzipSync(new Uint8Array(await response.arrayBuffer()));
+  }
+  const files = Object.keys(await zip('paper.zip')).filter((name) => name.includes('Syntheses/'));
+  assert.deepEqual(
+    files.map((name) => name.split('/').at(-1)),
+    ['table.csv', 'figure.svg', 'table.csv', 'table.csv'],
+  );
+  assert.match(Buffer.from((await zip('review.zip'))['analyses.csv']!).toString(), /synthesis,.*Designs/);
+});
+
+test('nothing is stored until the upgrade is activated', async (context) => {
+  const held = await Daemon.start({ activation: 'hold' });
+  context.after(() => held.done());
+  const made = await Charted.of(held, []);
+  const definition = made.definition(by('design'));
+  assert.equal(await refusal(made.review.admin.post(`${made.review.path}/syntheses`, { definition })), 'Refused');
+  assert.deepEqual((await made.get('syntheses')).items, []);
+});

@@ -1,0 +1,58 @@
+import { Choice, Field } from '../../../ui/controls';
+import { Select } from '../../../ui/select';
+import { axisOf, axisOptions, hasRanges, headingOf, isText, keyOf, type Axis, type Question } from './draft';
+
+type Props = {
+  label: string;
+  /** What no choice means. Without it, a choice is required. */
+  none?: string;
+  axis?: Axis;
+  /** The other axis, which cannot be chosen again. */
+  other?: Axis;
+  questions: Question[];
+  onChange: (axis?: Axis) => void;
+};
+
+const TEXT_HINT = 'Each different text is a category. Case is ignored.';
+
+export function AxisFields({ label, none, axis, other, questions, onChange }: Props) {
+  return (
+    <div class="stack" role="group" aria-label={label}>
+      <Select
+        label={label}
+        value={keyOf(axis)}
+        options={axisOptions(questions).filter(([key]) => key !== keyOf(other))}
+        none={none ?? 'Choose a question'}
+        required={!none}
+        onChange={(key) => onChange(axisOf(key))}
+      />
+      {axis && isText(axis, questions) && <small>{TEXT_HINT}</small>}
+      {axis && (
+        <Field label="Heading">
+          <input
+            value={axis.label ?? ''}
+            placeholder={headingOf({ ...axis, label: undefined }, questions)}
+            maxLength={100}
+            onInput={(event) => onChange({ ...axis, label: event.currentTarget.value || undefined })}
+          />
+        </Field>
+      )}
+      {axis && hasRanges(axis, questions) && (
+        <Field label="In ranges of" hint="With 5, the years 2020 to 2024 are one category.">
+          <input
+            type="number"
+            min={1}
+            max={1e9}
+            value={axis.width ?? ''}
+            onInput={(event) => onChange({ ...axis, width: event.currentTarget.valueAsNumber || undefined })}
+          />
+        </Field>
+      )}
+      {axis && !isText(axis, questions) && (
+        <Choice checked={Boolean(axis.mostFirst)} onChange={() => onChange({ ...axis, mostFirst: !axis.mostFirst })}>
+          Most frequent first
+        </Choice>
+      )}
+    </div>
+  );
+}

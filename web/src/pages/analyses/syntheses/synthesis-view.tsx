@@ -1,0 +1,44 @@
+import { useProject } from '../../../api/context';
+import { explainStale } from '../../../api/failure';
+import { useGet } from '../../../api/query';
+import { Button } from '../../../ui/controls';
+import { useNavigate } from '../../../ui/hooks';
+import { Card, Loaded } from '../../../ui/layout';
+import type { Definition, Synthesis } from './kind';
+import { kindOf } from './kinds';
+
+export function SynthesisView({ synthesis: { id, version, definition } }: { synthesis: Synthesis }) {
+  const { api, link, archived } = useProject();
+  const navigate = useNavigate();
+  const ids = { synthesis: id };
+  const result = useGet('/syntheses/{synthesis}/result', ids);
+  const View = kindOf(definition)?.View;
+
+  const update = (baseVersion: number, next: Definition) =>
+    api.post('/syntheses/{synthesis}', ids, { baseVersion, definition: next }).catch(explainStale);
+
+  async function remove() {
+    // The address of the first synthesis does not change, so that page needs the refresh.
+    const refresh = !location.hash.includes(id);
+    await api.post('/syntheses/{synthesis}/delete', ids, { baseVersion: version }, { refresh }).catch(explainStale);
+    navigate(link('analyses'), 'replace');
+  }
+
+  const actions = !archived && (
+    <div class="row tight">
+      <a class="button quiet" href={link('syntheses', id, 'edit')}>
+        Edit
+      </a>
+      <Button kind="quiet" confirm={`Delete “${definition.name}”? The extracted data stay.`} onClick={remove}>
+        Delete
+      </Button>
+    </div>
+  );
+  return (
+    <Card title={definition.name} actions={actions}>
+      <Loaded from={result}>
+        {(value) => View && <View result={value} update={(next) => update(value.synthesis.version, next)} />}
+      </Loaded>
+    </Card>
+  );
+}
