@@ -80,6 +80,21 @@ describe('each further model agrees with metafor on 1,000 sets of its own', { sk
     });
 });
 
+describe('Begg’s test, and trim and fill, agree with metafor and with the script', { skip, concurrency: 3 }, () => {
+  test('on published data sets', async (t) => {
+    t.diagnostic(await agree(['small_studies.R', 'published'], { sets: 50, trim_and_fill: 50 }));
+  });
+
+  for (const seeds of [
+    ['1', '500'],
+    ['501', '1000'],
+  ])
+    test(`on random sets ${seeds.join(' to ')}`, async (t) => {
+      const least = { sets: 500, exact_tests: 200, tied_tests: 100, filled_left: 100, filled_right: 100 };
+      t.diagnostic(await agree(['small_studies.R', ...seeds], least));
+    });
+});
+
 const META_RSCRIPT = metaRscript();
 const withMeta = { skip: META_RSCRIPT === undefined && 'needs the R package meta 8, or micromamba', concurrency: 3 };
 

@@ -38,3 +38,11 @@ agree_regression <- function(ours, m, digits = 7) {
   agree("residual variance", ours$fit[if (is.null(m$sigma2)) "tau2" else c("between", "within")],
         if (is.null(m$sigma2)) m$tau2 else m$sigma2, digits)
 }
+
+# Against the variables that an exported script leaves.
+agree_small_studies <- function(ours, script) {
+  agree("script's Begg", ours$begg, c(script$begg$tau, script$begg$pval))
+  if (!isTRUE(ours$trim_fill$status == 0)) return(agree("script without trim and fill", 1, is.null(script$trimmed)))
+  agree("script's imputed", c(ours$trim_fill$right, ours$trim_fill$k0), with(script$trimmed, c(side == "right", k0)))
+  agree("script's trim and fill", ours$trim_fill$shown, script$shown(script$adjusted), 6)
+}

@@ -94,6 +94,7 @@ static struct evd_meta_result analyse(const json_t *json, struct evd_arena *aren
         .is_hartung_knapp = number(json, "knha") > 0,
         .has_subgroups = json_object_get(json_array_get(given, 0), "subgroup") != NULL,
         .totals = (enum evd_meta_totals)number(json, "totals"),
+        .requests_funnel = number(json, "funnel") > 0,
         .moderators = moderators,
         .moderator_count = (size_t)number(json, "moderators"),
     };
@@ -154,6 +155,16 @@ static void write_rows(const struct evd_meta_row_result *rows, size_t count, con
     evd_buffer_print(out, "NULL),");
 }
 
+static void write_small_studies(const struct evd_small_studies *tests, struct evd_buffer *out) {
+    const struct evd_trim_fill *fit = &tests->trim_fill;
+    if (tests->begg.is_defined) evd_buffer_print(out, "begg=c(%.17g,%.17g),", tests->begg.tau, tests->begg.p);
+    evd_buffer_print(out, "trim_fill=list(status=%d,right=%d,k0=%zu,shown=c(%.17g,%.17g,%.17g),filled=c(", fit->status,
+                     fit->is_right, fit->filled_count, fit->shown.estimate, fit->shown.lower, fit->shown.upper);
+    for (size_t i = 0; i < fit->filled_count; i++)
+        evd_buffer_print(out, "%.17g,", fit->filled[i].estimate);
+    evd_buffer_print(out, "NULL)),\n");
+}
+
 static void write_numbers(const struct evd_meta_report *report, struct evd_buffer *out) {
     const struct evd_meta_result *result = report->result;
     evd_buffer_print(out, "list(fit=");
@@ -161,6 +172,7 @@ static void write_numbers(const struct evd_meta_report *report, struct evd_buffe
     write_rows(result->row_results, result->row_count, "rows", out);
     write_rows(result->total_row_results, result->total_row_count, "total", out);
     if (result->regression != NULL) write_regression(result->regression, out);
+    if (report->small_studies != NULL) write_small_studies(report->small_studies, out);
     evd_buffer_print(out, "subtotals=rbind(");
     for (size_t i = 0; i < result->subgroup_count; i++)
         if (result->subgroups[i].fit.row_count > 0) write_fit(&result->subgroups[i].fit, out);
@@ -179,6 +191,7 @@ static void run(const json_t *json, writer *write) {
     struct evd_meta_omission omission = {.label = text(json, "omitted"), .reason = text(json, "reason")};
     struct evd_meta_report report = {
         .result = &result,
+        .small_studies = evd_small_studies_of(&result, &arena),
         .outcome = text(json, "outcome"),
         .intervention = text(json, "intervention"),
         .comparator = text(json, "comparator"),

@@ -265,6 +265,7 @@ types:
       score: An SMD pools only these, by default final scores. A mean difference prefers them where a study has both.
       model: By default `reml`.
       hartungKnapp: Use the Hartung-Knapp interval instead of Wald's.
+      smallStudyTests: Give the funnel plot, its tests, and trim and fill from three studies instead of ten.
       experimentsApart: Give each independent experiment of a paper a row.
       subgroupQuestionId: Form subgroups by this choice question about the study, the experiment or the arm.
       subgroupsByBias: Form subgroups by the overall risk of bias.
@@ -425,6 +426,22 @@ types:
       se: Its standard error.
       interval: Its confidence interval.
       p: Its two-sided p value.
+  analysis_rank_test:
+    description: Begg's rank correlation test of a funnel plot's asymmetry.
+    members: {tau: Kendall's tau-b between the standardised effects and their variances., p: Its two-sided p value.}
+  analysis_trim_fill:
+    description: Trim and fill with the estimator L0. It is a sensitivity analysis, and never the analysis's result.
+    members:
+      side: "Where it looked for missing results: `left` of the estimate, or `right`."
+      filledCount: How many results it imputed.
+      estimate: The pooled effect with them.
+      interval: Its confidence interval, of the same kind as the analysis's.
+  analysis_small_studies:
+    description: Further methods on the rows of a funnel plot.
+    members:
+      begg: Absent if all effects, or all variances, are equal.
+      trimAndFill: Absent in that case too, with three levels, and if it does not converge.
+      cautions: Why the funnel plot and its tests may mislead in this analysis.
   analysis_regression:
     description: A meta-regression on the definition's moderators.
     members:
@@ -461,13 +478,14 @@ types:
       withoutConverted: The total without the rows that have `conversions`. Absent if there are none, or no others.
       subgroups: The subgroups in the order of the plot, if the definition asks for them.
       subgroupTest: The test for differences between them.
-      egger: The test of the funnel plot's asymmetry, from ten studies.
+      egger: The test of the funnel plot's asymmetry.
+      smallStudies: Present with a funnel plot.
       asymmetryTest: "Which test `egger` holds: `egger`, or for SMDs `pustejovskyRodgers`."
       suggestsHartungKnapp: τ² is above 0 with more than two studies, so the Wald interval may be too narrow.
       warning: What is wrong with the analysis as a whole.
       methods: A paragraph for the methods section.
       forestSvg: The forest plot.
-      funnelSvg: The funnel plot, from ten studies.
+      funnelSvg: The funnel plot, from ten studies, or from three with `smallStudyTests`.
       title: The title of the plots. It is the definition's name, with the times that were pooled.
       measureName: The measure in words, such as "Ratio of means".
       testsEffect: The p values test for no effect. A proportion or a rate in one group has no such value.

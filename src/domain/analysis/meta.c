@@ -36,8 +36,10 @@ static struct evd_meta_egger egger_test(const struct evd_funnel_point *points, s
 static void add_funnel(struct evd_meta_result *result, struct evd_meta_table *table, struct evd_arena *arena) {
     const struct evd_meta_fit *overall = &result->overall;
     const enum evd_meta_measure measure = result->settings.measure;
-    result->has_funnel = overall->status == EVD_META_FITTED && !overall->shown.is_exact &&
-                         overall->study_count >= EVD_META_FUNNEL_MIN_STUDIES;
+    const size_t fewest =
+        result->settings.requests_funnel ? EVD_META_REQUESTED_FUNNEL_MIN_STUDIES : EVD_META_FUNNEL_MIN_STUDIES;
+    result->has_funnel =
+        overall->status == EVD_META_FITTED && !overall->shown.is_exact && overall->study_count >= fewest;
     if (!result->has_funnel) return;
     evd_meta_table_count(table, EVD_META_ALL); /* selects the sample */
     struct evd_funnel_point *points = EVD_NEW_ARRAY(arena, struct evd_funnel_point, table->sample.count);

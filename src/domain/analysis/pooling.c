@@ -265,6 +265,7 @@ static struct evd_meta_settings settings_of(const struct run *run) {
         .is_hartung_knapp = definition->hartung_knapp,
         .has_subgroups = run->pooling->subgroup_by.size_bytes > 0,
         .totals = totals_of(run),
+        .requests_funnel = definition->small_study_tests,
         .omits_subgroup_test = run->pooling->overlap != EVD_OVERLAP_NONE || rows->has_combined_total ||
                                rows->has_other_unit || mixes_directions(run),
         .moderators = moderators_of(run),

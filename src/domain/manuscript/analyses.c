@@ -6,6 +6,7 @@
 #include "evidenced/domain/manuscript/results/further.h"
 #include "evidenced/domain/manuscript/results/not_pooled.h"
 #include "evidenced/domain/manuscript/results/plot_notes.h"
+#include "evidenced/domain/manuscript/results/small_studies_table.h"
 #include "evidenced/domain/wording/lists.h"
 
 #include <assert.h>
@@ -488,6 +489,7 @@ static void add_reporting_bias(struct evd_written_analyses analyses, struct evd_
         evd_builder_print(builder, ")");
     }
     add_uncounted(!compare_nothing(analyses, builder), has_unsought, builder);
+    evd_small_studies_write_table(analyses, builder);
     for (size_t i = 0; i < analyses.count; i++)
         add_plot(&analyses.items[i], EVD_FIGURE_FUNNEL, builder);
 }

@@ -2,6 +2,8 @@
 
 #include "evidenced/domain/manuscript/meta_sentences.h"
 #include "evidenced/domain/manuscript/methods/synthesis.h"
+#include "evidenced/domain/manuscript/results/small_studies.h"
+#include "evidenced/domain/small_studies/view.h"
 #include "evidenced/export/analyses/outline.h"
 #include "evidenced/formats/figures/meta_plots.h"
 
@@ -48,7 +50,8 @@ static struct evd_meta_axis_ends axis_of(const struct evd_analysis_definition *d
     return axis;
 }
 
-struct evd_meta_report evd_analysis_report(const struct evd_pooling *pooling, struct evd_arena *arena) {
+/* Enough for the forest plot and the outline. */
+static struct evd_meta_report forest_report(const struct evd_pooling *pooling, struct evd_arena *arena) {
     static const enum evd_meta_direction directions[] = {
         [EVD_BENEFIT_LOWER] = EVD_META_LOWER_IS_BETTER, [EVD_BENEFIT_HIGHER] = EVD_META_HIGHER_IS_BETTER};
     static const enum evd_meta_order orders[EVD_END_OF_row_order] = {[EVD_ROW_ORDER_YEAR] = EVD_META_ORDER_YEAR,
@@ -89,12 +92,26 @@ struct evd_meta_report evd_analysis_report(const struct evd_pooling *pooling, st
     return report;
 }
 
+struct evd_meta_report evd_analysis_report(const struct evd_pooling *pooling, struct evd_arena *arena) {
+    struct evd_meta_report report = forest_report(pooling, arena);
+    report.small_studies = evd_small_studies_of(&pooling->meta, arena);
+    return report;
+}
+
 struct evd_text evd_meta_written(evd_meta_writer *write, const struct evd_meta_report *report,
                                  struct evd_arena *arena) {
     struct evd_buffer out;
     evd_buffer_init(&out, arena, 16 * EVD_KIB);
     write(report, &out);
     return evd_buffer_text(&out);
+}
+
+static void show_funnel(const struct evd_meta_report *report, struct evd_analysis_result *view,
+                        struct evd_arena *arena) {
+    const struct evd_text cautions = evd_small_studies_cautions(report->result, arena);
+    view->funnel = evd_meta_written(evd_meta_write_funnel, report, arena);
+    view->small_studies = evd_small_studies_view(report->small_studies, arena);
+    if (cautions.size_bytes > 0) view->small_studies->cautions = cautions;
 }
 
 struct evd_analysis_result *evd_analysis_result_of(struct evd_pooling *pooling, struct evd_arena *arena) {
@@ -109,14 +126,14 @@ struct evd_analysis_result *evd_analysis_result_of(struct evd_pooling *pooling, 
     view->methods = evd_meta_written(evd_meta_write_methods, &report, arena);
     view->forest = evd_meta_written(evd_meta_write_forest, &report, arena);
     if (cautions.size_bytes > 0) view->cautions = cautions;
-    if (pooling->meta.has_funnel) view->funnel = evd_meta_written(evd_meta_write_funnel, &report, arena);
+    if (pooling->meta.has_funnel) show_funnel(&report, view, arena);
     if (evd_meta_has_bubble(&report)) view->bubble = evd_meta_written(evd_meta_write_bubble, &report, arena);
     return view;
 }
 
 struct evd_analysis_outline evd_analysis_outline_of(const struct evd_pooling *pooling, bool draws,
                                                     struct evd_arena *arena) {
-    const struct evd_meta_report report = evd_analysis_report(pooling, arena);
+    const struct evd_meta_report report = forest_report(pooling, arena);
     return (struct evd_analysis_outline){.sentence = evd_meta_written(evd_meta_write_outline, &report, arena),
                                          .forest = draws ? evd_meta_written(evd_meta_write_forest, &report, arena)
                                                          : (struct evd_text){0}};

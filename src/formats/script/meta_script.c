@@ -120,6 +120,7 @@ static void write_total(const struct evd_meta_script *script) {
             script, "limits <- list(tau2.max = 1e4 * (var(total$yi) + min(total$vi)), tol = 1e-10 * min(total$vi))\n"
                     "print(profile <- confint(fit, control = limits))\n");
     if (script->result->egger.df > 0) write_asymmetry(script);
+    if (script->small_studies != NULL) evd_meta_script_write_small_studies(script);
 }
 
 static void write_leave_one_out(const struct evd_meta_script *script) {
@@ -147,8 +148,10 @@ static bool has_estimable_row(const struct evd_meta_result *result) {
 
 void evd_meta_write_script(const struct evd_meta_report *report, struct evd_buffer *out) {
     const struct evd_meta_result *result = report->result;
-    struct evd_meta_script script = {
-        .result = result, .info = evd_meta_measure_info(result->settings.measure), .out = out};
+    struct evd_meta_script script = {.result = result,
+                                     .small_studies = report->small_studies,
+                                     .info = evd_meta_measure_info(result->settings.measure),
+                                     .out = out};
     evd_meta_script_add(&script, "# Repeats the analysis ");
     evd_meta_script_add_string(&script, evd_text_from(evd_meta_title(report, out->arena)));
     evd_meta_script_add(&script,

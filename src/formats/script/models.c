@@ -81,6 +81,11 @@ static enum evd_meta_model regression_model(enum evd_meta_model model) {
     return evd_meta_model_is_random(model) ? EVD_META_DERSIMONIAN_LAIRD : EVD_META_INVERSE_VARIANCE;
 }
 
+static bool fills_by(const struct evd_meta_script *script, enum evd_meta_model model) {
+    const struct evd_small_studies *tests = script->small_studies;
+    return tests != NULL && tests->trim_fill.status == EVD_TRIM_FILL_DONE && tests->trim_fill.model == model;
+}
+
 static bool uses(const struct evd_meta_result *result, enum evd_meta_model model) {
     bool is_used = result->settings.model == model ||
                    (result->regression != NULL && regression_model(result->settings.model) == model);
@@ -164,8 +169,10 @@ void evd_meta_script_write_models(const struct evd_meta_script *script) {
     evd_meta_script_add(script, "\n");
     if (uses(result, EVD_META_REML) || uses(result, EVD_META_THREE_LEVEL)) evd_meta_script_add(script, REML);
     if (uses(result, EVD_META_THREE_LEVEL)) evd_meta_script_add(script, THREE_LEVEL);
-    if (uses(result, EVD_META_DERSIMONIAN_LAIRD)) evd_meta_script_add(script, DERSIMONIAN_LAIRD);
-    if (uses(result, EVD_META_INVERSE_VARIANCE)) evd_meta_script_add(script, INVERSE_VARIANCE);
+    if (uses(result, EVD_META_DERSIMONIAN_LAIRD) || fills_by(script, EVD_META_DERSIMONIAN_LAIRD))
+        evd_meta_script_add(script, DERSIMONIAN_LAIRD);
+    if (uses(result, EVD_META_INVERSE_VARIANCE) || fills_by(script, EVD_META_INVERSE_VARIANCE))
+        evd_meta_script_add(script, INVERSE_VARIANCE);
     if (evd_meta_script_has_mantel_haenszel(result)) write_mantel_haenszel(script);
     if (uses(result, EVD_META_MANTEL_HAENSZEL_RANDOM)) evd_meta_script_add(script, MANTEL_HAENSZEL_RANDOM);
     write_pool(script);

@@ -6,6 +6,7 @@
 
 struct evd_meta_script {
     const struct evd_meta_result *result;
+    const struct evd_small_studies *small_studies; /* may be NULL */
     const struct evd_meta_measure_info *info;
     struct evd_buffer *out;
     const char *inputs; /* "measure = "RR", ai = ai, n1i = n1i, ..." */
@@ -33,5 +34,6 @@ const char *evd_meta_script_model_name(enum evd_meta_model model);
 
 /** Defines and prints `regression`. The result's must be fitted. */
 void evd_meta_script_write_regression(const struct evd_meta_script *script);
+void evd_meta_script_write_small_studies(const struct evd_meta_script *script);
 
 #endif

@@ -10,7 +10,7 @@
 #include "evidenced/domain/analysis/meta_regression.h"
 #include "evidenced/domain/analysis/meta_row.h"
 
-enum { EVD_META_FUNNEL_MIN_STUDIES = 10, EVD_META_FEW_STUDIES = 5 };
+enum { EVD_META_FUNNEL_MIN_STUDIES = 10, EVD_META_REQUESTED_FUNNEL_MIN_STUDIES = 3, EVD_META_FEW_STUDIES = 5 };
 
 #define EVD_META_Z_95         1.959963984540054
 #define EVD_META_NEGLIGIBLE_Q 1e-12 /* effects that differ only by rounding errors */
@@ -48,6 +48,7 @@ struct evd_meta_settings {
     enum evd_meta_totals totals;
     bool omits_subgroup_test; /* set it if subgroups share participants */
     bool omits_leave_one_out; /* no row's `without` is then fitted */
+    bool requests_funnel;     /* also below EVD_META_FUNNEL_MIN_STUDIES */
     /* Optional: other rows for the overall total, as when doses are shown apart but their shared control counts once.
      */
     const struct evd_meta_row *total_rows;

@@ -7,6 +7,7 @@
 #include "evidenced/domain/grade/views.h"
 #include "evidenced/domain/manuscript/figures.h"
 #include "evidenced/domain/manuscript/methods/synthesis.h"
+#include "evidenced/domain/manuscript/results/small_studies.h"
 #include "evidenced/domain/manuscript/results/studies.h"
 #include "evidenced/domain/manuscript/retractions.h"
 
@@ -25,6 +26,7 @@ struct evd_written_analysis {
     struct evd_text brief;                          /* a clause, for an analysis that is not main */
     struct evd_text small_studies;                  /* the test of asymmetry; empty without a funnel plot */
     struct evd_figure_pages forest, funnel, bubble; /* without pages if there is no such plot */
+    struct evd_small_studies_cells further_tests;
     struct evd_uuids row_studies, total_row_studies;
     int64_t with_rows, without_outcome, left_out; /* included studies, apart from those of other comparisons */
     bool is_tested, is_asymmetric;                /* at p < 0.05 */

@@ -5,6 +5,7 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/analysis/meta.h"
 #include "evidenced/domain/analysis/time_words.h"
+#include "evidenced/domain/small_studies/small_studies.h"
 #include "evidenced/domain/wording/review_words.h"
 
 enum evd_meta_direction { EVD_META_DIRECTION_UNKNOWN, EVD_META_LOWER_IS_BETTER, EVD_META_HIGHER_IS_BETTER };
@@ -47,6 +48,7 @@ struct evd_meta_axis_ends {
 /* Borrows everything. Any text may be empty. */
 struct evd_meta_report {
     const struct evd_meta_result *result;
+    const struct evd_small_studies *small_studies; /* of that result; may be NULL */
     struct evd_text title, intervention, comparator, outcome, unit, subgroup_by;
     enum evd_meta_direction direction;
     bool is_unconfirmed;   /* nobody has said which side is better */

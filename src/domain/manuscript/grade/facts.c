@@ -3,6 +3,7 @@
 #include "evidenced/domain/grade/certainty.h"
 #include "evidenced/domain/grade/conclusion.h"
 #include "evidenced/domain/manuscript/results/plot_notes.h"
+#include "evidenced/domain/manuscript/results/small_studies.h"
 #include "evidenced/domain/wording/counts.h"
 #include "evidenced/domain/wording/name_list.h"
 
@@ -49,6 +50,7 @@ static struct evd_meta_result analyse(const struct evd_evidence *evidence, bool 
     const struct evd_meta_settings settings = {.measure = applied->measure,
                                                .model = applied->model,
                                                .conventions = applied->conventions,
+                                               .requests_funnel = applied->requests_funnel,
                                                .is_hartung_knapp = applied->is_hartung_knapp};
     struct evd_meta_row *rows = EVD_NEW_ARRAY(arena, struct evd_meta_row, evidence->row_count);
     size_t count = 0;
@@ -207,6 +209,14 @@ static void add_imprecision(struct facts *facts) {
             evd_count_rounded(events, facts->arena));
 }
 
+static void add_small_studies(struct facts *facts) {
+    const struct evd_small_studies *tests = evd_small_studies_of(&facts->alone, facts->arena);
+    const struct evd_text cautions = evd_small_studies_cautions(&facts->alone, facts->arena);
+    ADD(facts, "%s", evd_begg_sentence(&tests->begg, facts->arena));
+    ADD(facts, "%s", evd_trim_fill_sentence(&facts->alone, &tests->trim_fill, facts->arena));
+    if (cautions.size_bytes > 0) add(facts, cautions);
+}
+
 static void add_publication_bias(struct facts *facts) {
     const struct evd_analysis_result *view = &facts->evidence->pooling->view;
     const struct evd_meta_egger *egger = &facts->alone.egger;
@@ -216,6 +226,7 @@ static void add_publication_bias(struct facts *facts) {
     if (egger->df > 0)
         ADD(facts, "%s of the funnel plot's asymmetry: %s.", evd_asymmetry_test_name(egger->is_corrected),
             evd_meta_p(egger->p, facts->arena));
+    if (facts->alone.has_funnel) add_small_studies(facts);
     for (size_t i = 0; i < view->studies.count; i++) {
         const struct evd_analysis_study *study = &view->studies.items[i];
         if (evd_text_equal(study->reason, EVD_TEXT("notReported")))

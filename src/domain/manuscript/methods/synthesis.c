@@ -3,6 +3,7 @@
 #include "evidenced/base/ascii.h"
 #include "evidenced/domain/manuscript/meta_sentences.h"
 #include "evidenced/domain/manuscript/meta_text.h"
+#include "evidenced/domain/manuscript/results/small_studies.h"
 
 static void write_question(const struct evd_meta_report *report, struct evd_buffer *out) {
     enum evd_meta_measure measure = report->result->settings.measure;
@@ -280,6 +281,7 @@ void evd_meta_write_topic(const struct evd_meta_report *report, enum evd_meta_to
                         "We examined {asymmetry} with a funnel plot and Egger's regression test.", out);
         evd_meta_add_if(result->has_funnel && result->egger.df == 0,
                         "We drew a funnel plot, whose points left the test for asymmetry undefined.", out);
+        evd_small_studies_write_methods(report, out);
         break;
     case EVD_META_GROUPING:
         write_subgroups(report, &survey, out);

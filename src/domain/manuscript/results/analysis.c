@@ -494,6 +494,14 @@ static void keep_subject(struct keeping keeping, const struct evd_meta_report *r
                                      evd_meta_name(report->comparator, "", scratch)));
 }
 
+static struct evd_small_studies_cells keep_cells(struct keeping keeping, struct evd_small_studies_cells cells) {
+    return (struct evd_small_studies_cells){.begg = keep(keeping, cells.begg),
+                                            .filled = keep(keeping, cells.filled),
+                                            .observed = keep(keeping, cells.observed),
+                                            .adjusted = keep(keeping, cells.adjusted),
+                                            .cautions = keep(keeping, cells.cautions)};
+}
+
 static void keep_plots(struct keeping keeping, const struct evd_meta_report *report, struct evd_analysis_plots plots) {
     struct evd_written_analysis *written = keeping.written;
     struct evd_arena *scratch = keeping.scratch;
@@ -505,6 +513,7 @@ static void keep_plots(struct keeping keeping, const struct evd_meta_report *rep
     written->bubble = keep_pages(keeping, plots.bubble);
     written->funnel = keep_pages(keeping, plots.funnel);
     if (!result->has_funnel) return;
+    written->further_tests = keep_cells(keeping, evd_small_studies_cells_of(report, scratch));
     written->is_tested = egger->df > 0;
     written->has_corrected_test = egger->is_corrected;
     written->is_asymmetric = egger->df > 0 && egger->p < 0.05;

@@ -127,7 +127,8 @@ struct evd_text evd_meta_funnel_note(const struct evd_meta_result *result, struc
     const struct evd_meta_egger *egger = &result->egger;
     if (!result->has_funnel)
         return evd_text_print(arena, "A funnel plot needs a pooled estimate from at least %d studies.",
-                              EVD_META_FUNNEL_MIN_STUDIES);
+                              result->settings.requests_funnel ? EVD_META_REQUESTED_FUNNEL_MIN_STUDIES
+                                                               : EVD_META_FUNNEL_MIN_STUDIES);
     if (egger->df == 0 && egger->is_corrected)
         return evd_text_print(arena, "%s. The %s is undefined, because the studies have one size or lie on a line.",
                               count, evd_asymmetry_test_name(true));

@@ -485,7 +485,9 @@ START_TEST(any_numbers_give_a_finite_result_and_valid_files) {
             doses[i] = (struct evd_meta_value){.is_present = pick(9) > 0, .number = any_number(rarity)};
             rows[i].moderators = &doses[i];
         }
+        settings.requests_funnel = true;
         result = evd_meta_analyse(settings, rows, count, &arena);
+        report.small_studies = evd_small_studies_of(&result, &arena);
         const struct evd_meta_fit *fit = &result.overall;
         ck_assert_msg(fit->status != EVD_META_NOT_CONVERGED || settings.model == EVD_META_THREE_LEVEL, "run %d", run);
         ck_assert(isfinite(fit->interval.lower + fit->p + fit->i2 + fit->tau2_interval.upper + fit->prediction.upper +

@@ -50,6 +50,7 @@ export const SETTINGS: Record<keyof Definition, string> = {
   score: 'Final scores or changes',
   model: 'Model',
   hartungKnapp: 'Hartung-Knapp interval',
+  smallStudyTests: 'Funnel plot and its tests below ten studies',
   experimentsApart: 'A row for each experiment of a paper',
   subgroupQuestionId: 'Subgroups',
   subgroupsByBias: 'Subgroups',

@@ -11,6 +11,9 @@
 #define EVD_NOTE_NO_BUBBLE     "A bubble plot needs a fitted meta-regression with a numeric moderator."
 #define EVD_NOTE_FUNNEL_KEY                                                                                            \
     "The solid line is the pooled estimate, and the dashed lines are its 95% pseudo confidence limits."
+#define EVD_NOTE_FUNNEL_CONTOURS "The shading gives a study's own p value for no effect."
+#define EVD_NOTE_FUNNEL_FILLED                                                                                         \
+    "Open circles are imputed by trim and fill, and the dotted line is the estimate with them."
 #define EVD_NOTE_FLOW_IN_PROGRESS "Review in progress: the numbers are not final."
 #define EVD_NOTE_ORDER_OF_STEPS   "Each step includes the steps above it, so its size depends on their order."
 

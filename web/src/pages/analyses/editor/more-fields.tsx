@@ -23,7 +23,7 @@ export function MoreFields(props: FieldsProps & { sorting: Sorting }) {
   const { changeScores } = measureOf(definition);
   const mixesScores = changeScores === 'mixed';
   const biasForms = survey.forms.filter(({ judgesBias }) => judgesBias);
-  const flag = (key: 'hartungKnapp' | 'experimentsApart' | 'withoutHighRisk') => (
+  const flag = (key: 'hartungKnapp' | 'experimentsApart' | 'withoutHighRisk' | 'smallStudyTests') => (
     <Choice checked={definition[key] ?? false} onChange={() => onChange({ [key]: !definition[key] })}>
       {SETTINGS[key]}
     </Choice>
@@ -82,6 +82,7 @@ export function MoreFields(props: FieldsProps & { sorting: Sorting }) {
           {allowsHartungKnapp(definition) && flag('hartungKnapp')}
           {!definition.threeLevel && flag('experimentsApart')}
           {biasFormId && flag('withoutHighRisk')}
+          {flag('smallStudyTests')}
         </div>
         <NameChoices
           label={SETTINGS.biasResults}

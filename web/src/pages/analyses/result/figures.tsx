@@ -1,7 +1,8 @@
 import { useProject } from '../../../api/context';
 import { Button } from '../../../ui/controls';
-import { Empty, Note } from '../../../ui/layout';
+import { Note } from '../../../ui/layout';
 import { useQueryState } from '../../../ui/location';
+import { FunnelView } from './funnel-view';
 import { LeaveOneOut } from './leave-one-out';
 import { Plot } from './plot';
 import { Regression } from './regression';
@@ -39,21 +40,7 @@ export function Figures({ result }: { result: Result }) {
       {view === 'table' && <RowTable result={result} />}
       {view === 'influence' && <LeaveOneOut result={result} />}
       {view === 'regression' && <Regression result={result} regression={result.regression!} />}
-      {view === 'funnel' &&
-        (result.funnelSvg ? (
-          <>
-            <Plot label={VIEWS.funnel} svg={result.funnelSvg} result={result} />
-            <small>
-              A lopsided funnel can mean that small studies went unpublished, or that they really differ from large
-              ones.
-            </small>
-          </>
-        ) : (
-          <Empty>
-            A funnel plot needs {result.totals !== 'all' && 'a total of '}ten studies. With fewer, its shape is mostly
-            chance.
-          </Empty>
-        ))}
+      {view === 'funnel' && <FunnelView result={result} />}
       {result.suggestsHartungKnapp && (
         <Note>
           <span class="grow">

@@ -15,6 +15,7 @@ import {
   testText,
 } from '../wording';
 import { Facts } from './facts';
+import { smallStudyFacts } from './small-studies';
 import { inPlotOrder, isWithinSubgroups, useSourceLink, type Result, type Row } from './use-result';
 
 function statisticsOf({ pooled, subgroupTest, egger, asymmetryTest, testsEffect }: Result, format: EffectFormat) {
@@ -91,7 +92,7 @@ export function RowTable({ result }: { result: Result }) {
           ...(totals === 'all' ? [total('Total', pooled)] : []),
         ]}
       />
-      <Facts facts={statisticsOf(result, format)} />
+      <Facts facts={{ ...statisticsOf(result, format), ...smallStudyFacts(result, format) }} />
     </div>
   );
 }

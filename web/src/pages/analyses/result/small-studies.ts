@@ -1,0 +1,20 @@
+// Begg's test, and trim and fill, as text. Pure.
+import type { Schemas } from '@evidenced/client';
+import type { EffectFormat } from '../../../rules/effect-text';
+import { count } from '../../../rules/format';
+import { fixed } from '../../../rules/rounding';
+import { effectText, pText } from '../wording';
+
+function trimAndFillText(fit: Schemas['AnalysisTrimFill'], format: EffectFormat): string {
+  if (fit.filledCount === 0) return 'No result is imputed';
+  return `${effectText(format, fit)}, with ${count(fit.filledCount, 'result')} imputed on the ${fit.side}`;
+}
+
+export function smallStudyFacts({ smallStudies }: Schemas['AnalysisResult'], format: EffectFormat) {
+  const { begg, trimAndFill, cautions } = smallStudies ?? {};
+  return {
+    'Begg’s test': begg && `τ = ${fixed(Number(begg.tau), 2).replace('-', '−')}, ${pText(begg.p)}`,
+    'Trim and fill (sensitivity analysis)': trimAndFill && trimAndFillText(trimAndFill, format),
+    'Caution on these tests': cautions,
+  };
+}
