@@ -80,21 +80,6 @@ describe('each further model agrees with metafor on 1,000 sets of its own', { sk
     });
 });
 
-describe('Begg’s test, and trim and fill, agree with metafor and with the script', { skip, concurrency: 3 }, () => {
-  test('on published data sets', async (t) => {
-    t.diagnostic(await agree(['small_studies.R', 'published'], { sets: 50, trim_and_fill: 50 }));
-  });
-
-  for (const seeds of [
-    ['1', '500'],
-    ['501', '1000'],
-  ])
-    test(`on random sets ${seeds.join(' to ')}`, async (t) => {
-      const least = { sets: 500, exact_tests: 200, tied_tests: 100, filled_left: 100, filled_right: 100 };
-      t.diagnostic(await agree(['small_studies.R', ...seeds], least));
-    });
-});
-
 const META_RSCRIPT = metaRscript();
 const withMeta = { skip: META_RSCRIPT === undefined && 'needs the R package meta 8, or micromamba', concurrency: 3 };
 
@@ -112,5 +97,21 @@ describe('RevMan 5’s conventions agree with meta on 1,000 sets of each kind', 
   for (const [kind, least] of Object.entries(kinds))
     test(kind, async (t) => {
       t.diagnostic(await agree(['revman.R', kind, ...SEEDS], least, META_RSCRIPT));
+    });
+});
+
+// It comes with metafor 4.8. Older versions of trimfill refit with less precision.
+describe('Begg’s test, and trim and fill, agree with metafor and with the script', withMeta, () => {
+  test('on published data sets', async (t) => {
+    t.diagnostic(await agree(['small_studies.R', 'published'], { sets: 50, trim_and_fill: 50 }, META_RSCRIPT));
+  });
+
+  for (const seeds of [
+    ['1', '500'],
+    ['501', '1000'],
+  ])
+    test(`on random sets ${seeds.join(' to ')}`, async (t) => {
+      const least = { sets: 500, scripts: 100, exact_tests: 200, tied_tests: 100, filled_left: 100, filled_right: 100 };
+      t.diagnostic(await agree(['small_studies.R', ...seeds], least, META_RSCRIPT));
     });
 });

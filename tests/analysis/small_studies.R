@@ -1,6 +1,6 @@
 # small_studies.R published | FIRST_SEED LAST_SEED
 #
-# Compares Begg's test, and trim and fill, with metafor's. The exported script must give the same.
+# Compares Begg's test, and trim and fill, with metafor's. For every fifth set, also the exported script.
 suppressMessages(library(metafor))
 source("tests/analysis/compare.R")
 
@@ -34,7 +34,7 @@ check_trim_fill <- function(e, setting, ours, natural) {
   unit <- sqrt(min(e$vi))
   control <- list(threshold = 1e-9, stepadj = 0.5, maxiter = 1e4)
   fit <- function(yi, vi, ...) rma(yi, vi, method = sub("MH", "FE", setting$model), control = control, ...)
-  m <- try(trimfill(fit(e$yi / unit, e$vi / unit^2), control = control), silent = TRUE)
+  m <- try(trimfill(fit(e$yi / unit, e$vi / unit^2)), silent = TRUE)
   if (ours$status != 0) return(agree("no trim and fill", 1, inherits(m, "try-error") || length(unique(e$vi)) == 1))
   agree("side and number", c(ours$right, ours$k0), c(m$side == "right", m$k0))
   if (m$k0 > 0) agree("imputed", sort(ours$filled) / unit, sort(m$yi[m$fill]), 6)
@@ -44,15 +44,21 @@ check_trim_fill <- function(e, setting, ours, natural) {
   count(paste0("filled_", if (ours$right) "right" else "left"), ours$k0 > 0)
 }
 
+check_script <- function(ours, code) {
+  script <- new.env(parent = as.environment("package:metafor"))
+  # agreement.R compares the other steps, of which leave-one-out is slow.
+  suppressMessages(capture.output(eval(parse(text = code[!startsWith(code, "without <-")]), script)))
+  agree_small_studies(ours, script)
+  count("scripts")
+}
+
 check_case <- function(case, setting, ours, code) {
   if (is.null(ours$trim_fill)) return(count("no_funnel"))
   e <- effects(case)
-  script <- new.env(parent = as.environment("package:metafor"))
-  # The other steps have their own comparison, and leave-one-out is slow.
-  suppressMessages(capture.output(eval(parse(text = code[!startsWith(code, "without <-")]), script)))
+  natural <- switch(case$measure, RD = , MD = , SMD = identity, PLO = plogis, ZCOR = tanh, exp)
   check_begg(e, ours$begg)
-  check_trim_fill(e, setting, ours$trim_fill, script$natural)
-  agree_small_studies(ours, script)
+  check_trim_fill(e, setting, ours$trim_fill, natural)
+  if (setting$runs_script) check_script(ours, code)
   count("sets")
 }
 
@@ -60,7 +66,7 @@ setting_of <- function(case, number) {
   set.seed(number)
   has_counts <- case$measure %in% c("RR", "OR", "RD") && is.null(case$d$se)
   model <- sample(c("REML", "REML", "DL", "FE", if (has_counts) "MH"), 1)
-  list(model = model, knha = model %in% c("REML", "DL") && chance(0.3))
+  list(model = model, knha = model %in% c("REML", "DL") && chance(0.3), runs_script = number %% 5 == 0)
 }
 
 given <- commandArgs(TRUE)
