@@ -38,11 +38,11 @@ test('below ten studies they run only on request, and leave the main result as i
   assert.deepEqual([total, forestSvg], [plain.pooled, plain.forestSvg]);
   // From metafor 4.8.
   assert.deepEqual([begg!.tau, Number(begg!.p).toFixed(4)], ['-1', '0.0028']);
-  assert.deepEqual([trimAndFill!.side, trimAndFill!.filledCount], ['right', 3]);
-  assert.equal(Number(trimAndFill!.estimate).toFixed(4), 'ESTIMATE');
+  assert.deepEqual([trimAndFill!.side, trimAndFill!.filledCount], ['right', 2]);
+  assert.equal(Number(trimAndFill!.estimate).toFixed(4), '0.8164');
   assert.match(cautions!, CAUTION);
   assert.match(funnelSvg!, /p 0\.05 to 0\.10/);
-  assert.equal(funnelSvg!.match(/<circle [^>]*fill="#fff"/g)!.length, 3);
+  assert.equal(funnelSvg!.match(/<circle [^>]*fill="#fff"/g)!.length, 2);
 });
 
 test('they reach the facts of GRADE, the script, the manuscript, a version and its page', async () => {
@@ -50,17 +50,20 @@ test('they reach the facts of GRADE, the script, the manuscript, a version and i
   await post(review, 'grade-tables', { definition: (await summaryOf(review)).proposals[0]!.definition });
   const { domains } = (await summaryOf(review)).tables[0]!.rows[0]!;
   const facts = domains.find(({ domain }) => domain === 'publicationBias')!.facts.join(' ');
-  assert.match(facts, /Begg's test: Kendall's τ = −1\.00, p = 0\.003\. Trim and fill, a sensitivity analysis, imputes 3/);
+  assert.match(
+    facts,
+    /Begg's test: Kendall's τ = −1\.00, p = 0\.003\. Trim and fill, a sensitivity analysis, imputes 2/,
+  );
   assert.match(facts, CAUTION);
   assert.match(await read(review, `analyses/${id}/exports/metafor.R`), /ranktest\(.*trimfill\(/s);
 
   const manuscript = await manuscriptOf(review);
   assert.match(textOf(manuscript), /trim and fill with the L0 estimator( \[\d+\])?, as a sensitivity analysis only/);
-  assert.match(textOf(manuscript), /Kendall's τ = −1\.00, p = 0\.003 \| 0\.\d\d \(95% CI .*\) \| 3 on the right \| /);
+  assert.match(textOf(manuscript), /Kendall's τ = −1\.00, p = 0\.003 \| 0\.\d\d \(95% CI .*\) \| 2 on the right \| /);
   assert.match(textOf(manuscript), CAUTION);
 
   const version = await post(review, 'versions', { name: 'Submitted' });
   const content = await body(review.admin.get(`${review.path}/versions/${version.id}/content`));
-  assert.equal(content.analyses[0].smallStudies.trimAndFill.filledCount, 3);
-  assert.match(await read(review, `versions/${version.id}/review.html`), /3 on the right/);
+  assert.equal(content.analyses[0].smallStudies.trimAndFill.filledCount, 2);
+  assert.match(await read(review, `versions/${version.id}/review.html`), /2 on the right/);
 });
