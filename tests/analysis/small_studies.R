@@ -24,7 +24,9 @@ selected_case <- function(seed) {
   new_case(paste("seed", seed), measure, d)
 }
 
+# Without the rounding, the order of a sum would decide whether two variances tie.
 check_begg <- function(e, ours) {
+  e <- signif(e, 12)
   if (is.null(ours)) return(agree("no Begg's test", 1, length(unique(e$vi)) == 1 || diff(range(e$yi)) < 1e-9))
   agree("Begg", ours, with(ranktest(e$yi, e$vi, exact = nrow(e) <= 170), c(tau, pval)))
   count(if (anyDuplicated(e$vi)) "tied_tests" else "exact_tests")

@@ -13,8 +13,10 @@ struct ties {
     double spread;  /* t(t - 1)(2t + 5) */
 };
 
-static int sign_of(double difference) {
-    return (difference > 0) - (difference < 0);
+/* Two tables with the same cells in another order have one variance, apart from rounding errors. */
+static int compare(double a, double b) {
+    if (fabs(a - b) <= 1e-13 * fabs(a)) return 0;
+    return a > b ? 1 : -1;
 }
 
 /* Each of a group's t values adds its share. */
@@ -23,7 +25,7 @@ static struct ties ties_of(const double *values, size_t count) {
     for (size_t i = 0; i < count; i++) {
         double t = 0;
         for (size_t other = 0; other < count; other++)
-            t += sign_of(values[other] - values[i]) == 0;
+            t += compare(values[other], values[i]) == 0;
         ties.pairs += (t - 1) / 2;
         ties.triples += (t - 1) * (t - 2);
         ties.spread += (t - 1) * (2 * t + 5);
@@ -75,7 +77,7 @@ struct evd_begg_test evd_begg_test_of(const struct evd_meta_sample *sample, stru
     for (size_t i = 0; i < count; i++) {
         variances[i] = sample->effects[i].variance;
         for (size_t other = 0; other < i; other++)
-            score += sign_of(effects[i] - effects[other]) * sign_of(variances[i] - variances[other]);
+            score += compare(effects[i], effects[other]) * compare(variances[i], variances[other]);
     }
     const struct ties x = ties_of(effects, count), y = ties_of(variances, count);
     if (x.pairs >= pairs || y.pairs >= pairs) return (struct evd_begg_test){0};

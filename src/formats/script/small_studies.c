@@ -23,8 +23,10 @@ static void write_trim_fill(const struct evd_meta_script *script, const struct e
 void evd_meta_script_write_small_studies(const struct evd_meta_script *script) {
     const struct evd_small_studies *tests = script->small_studies;
     if (tests->begg.is_defined)
-        evd_buffer_print(script->out, "print(begg <- ranktest(total$yi, total$vi%s))\n",
-                         tests->begg.is_exact ? "" : ", exact = FALSE");
+        evd_buffer_print(
+            script->out,
+            "# Rounding keeps the ties.\nprint(begg <- ranktest(signif(total$yi, 12), signif(total$vi, 12)%s))\n",
+            tests->begg.is_exact ? "" : ", exact = FALSE");
     if (tests->trim_fill.status == EVD_TRIM_FILL_DONE) write_trim_fill(script, &tests->trim_fill);
     if (evd_funnel_has_contours(script->result))
         evd_meta_script_add(script, "if (interactive()) metafor::funnel(total$yi, total$vi, refline = 0, "
