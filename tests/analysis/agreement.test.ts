@@ -111,7 +111,14 @@ describe('Begg’s test, and trim and fill, agree with metafor and with the scri
     ['501', '1000'],
   ])
     test(`on random sets ${seeds.join(' to ')}`, async (t) => {
-      const least = { sets: 500, scripts: 100, exact_tests: 200, tied_tests: 100, filled_left: 100, filled_right: 100 };
+      const least = {
+        trim_and_fill: 490,
+        scripts: 100,
+        exact_tests: 200,
+        tied_tests: 100,
+        filled_left: 100,
+        filled_right: 100,
+      };
       t.diagnostic(await agree(['small_studies.R', ...seeds], least, META_RSCRIPT));
     });
 });

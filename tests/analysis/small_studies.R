@@ -38,6 +38,7 @@ check_trim_fill <- function(e, setting, ours, natural) {
   fit <- function(yi, vi, ...) rma(yi, vi, method = sub("MH", "FE", setting$model), control = control, ...)
   m <- try(trimfill(fit(e$yi / unit, e$vi / unit^2)), silent = TRUE)
   if (ours$status != 0) return(agree("no trim and fill", 1, inherits(m, "try-error") || length(unique(e$vi)) == 1))
+  if (inherits(m, "try-error") && grepl("Fisher scoring", m)) return(count("metafor_not_converged"))
   agree("side and number", c(ours$right, ours$k0), c(m$side == "right", m$k0))
   if (m$k0 > 0) agree("imputed", sort(ours$filled) / unit, sort(m$yi[m$fill]), 6)
   if (setting$knha) m <- fit(m$yi, m$vi, test = "knha")

@@ -3,19 +3,21 @@
 
 #include "evidenced/domain/manuscript/results/small_studies.h"
 
-/* trimfill takes neither the design matrix of the script's models, nor a start for REML at each step. */
+/* trimfill takes neither the design matrix of the script's models, nor a start for REML, and so may not converge. */
 static void write_trim_fill(const struct evd_meta_script *script, const struct evd_trim_fill *fit) {
     static const char *const methods[] = {
         [EVD_META_REML] = "REML", [EVD_META_DERSIMONIAN_LAIRD] = "DL", [EVD_META_INVERSE_VARIANCE] = "FE"};
     evd_buffer_print(
         script->out,
         "# Trim and fill is a sensitivity analysis. It works in units of the smallest standard error.\n"
-        "unit <- sqrt(min(total$vi))\n"
-        "steps <- list(threshold = 1e-8, stepadj = 0.5, maxiter = 1e4)\n"
-        "observed <- rma(total$yi / unit, total$vi / unit^2, method = \"%s\", control = steps)\n"
-        "trimmed <- trimfill(observed, estimator = \"L0\")\n"
-        "filled <- data.frame(study = seq_along(trimmed$yi), yi = c(trimmed$yi) * unit, vi = trimmed$vi * unit^2)\n"
-        "report(paste(\"With\", trimmed$k0, \"imputed on the\", trimmed$side), list(adjusted <- %s(filled%s)))\n",
+        "try({\n"
+        "  unit <- sqrt(min(total$vi))\n"
+        "  steps <- list(threshold = 1e-8, stepadj = 0.5, maxiter = 1e4)\n"
+        "  observed <- rma(total$yi / unit, total$vi / unit^2, method = \"%s\", control = steps)\n"
+        "  trimmed <- trimfill(observed, estimator = \"L0\")\n"
+        "  filled <- data.frame(study = seq_along(trimmed$yi), yi = c(trimmed$yi) * unit, vi = trimmed$vi * unit^2)\n"
+        "  report(paste(\"With\", trimmed$k0, \"imputed on the\", trimmed$side), list(adjusted <- %s(filled%s)))\n"
+        "})\n",
         methods[fit->model], evd_meta_script_model_name(fit->model),
         script->result->overall.is_hartung_knapp ? ", \"knha\"" : "");
 }
