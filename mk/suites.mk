@@ -63,11 +63,11 @@ check-kappa: $(CLIENT)/compiled $(PROGRAMS)
 # The exports for analysis, in the real R and metafor. The tests are bundled because they use the console's templates.
 
 ANALYSIS = $(BUILD)/analysis
-META_DRIVER = $(O)/tests/analysis/meta_driver
+META_DRIVERS = $(O)/tests/analysis/meta_driver $(O)/tests/analysis/conversion_driver
 
-$(META_DRIVER): $(META_DRIVER).o $(LIB)
+$(META_DRIVERS): %: %.o $(LIB)
 	@$(CC) $(ALL_LDFLAGS) -o $@ $^ $(ALL_LIBS)
--include $(META_DRIVER).d
+-include $(META_DRIVERS:=.d)
 
 # Debian has no meta. Without micromamba, its tests are skipped unless the R on the PATH has it.
 META_RSCRIPT ?= $(abspath $(BUILD))/tools/r-meta/bin/Rscript
@@ -78,7 +78,7 @@ $(abspath $(BUILD))/tools/r-meta/bin/Rscript:
 .PHONY: check-metafor
 
 # check-metafor: compare effects.csv, the analyses and their scripts with metafor and meta (PROFILE=test)
-check-metafor: console $(PROGRAMS) $(META_DRIVER) $(NPM_PACKAGES) $(META_RSCRIPT)
+check-metafor: console $(PROGRAMS) $(META_DRIVERS) $(NPM_PACKAGES) $(META_RSCRIPT)
 	@$(ESBUILD) --platform=node --packages=external --sourcemap --outdir=$(ANALYSIS) $(wildcard tests/analysis/*.test.ts)
 	@META_RSCRIPT=$(META_RSCRIPT) $(RUN_NODE) $(ANALYSIS)
 

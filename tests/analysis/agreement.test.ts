@@ -80,6 +80,13 @@ describe('each further model agrees with metafor on 1,000 sets of its own', { sk
     });
 });
 
+test('conversions and single means agree with metafor on 1,000 mixed reviews', { skip }, async (t) => {
+  const sources = ['quartiles', 'range', 'five', 'p', 't', 'borrowed', 'baseline', 'change', 'counts', 'scores'];
+  const others = ['correlation', 'OR', 'RR', 'HR', 'SMD', 'estimates_with_p', 'skewed', 'mantel_haenszel'];
+  const least = Object.fromEntries([...sources, ...others].map((kind) => [kind, 25]));
+  t.diagnostic(await agree(['conversions.R', ...SEEDS], { ...least, sets: 1000, totals_without: 800, scripts: 200 }));
+});
+
 const META_RSCRIPT = metaRscript();
 const withMeta = { skip: META_RSCRIPT === undefined && 'needs the R package meta 8, or micromamba', concurrency: 3 };
 

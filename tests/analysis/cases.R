@@ -144,10 +144,10 @@ as_json <- function(case, model, knha = FALSE, ..., total_rows = NULL) {
 }
 
 # The lines that the driver writes for each analysis.
-drive <- function(format, json) {
+drive <- function(format, json, driver = "meta_driver") {
   input <- tempfile()
   writeLines(json, input, useBytes = TRUE)
-  lines <- system2(file.path(Sys.getenv("EVIDENCED_BIN"), "tests/analysis/meta_driver"), format, stdin = input, stdout = TRUE)
+  lines <- system2(file.path(Sys.getenv("EVIDENCED_BIN"), "tests/analysis", driver), format, stdin = input, stdout = TRUE)
   outputs <- split(lines[lines != "\f"], cumsum(lines == "\f")[lines != "\f"])
   stopifnot(is.null(attr(lines, "status")), length(outputs) == length(json))
   outputs

@@ -19,6 +19,9 @@ export type Trial = {
   outcome?: Tree;
   /** Reported mean differences by subgroup, instead of means. */
   estimates?: Record<string, number>;
+  /** Each arm's numbers in this format, instead of means. */
+  format?: string;
+  rows?: Tree[];
   study?: Tree;
   /** By the quoted value. */
   quotes?: Record<string, Schemas['QuoteInput']>;
@@ -32,6 +35,7 @@ function answersOf({
   estimates,
   study,
   quotes,
+  ...given
 }: Trial) {
   const named = Object.keys(arms).map((arm, at, all) => ({ $id: randomUUID(), arm, control: at === all.length - 1 }));
   const rows: Tree[] = estimates
@@ -42,8 +46,11 @@ function answersOf({
         treatmentArm: [named[0]!.$id],
         controlArm: [named[1]!.$id],
       }))
-    : named.map(({ $id, arm }) => ({ resultArm: [$id], mean: String(arms[arm]), sd: '15', participants: n }));
-  const format: Tree = estimates ? { format: 'estimate', estimateType: 'MD' } : { format: 'meanSd' };
+    : named.map(({ $id, arm }, at) => ({
+        resultArm: [$id],
+        ...(given.rows?.[at] ?? { mean: String(arms[arm]), sd: '15', participants: n }),
+      }));
+  const format: Tree = estimates ? { format: 'estimate', estimateType: 'MD' } : { format: given.format ?? 'meanSd' };
   const times = { instances: [{ time, result: { instances: rows.map((row) => ({ result: 'Result', ...row })) } }] };
   const reported = {
     outcome: 'Pain',

@@ -1,10 +1,12 @@
 /* Listing and editing stored analyses. Each edit writes the next version of the project's plan. */
 #include "commands/support.h"
 #include "evidenced/domain/analysis/views.h"
+#include "evidenced/domain/conversion/choices.h"
 #include "evidenced/domain/imported/doubts.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/analysis_plan.h"
 
 #include <assert.h>
@@ -116,6 +118,8 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
     const int64_t names_version = evd_outcome_sorting_of(edit->plan)->version;
     if (edit->outcome_sorting != NULL && edit->outcome_sorting->version != names_version)
         return evd_stale_number(call, "sorting", edit->outcome_sorting->version, names_version);
+    if (edit->definition != NULL && evd_conversions_level(edit->definition) > evd_call_level(call))
+        return evd_call_require_level(call, evd_conversions_level(edit->definition));
     return refuse_content(call, edit);
 }
 
@@ -189,8 +193,8 @@ static void confirm_import_doubts_read(struct evd_call *call) {
                                                  .derive = edit_derive}
 #define REFUSALS EVD_STALE_BASE, EVD_SIZE_LIMIT_EXCEEDED, EVD_VALIDATION_FAILED
 
-EDIT(create_analysis, "CreateAnalysis", ANALYSES_PATH, REFUSALS);
-EDIT(update_analysis, "UpdateAnalysis", ANALYSES_PATH "/{analysis}", REFUSALS);
+EDIT(create_analysis, "CreateAnalysis", ANALYSES_PATH, REFUSALS, EVD_REFUSED);
+EDIT(update_analysis, "UpdateAnalysis", ANALYSES_PATH "/{analysis}", REFUSALS, EVD_REFUSED);
 EDIT(delete_analysis, "DeleteAnalysis", ANALYSES_PATH "/{analysis}/delete", EVD_STALE_BASE);
 EDIT(sort_arms, "SortArms", "/v1/projects/{project}/interventions", REFUSALS);
 EDIT(sort_outcomes, "SortOutcomes", "/v1/projects/{project}/outcome-sorting", REFUSALS);

@@ -18,6 +18,9 @@ enum evd_unpooled {
 #undef EVD_UNPOOLED
 };
 
+/** Its name in the API. */
+struct evd_text evd_unpooled_code(enum evd_unpooled reason);
+
 struct evd_obstacle {
     enum evd_unpooled reason;
     struct evd_text detail;
@@ -41,7 +44,22 @@ struct evd_candidate_member {
     struct evd_candidate_member *next;
     const struct evd_study_result *result;
     enum evd_side side; /* of its arm; a single group counts as the intervention */
+    /* The result's, until a conversion replaces them. */
+    enum evd_omission_reason reason;
+    double value, spread;
+    unsigned conversions;                            /* a set of evd_meta_conversion */
+    struct evd_text note, refusal;                   /* what was converted, or why that is impossible */
+    const struct evd_study_result *baseline, *final; /* the further results that a change is from; each may be NULL */
+    bool is_skewed;
 };
+
+static inline struct evd_candidate_member evd_candidate_member_of(const struct evd_study_result *result) {
+    return (struct evd_candidate_member){.result = result,
+                                         .side = EVD_SIDE_INTERVENTION,
+                                         .reason = result->reason,
+                                         .value = result->value,
+                                         .spread = result->spread};
+}
 
 struct evd_candidate {
     const struct evd_study_result *first;
@@ -49,6 +67,8 @@ struct evd_candidate {
     const struct evd_study_arm *stratum; /* the control that tells its experiment from others in the list, or NULL */
     bool spans_study;                    /* its participants may be any of the study's */
     evd_uuid study;
+    const struct evd_study_data *of_study;
+    const struct evd_meta_measure_info *measure; /* that its numbers give: the analysis's, or one to convert from */
     struct evd_analysed_time time;
     double rank;                 /* of its time; infinite unless that counts */
     struct evd_text name, label; /* what tells it from other experiments, and from all other candidates */
@@ -64,6 +84,7 @@ struct evd_candidate {
     struct evd_text conversion_note; /* a sentence for each */
     bool is_unknown_change;          /* a change from baseline whose direction nobody has stated */
     bool is_change_negated;
+    bool is_calculated_change;  /* from baseline and final scores, so it runs as its scale does */
     bool is_beside_lower_scale; /* in another subgroup, its study has changes on a scale where lower is better */
     bool has_other_unit;        /* and is not converted, because its scale is a subgroup of its own */
     bool is_opposed;            /* its subgroup runs the other way than the analysis, and is not reversed */
@@ -86,6 +107,13 @@ void evd_candidate_describe(struct evd_candidate *candidate, struct evd_arena *a
 
 /** Adds an estimate's covariates to its label, and its numbers where a twin would otherwise have the same. */
 void evd_candidates_label_estimates(struct evd_candidates candidates, struct evd_arena *arena);
+
+/** Is it an estimate that has its precision, or a test that can give that? Each is a candidate of its own. */
+bool evd_study_result_is_whole_estimate(const struct evd_study_result *result);
+
+/** Adds to its conversions, and the sentence to its note unless it has all of them already. */
+void evd_candidate_note_conversion(struct evd_candidate *candidate, unsigned conversions, struct evd_text sentence,
+                                   struct evd_arena *arena);
 
 /** Sets the data or the obstacle, and drops the members that cannot be used. */
 void evd_candidate_derive(struct evd_candidate *candidate, const struct evd_analysis_rules *rules);

@@ -1,4 +1,5 @@
 #include "domain/analysis/candidate.h"
+#include "domain/conversion/candidates.h"
 
 #include <assert.h>
 #include <math.h>
@@ -54,21 +55,33 @@ bool evd_study_result_design_allows(const struct evd_study_result *result, int m
            measure == EVD_EFFECT_OR;
 }
 
+static bool compares_arms(const struct evd_candidate *candidate) {
+    return candidate->first->type < EVD_RESULT_ESTIMATE && candidate->measure->has_comparator;
+}
+
 static struct evd_obstacle check_kind(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
     const struct evd_study_result *result = candidate->first;
-    const struct evd_analysis_definition *definition = rules->definition;
+    const bool suits = evd_study_result_suits(result, rules);
     if (result->reason == EVD_OMITTED_NO_ESTIMATE_TYPE) return unusable(result->reason);
-    if (!evd_study_result_suits(result, rules))
-        return obstacle(EVD_UNPOOLED_OTHER_MEASURE, evd_study_result_kind(result, rules->arena));
-    if (!evd_study_result_design_allows(result, definition->measure.value)) return plain(EVD_UNPOOLED_CASE_CONTROL);
-    if (rules->measure->change_scores == EVD_CHANGES_APART &&
-        (result->score == EVD_SCORE_CHANGE) != (definition->score.value == EVD_SCORE_CHANGE))
+    candidate->measure = suits && evd_study_result_design_allows(result, rules->definition->measure.value)
+                             ? rules->measure
+                             : evd_conversion_source(result, rules);
+    if (candidate->measure != NULL) return plain(EVD_POOLED);
+    return suits ? plain(EVD_UNPOOLED_CASE_CONTROL)
+                 : obstacle(EVD_UNPOOLED_OTHER_MEASURE, evd_study_result_kind(result, rules->arena));
+}
+
+static struct evd_obstacle check_score(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
+    const struct evd_study_result *result = candidate->first;
+    if (rules->measure->change_scores == EVD_CHANGES_APART && !evd_candidate_may_become_change(candidate, rules) &&
+        (result->score == EVD_SCORE_CHANGE) != (rules->definition->score.value == EVD_SCORE_CHANGE))
         return obstacle(EVD_UNPOOLED_OTHER_SCORE,
-                        EVD_TEXT("An SMD cannot mix final scores with changes from baseline."));
+                        evd_text_print(rules->arena, "%s cannot mix final scores with changes from baseline.",
+                                       rules->measure->is_standardised ? "An SMD" : "A mean"));
     if (rules->measure->change_scores == EVD_CHANGES_REFUSED && result->score == EVD_SCORE_CHANGE)
         return obstacle(EVD_UNPOOLED_OTHER_SCORE,
                         evd_text_print(rules->arena, "A %s cannot use changes from baseline.", rules->measure->name));
-    return plain(result->is_crossover && result->type < EVD_RESULT_ESTIMATE ? EVD_UNPOOLED_CROSSOVER : EVD_POOLED);
+    return plain(result->is_crossover && compares_arms(candidate) ? EVD_UNPOOLED_CROSSOVER : EVD_POOLED);
 }
 
 static struct evd_obstacle check_waiting(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
@@ -84,20 +97,20 @@ static struct evd_obstacle check_members(struct evd_candidate *candidate, const 
     (void)rules;
     for (struct evd_candidate_member **link = &candidate->members; *link != NULL;) {
         const struct evd_study_result *result = (*link)->result;
-        if (result->reason != EVD_NOT_OMITTED) {
-            lack = unusable(result->reason);
+        if ((*link)->reason != EVD_NOT_OMITTED) {
+            const struct evd_text refusal = (*link)->refusal;
+            lack = refusal.size_bytes > 0 ? obstacle(EVD_UNPOOLED_UNUSABLE, refusal) : unusable(result->reason);
             *link = (*link)->next;
             continue;
         }
         for (const struct evd_candidate_member *other = (*link)->next; other != NULL; other = other->next)
-            if (other->result->arm == result->arm && other->result->reason == EVD_NOT_OMITTED)
+            if (other->result->arm == result->arm && other->reason == EVD_NOT_OMITTED)
                 return unusable(EVD_OMITTED_REPEATED);
         if (result->type != EVD_RESULT_ESTIMATE && isnan(result->design_effect)) return plain(EVD_UNPOOLED_CLUSTER);
         has_side[(*link)->side] = true;
         link = &(*link)->next;
     }
-    bool is_complete =
-        candidate->first->type < EVD_RESULT_ESTIMATE ? has_side[0] && has_side[1] : candidate->members != NULL;
+    bool is_complete = compares_arms(candidate) ? has_side[0] && has_side[1] : candidate->members != NULL;
     return is_complete ? plain(EVD_POOLED) : lack;
 }
 
@@ -119,22 +132,27 @@ static struct evd_meta_arm combine_arms(struct evd_candidate *candidate, enum ev
         else
             arm.n += result->participants / result->design_effect;
         if (kind != EVD_META_MEANS) continue;
-        double difference = result->value - arm.mean,
+        double difference = each->value - arm.mean,
                share = result->participants / (participants + result->participants);
-        squares += (result->participants - 1) * result->spread * result->spread +
-                   participants * share * difference * difference;
+        squares +=
+            (result->participants - 1) * each->spread * each->spread + participants * share * difference * difference;
         participants += result->participants;
         arm.mean += share * difference;
-        arm.sd = count == 1 ? result->spread : sqrt(squares / (participants - 1));
+        arm.sd = count == 1 ? each->spread : sqrt(squares / (participants - 1));
     }
     return arm;
 }
 
+void evd_candidate_note_conversion(struct evd_candidate *candidate, unsigned conversions, struct evd_text sentence,
+                                   struct evd_arena *arena) {
+    if ((conversions & ~candidate->conversions) == 0) return;
+    candidate->conversions |= conversions;
+    candidate->conversion_note = evd_names_join(candidate->conversion_note, " ", sentence, arena);
+}
+
 static void note_conversion(struct evd_candidate *candidate, unsigned conversion, const char *sentence,
                             struct evd_arena *arena) {
-    if ((candidate->conversions & conversion) != 0) return;
-    candidate->conversions |= conversion;
-    candidate->conversion_note = evd_names_join(candidate->conversion_note, " ", evd_text_from(sentence), arena);
+    evd_candidate_note_conversion(candidate, conversion, evd_text_from(sentence), arena);
 }
 
 static void note_derived_numbers(struct evd_candidate *candidate, const struct evd_study_result *result,
@@ -156,21 +174,33 @@ static void note_derived_numbers(struct evd_candidate *candidate, const struct e
     if (result->is_percent) note_conversion(candidate, EVD_META_FROM_PERCENT, "Converted from percent.", arena);
 }
 
+static void note_members(struct evd_candidate *candidate, struct evd_arena *arena) {
+    bool is_skewed = false;
+    for (const struct evd_candidate_member *each = candidate->members; each != NULL; each = each->next) {
+        note_derived_numbers(candidate, each->result, arena);
+        evd_candidate_note_conversion(candidate, each->conversions, each->note, arena);
+        is_skewed |= each->is_skewed;
+    }
+    if (is_skewed)
+        candidate->conversion_note = evd_names_join(
+            candidate->conversion_note, " ", EVD_TEXT("Its data are skewed, so the estimate may be poor."), arena);
+}
+
 static struct evd_obstacle take_numbers(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
     const struct evd_study_result *result = candidate->members->result;
     struct evd_meta_data *data = &candidate->data;
-    for (const struct evd_candidate_member *each = candidate->members; each != NULL; each = each->next)
-        note_derived_numbers(candidate, each->result, rules->arena);
+    note_members(candidate, rules->arena);
     if (result->type == EVD_RESULT_ESTIMATE) {
         bool is_inverted = candidate->members->side == EVD_SIDE_COMPARATOR;
-        *data = (struct evd_meta_data){
-            .kind = EVD_META_ESTIMATE, .estimate = is_inverted ? -result->value : result->value, .se = result->spread};
+        *data = (struct evd_meta_data){.kind = EVD_META_ESTIMATE,
+                                       .estimate = is_inverted ? -result->value : result->value,
+                                       .se = candidate->members->spread};
         if (is_inverted)
             note_conversion(candidate, EVD_META_INVERTED, "Inverted: the paper compares the arms the other way round.",
                             rules->arena);
         return plain(EVD_POOLED);
     }
-    data->kind = rules->measure->kind;
+    data->kind = candidate->measure->kind;
     data->intervention = combine_arms(candidate, EVD_SIDE_INTERVENTION);
     data->comparator = combine_arms(candidate, EVD_SIDE_COMPARATOR);
     if (data->kind == EVD_META_R) data->r = result->value;
@@ -282,8 +312,11 @@ static struct evd_obstacle align_change(struct evd_candidate *candidate, const s
 static struct evd_obstacle align_direction(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
     candidate->is_opposed =
         keeps_own_direction(candidate, rules) && evd_subgroup_is_opposed(rules, candidate->study, candidate->first);
-    candidate->data.is_change = candidate->first->score == EVD_SCORE_CHANGE && rules->measure->kind == EVD_META_MEANS;
-    return candidate->data.is_change ? align_change(candidate, rules) : align_scale(candidate, rules);
+    if ((candidate->conversions & EVD_CONVERTS_MEASURES) != 0) return evd_candidate_align_sign(candidate, rules);
+    const bool is_reported_change =
+        candidate->first->score == EVD_SCORE_CHANGE && rules->measure->kind == EVD_META_MEANS;
+    candidate->data.is_change = is_reported_change || candidate->is_calculated_change;
+    return is_reported_change ? align_change(candidate, rules) : align_scale(candidate, rules);
 }
 
 static struct evd_obstacle check_effect(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
@@ -294,9 +327,19 @@ static struct evd_obstacle check_effect(struct evd_candidate *candidate, const s
 }
 
 void evd_candidate_derive(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
-    static struct evd_obstacle (*const steps[])(struct evd_candidate *, const struct evd_analysis_rules *) = {
-        check_time,   check_kind,   check_waiting,   check_members,
-        take_numbers, convert_unit, align_direction, check_effect};
+    static struct evd_obstacle (*const steps[])(struct evd_candidate *,
+                                                const struct evd_analysis_rules *) = {check_time,
+                                                                                      check_kind,
+                                                                                      check_score,
+                                                                                      check_waiting,
+                                                                                      evd_candidate_take_sides,
+                                                                                      evd_candidate_complete,
+                                                                                      check_members,
+                                                                                      take_numbers,
+                                                                                      evd_candidate_convert,
+                                                                                      convert_unit,
+                                                                                      align_direction,
+                                                                                      check_effect};
     assert(candidate->members != NULL);
     for (size_t i = 0; i < sizeof steps / sizeof *steps && candidate->obstacle.reason == EVD_POOLED; i++)
         candidate->obstacle = steps[i](candidate, rules);

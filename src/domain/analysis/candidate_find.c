@@ -34,6 +34,7 @@ enum evd_side evd_arm_side(const struct evd_analysis_rules *rules, evd_uuid stud
     const struct evd_arm_assignment *sorted = evd_study_arm_assignment(&rules->arms, study, arm);
     if (sorted == NULL) return EVD_SIDE_UNSORTED;
     if (evd_text_equal(sorted->intervention, definition->intervention)) return EVD_SIDE_INTERVENTION;
+    if (!rules->measure->has_comparator) return EVD_SIDE_NEITHER;
     return evd_text_equal(sorted->intervention, definition->comparator) ? EVD_SIDE_COMPARATOR : EVD_SIDE_NEITHER;
 }
 
@@ -111,12 +112,16 @@ static bool is_wanted(const struct search *search, const struct evd_study_result
     return is_in;
 }
 
+static bool has_sides(const struct search *search, const bool has_side[]) {
+    return has_side[EVD_SIDE_INTERVENTION] && (has_side[EVD_SIDE_COMPARATOR] || search->rules->measure->is_of_one_side);
+}
+
 static bool may_compare(const struct search *search) {
     bool has_side[EVD_SIDE_UNSORTED + 1] = {0};
     if (search->placements == NULL) return true;
     for (size_t i = 0; i < search->study->arm_count; i++)
         has_side[search->placements[i].side] = true;
-    return (has_side[EVD_SIDE_INTERVENTION] && has_side[EVD_SIDE_COMPARATOR]) || has_side[EVD_SIDE_UNSORTED];
+    return has_sides(search, has_side) || has_side[EVD_SIDE_UNSORTED];
 }
 
 /* Were its reviewers asked for one of the outcomes? Nobody was for imported data, unless the outcome came later. */
@@ -141,7 +146,7 @@ static struct evd_obstacle unsorted_arms(const struct search *search) {
         if (search->placements[i].side == EVD_SIDE_UNSORTED)
             evd_obstacle_add_name(&unsorted, search->study->arms[i].name, search->rules->arena);
     }
-    return has_side[EVD_SIDE_INTERVENTION] && has_side[EVD_SIDE_COMPARATOR] ? ((struct evd_obstacle){0}) : unsorted;
+    return has_sides(search, has_side) ? ((struct evd_obstacle){0}) : unsorted;
 }
 
 /* "Not reported" counts towards reporting bias, so it is said only once the study's outcomes and arms are sorted. */
@@ -201,10 +206,11 @@ static evd_uuid key_of(const struct evd_candidate *candidate) {
 static void add_result(struct search *search, const struct evd_study_result *result) {
     const struct evd_analysis_rules *rules = search->rules;
     const struct evd_analysed_time time = evd_analysis_time(rules, search->study->id, result->time);
-    struct evd_candidate_member member = {.result = result, .side = EVD_SIDE_INTERVENTION};
+    struct evd_candidate_member member = evd_candidate_member_of(result);
     struct evd_candidate wanted = {.first = result,
                                    .spans_study = result->arm == NULL || search->placements == NULL,
                                    .study = search->study->id,
+                                   .of_study = search->study,
                                    .time = time,
                                    .rank = time.status == EVD_TIME_COUNTS ? time.rank : INFINITY};
     if (!wanted.spans_study) {
@@ -219,7 +225,7 @@ static void add_result(struct search *search, const struct evd_study_result *res
                               result->arm->list != result->comparator->list);
     }
     evd_uuid key = wanted.subject = key_of(&wanted);
-    if (result->type == EVD_RESULT_ESTIMATE && result->reason == EVD_NOT_OMITTED && !isinf(wanted.rank))
+    if (evd_study_result_is_whole_estimate(result) && !isinf(wanted.rank))
         key = evd_made_id("estimate", key, evd_uuid_nil(), (uint64_t)(result - search->study->results));
     struct evd_candidate *candidate = evd_uuid_map_get(&search->by_key, key);
     if (candidate == NULL) {
@@ -296,7 +302,7 @@ static void find_missing_arms(const struct search *search, struct evd_candidate 
 
 /* An experiment that only shares the comparator, such as another drug against its vehicle, is not missed. */
 static bool is_other_experiment(const struct search *search, const struct evd_candidate *candidate) {
-    if (candidate->spans_study) return false;
+    if (candidate->spans_study || search->rules->measure->is_of_one_side) return false;
     const struct evd_study_arm *arm = candidate->first->arm;
     bool is_of_some_arms = search->subgroups != NULL && search->rules->split == EVD_SPLIT_ARMS;
     for (size_t i = 0; i < search->study->arm_count; i++) {
@@ -323,7 +329,7 @@ struct evd_candidates evd_candidates_find(const struct evd_analysis_rules *rules
                                           const struct evd_uuid_map *subgroups) {
     struct search search = {.rules = rules, .study = study, .subgroups = subgroups};
     assert(study->reason == EVD_NOT_OMITTED);
-    if (rules->measure->has_comparator) {
+    if (evd_meta_measure_has_arms(rules->measure)) {
         search.placements = EVD_NEW_ARRAY(rules->arena, struct placement, study->arm_count);
         place_arms(&search);
         if (subgroups != NULL && rules->split == EVD_SPLIT_ARMS) set_other_arms_aside(&search);
@@ -348,6 +354,7 @@ struct evd_candidates evd_candidates_find(const struct evd_analysis_rules *rules
         kept.items[kept.count++] = candidate;
     }
     evd_candidates_label_estimates(kept, rules->arena);
-    if (kept.count == 0) kept.obstacle.reason = subgroups == NULL ? EVD_UNPOOLED_ONE_SIDE : EVD_UNPOOLED_NOT_REPORTED;
+    const enum evd_unpooled lack = rules->measure->is_of_one_side ? EVD_UNPOOLED_NO_SIDE : EVD_UNPOOLED_ONE_SIDE;
+    if (kept.count == 0) kept.obstacle.reason = subgroups == NULL ? lack : EVD_UNPOOLED_NOT_REPORTED;
     return kept;
 }

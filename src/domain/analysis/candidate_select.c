@@ -43,6 +43,7 @@ bool evd_candidate_is_among_sexes(const struct evd_candidate *candidate, const s
 
 static bool is_preferred(const struct evd_candidate *a, const struct evd_candidate *b, int score) {
     if (a->rank != b->rank) return a->rank < b->rank;
+    if (b->is_calculated_change && a->first->score == EVD_SCORE_CHANGE) return true;
     return score != 0 && a->first->score == score && b->first->score != score && b->first->score != 0;
 }
 
@@ -54,6 +55,20 @@ static void hold_back_substitutes(struct evd_candidates all, const struct evd_an
             if (all.items[j]->obstacle.reason == EVD_POOLED && evd_candidates_overlap(waiting, all.items[j]) &&
                 !is_preferred(all.items[j], waiting, rules->definition->score.value))
                 all.items[j]->obstacle = waiting->obstacle;
+    }
+}
+
+/* A conversion is for participants without a usable result. It does not displace one, even at a better time. */
+static void prefer_unconverted(struct evd_candidates all) {
+    for (size_t i = 0; i < all.count; i++) {
+        struct evd_candidate *converted = all.items[i];
+        if (converted->obstacle.reason != EVD_POOLED || !evd_conversions_are_chosen(converted->conversions)) continue;
+        for (size_t j = 0; j < all.count; j++) {
+            const struct evd_candidate *each = all.items[j];
+            if (each->obstacle.reason == EVD_POOLED && !evd_conversions_are_chosen(each->conversions) &&
+                evd_candidates_overlap(each, converted) && holds(each->first->subgroup, converted->first->subgroup))
+                converted->obstacle.reason = EVD_UNPOOLED_SUPERSEDED;
+        }
     }
 }
 
@@ -229,7 +244,7 @@ static void note_controls(const struct evd_candidate *candidate, struct evd_anal
 
 double evd_candidate_size(const struct evd_candidate *candidate) {
     const struct evd_meta_data *data = &candidate->data;
-    if (data->kind == EVD_META_ESTIMATE) return candidate->first->participants;
+    if (data->kind == EVD_META_ESTIMATE && data->intervention.n <= 0) return candidate->first->participants;
     return data->intervention.n + data->comparator.n + data->intervention.time + data->comparator.time;
 }
 
@@ -261,7 +276,8 @@ static void note_subgroups(const struct evd_candidate *candidate, struct evd_can
 }
 
 int evd_candidate_change_sign(const struct evd_candidate *candidate) {
-    double treated = candidate->data.intervention.mean, control = candidate->data.comparator.mean;
+    const double treated = candidate->data.intervention.mean,
+                 control = candidate->measure->is_of_one_side ? treated : candidate->data.comparator.mean;
     if (!candidate->data.is_change || treated * control <= 0) return 0;
     return (treated > 0) != (candidate->data.is_reversed != candidate->is_opposed) ? 1 : -1;
 }
@@ -340,6 +356,7 @@ struct evd_obstacle evd_candidates_select(struct evd_candidates candidates, cons
     assert(candidates.count > 0);
     const struct evd_analysis_choice *choice = evd_analysis_choice_of(rules->definition, study->id);
     hold_back_substitutes(candidates, rules);
+    prefer_unconverted(candidates);
     const bool has_deferred = defer_bare_twins(candidates, choice, rules->arena);
     const struct evd_candidates eligible = eligible_among(candidates, rules);
     if (eligible.count == 0) return nearest_obstacle(candidates);
@@ -358,6 +375,7 @@ struct evd_obstacle evd_candidates_select(struct evd_candidates candidates, cons
         if (each->is_selected)
             note_selected(each, candidates, rules, study);
         else if (each->obstacle.reason != EVD_UNPOOLED_NEEDS_CHOICE &&
+                 each->obstacle.reason != EVD_UNPOOLED_SUPERSEDED &&
                  !is_covered(each, candidates, options.count > 0 && each->obstacle.reason == EVD_POOLED))
             note_unused(each, study, rules->arena);
     }

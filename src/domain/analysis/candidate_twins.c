@@ -6,9 +6,13 @@
 
 enum { MOST_LABELLED_COVARIATE_BYTES = 300 };
 
+bool evd_study_result_is_whole_estimate(const struct evd_study_result *result) {
+    return result->type == EVD_RESULT_ESTIMATE &&
+           (result->reason == EVD_NOT_OMITTED || evd_study_result_has_test(result));
+}
+
 static bool is_usable_estimate(const struct evd_candidate *candidate) {
-    return candidate->first->type == EVD_RESULT_ESTIMATE && candidate->first->reason == EVD_NOT_OMITTED &&
-           !isinf(candidate->rank);
+    return evd_study_result_is_whole_estimate(candidate->first) && !isinf(candidate->rank);
 }
 
 static struct evd_text covariates_of(const struct evd_candidate *candidate) {

@@ -33,6 +33,11 @@ struct evd_obstacle evd_obstacle_of_gold(enum evd_omission_reason reason) {
                                  .detail = evd_text_from(evd_omission_sentence(reason))};
 }
 
+struct evd_text evd_unpooled_code(enum evd_unpooled reason) {
+    assert(reason != EVD_POOLED);
+    return evd_text_from(reasons[reason].code);
+}
+
 bool evd_obstacle_is_finding(struct evd_obstacle obstacle) {
     return reasons[obstacle.reason].is_finding;
 }

@@ -191,7 +191,9 @@ static void copy_numbers(const struct copying *copying, const struct evd_result 
                          struct evd_study_result *result) {
     static const enum evd_measure beside[] = {
         EVD_MEASURE_SD,           EVD_MEASURE_SE,          EVD_MEASURE_CI_LOWER,     EVD_MEASURE_CI_UPPER,
-        EVD_MEASURE_PARTICIPANTS, EVD_MEASURE_PERSON_TIME, EVD_MEASURE_CLUSTER_SIZE, EVD_MEASURE_ICC};
+        EVD_MEASURE_PARTICIPANTS, EVD_MEASURE_PERSON_TIME, EVD_MEASURE_CLUSTER_SIZE, EVD_MEASURE_ICC,
+        EVD_MEASURE_Q1,           EVD_MEASURE_Q3,          EVD_MEASURE_MINIMUM,      EVD_MEASURE_MAXIMUM,
+        EVD_MEASURE_P_VALUE,      EVD_MEASURE_T_VALUE};
     struct evd_analysis_number numbers[1 + sizeof beside / sizeof *beside] = {0};
     assert(from->answer != NULL);
     add_number(copying, from->answer, (struct evd_answer_number){.text = from->value, .time = from->point_time},
@@ -236,6 +238,39 @@ static void describe_estimate(const struct copying *copying, const struct evd_re
         from->subject.arm.size_bytes > 0 && from->reported->answers[EVD_MEASURE_TREATMENT] == NULL;
 }
 
+/* A risk difference without its precision has not been checked for being a percentage. */
+static bool is_convertible(const struct evd_result *from, const struct evd_study_result *result) {
+    const enum evd_omission_reason reason = result->reason;
+    if (result->is_blank) return false;
+    if (result->type == EVD_RESULT_MEDIAN) return reason == EVD_NOT_OMITTED || reason == EVD_OMITTED_OUT_OF_ORDER;
+    if (reason != EVD_OMITTED_NO_SPREAD && reason != EVD_OMITTED_NO_PRECISION && reason != EVD_OMITTED_NOT_REPORTED)
+        return false;
+    if (result->type == EVD_RESULT_CONTINUOUS) return result->participants >= 2;
+    const struct evd_meta_measure_info *estimated = evd_result_estimated_measure(from);
+    return estimated != NULL && !estimated->may_be_percent && !(result->participants < 1);
+}
+
+static void copy_convertible(const struct copying *copying, const struct evd_result *from,
+                             struct evd_study_result *result) {
+    struct evd_arena *scratch = copying->scratch;
+    const double value = number_of(from->value, scratch);
+    const struct evd_convertible numbers = {
+        .five = {.minimum = number_of(evd_result_reported(from, EVD_MEASURE_MINIMUM), scratch),
+                 .q1 = number_of(evd_result_reported(from, EVD_MEASURE_Q1), scratch),
+                 .median = value,
+                 .q3 = number_of(evd_result_reported(from, EVD_MEASURE_Q3), scratch),
+                 .maximum = number_of(evd_result_reported(from, EVD_MEASURE_MAXIMUM), scratch)},
+        .test = {.p = number_of(evd_result_reported(from, EVD_MEASURE_P_VALUE), scratch),
+                 .t = number_of(evd_result_reported(from, EVD_MEASURE_T_VALUE), scratch)}};
+    result->convertible = evd_arena_copy(copying->arena, &numbers, sizeof numbers);
+    result->value = evd_result_is_ratio(from) ? log(value) : value;
+}
+
+bool evd_study_result_has_test(const struct evd_study_result *result) {
+    return evd_study_result_lacks_spread(result) &&
+           !(isnan(result->convertible->test.p) && isnan(result->convertible->test.t));
+}
+
 static struct evd_study_result copy_result(const struct copying *copying, const struct evd_found_result *found) {
     const struct evd_result *from = &found->result;
     const struct evd_text *values = from->reported->values;
@@ -271,7 +306,9 @@ static struct evd_study_result copy_result(const struct copying *copying, const 
     result.order = found->order;
     if (is_estimate) describe_estimate(copying, from, &result);
     if (is_estimate) find_compared_arms(copying, from, &result);
-    if (copying->data->keeps_sources && result.reason == EVD_NOT_OMITTED) copy_numbers(copying, from, &result);
+    if (is_convertible(from, &result)) copy_convertible(copying, from, &result);
+    if (copying->data->keeps_sources && (result.reason == EVD_NOT_OMITTED || evd_study_result_lacks_spread(&result)))
+        copy_numbers(copying, from, &result);
     return result;
 }
 

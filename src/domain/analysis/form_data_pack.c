@@ -68,6 +68,7 @@ static void transfer_result(struct transfer *transfer, const struct evd_study_da
     transfer_arm(transfer, study, &result->comparator);
     transfer_texts(transfer, &result->printed, 1);
     transfer_texts(transfer, &result->adjusted_for, 1);
+    TRANSFER(transfer, result->convertible, 1);
     TRANSFER(transfer, result->numbers, result->number_count);
     for (size_t i = 0; i < result->number_count; i++)
         transfer_view(transfer, &evd_type_analysis_number, &result->numbers[i]);

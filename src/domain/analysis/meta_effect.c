@@ -145,6 +145,7 @@ static struct evd_meta_effect compare_means(const struct evd_meta_data *data, en
     const struct evd_meta_arm *a = &data->intervention, *b = &data->comparator;
     double a_variance = a->sd * a->sd / a->n, b_variance = b->sd * b->sd / b->n;
     if (measure == EVD_META_SMD) return hedges_g(a, b, conventions);
+    if (measure == EVD_META_MEAN) return (struct evd_meta_effect){.estimate = a->mean, .variance = a_variance};
     if (measure == EVD_META_MD)
         return (struct evd_meta_effect){.estimate = a->mean - b->mean, .variance = a_variance + b_variance};
     assert(measure == EVD_META_ROM);

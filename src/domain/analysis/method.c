@@ -8,6 +8,7 @@ const struct evd_meta_measure_info *evd_analysis_base_measure(const struct evd_a
 const struct evd_meta_measure_info *evd_analysis_measure(const struct evd_analysis_definition *definition) {
     if (definition->peto) return evd_meta_measure_info(EVD_META_PETO_OR);
     if (definition->ratio_of_means) return evd_meta_measure_info(EVD_META_ROM);
+    if (definition->single_mean) return evd_meta_measure_info(EVD_META_MEAN);
     return evd_analysis_base_measure(definition);
 }
 

@@ -1,6 +1,7 @@
 #include "evidenced/domain/analysis/not_pooled.h"
 
 #include "domain/analysis/candidate.h"
+#include "domain/conversion/candidates.h"
 #include "evidenced/base/buffer.h"
 #include "evidenced/records/keys.h"
 
@@ -44,7 +45,7 @@ static struct evd_result_verdict verdict_of_obstacle(struct evd_obstacle obstacl
 }
 
 static bool is_compared(const struct evd_analysis_rules *rules, evd_uuid study, const struct evd_study_result *result) {
-    if (!rules->measure->has_comparator || result->arm == NULL) return true;
+    if (!evd_meta_measure_has_arms(rules->measure) || result->arm == NULL) return true;
     return evd_arm_side(rules, study, result->arm) != EVD_SIDE_NEITHER &&
            (result->comparator == NULL || evd_arm_side(rules, study, result->comparator) != EVD_SIDE_NEITHER);
 }
@@ -73,7 +74,8 @@ static struct evd_result_verdict verdict_of(const struct evd_analysis_rules *rul
     if (time != EVD_TIME_COUNTS)
         return verdict(EVD_FIT_OTHER_TIME, time == EVD_TIME_OTHER ? "otherTime" : "outsideWindow",
                        "This time is not analysed.");
-    if (result->reason != EVD_OMITTED_NO_ESTIMATE_TYPE && !evd_study_result_suits(result, rules))
+    if (result->reason != EVD_OMITTED_NO_ESTIMATE_TYPE && !evd_study_result_suits(result, rules) &&
+        evd_conversion_source(result, rules) == NULL)
         return verdict(
             EVD_FIT_OTHER_MEASURE, "otherMeasure",
             evd_text_print(rules->arena, "Does not give the %s that is pooled.", rules->measure->name).bytes);
@@ -145,6 +147,7 @@ void evd_final_results_account(struct evd_final_results *finals, size_t at, cons
                                     .at = at,
                                     .rules = evd_analysis_rules_of(analysis->definition, plan, form, data, scratch),
                                     .analysis = analysis->id};
+    accounting.rules.donors = pooling->donors;
     evd_uuid_map_init(&accounting.studies, scratch, form->study_count);
     evd_uuid_map_init(&accounting.verdicts, finals->arena, 4);
     for (struct evd_final_study *study = finals->studies; study != NULL; study = study->next)

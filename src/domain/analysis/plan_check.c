@@ -4,6 +4,7 @@
 #include "evidenced/domain/analysis/follow_up.h"
 #include "evidenced/domain/analysis/method.h"
 #include "evidenced/domain/analysis/plan.h"
+#include "evidenced/domain/conversion/choices.h"
 #include "evidenced/domain/error_codes.h"
 
 static bool is_blank(struct evd_text text) {
@@ -166,20 +167,23 @@ static bool has_times(const struct evd_analysis_definition *definition) {
 
 static void check_subject(const struct evd_analysis_definition *definition, const struct evd_arm_sorting *sorting,
                           struct evd_errors *errors) {
-    bool compares = evd_analysis_base_measure(definition)->has_comparator;
+    const bool has_arms = evd_analysis_base_measure(definition)->has_comparator;
+    const bool compares = has_arms && !definition->single_mean;
     const char *bad_window = window_fault(definition->window);
     const struct rule rules[] = {
         {is_blank(definition->name), "name", "Give the analysis a name."},
         {definition->outcomes.count == 0, "outcomes", "Choose an outcome."},
         {!has_times(definition), "times", "Choose at least one time."},
         {bad_window != NULL, "window", bad_window},
-        {compares && evd_intervention_find(sorting, definition->intervention) == NULL, "interventionId",
+        {has_arms && evd_intervention_find(sorting, definition->intervention) == NULL, "interventionId",
          "Choose one of the review's interventions."},
         {compares && evd_intervention_find(sorting, definition->comparator) == NULL, "comparatorId",
          "Choose one of the review's interventions as the comparator."},
         {definition->comparator.size_bytes > 0 && evd_text_equal(definition->intervention, definition->comparator),
          "comparatorId", "The comparator must differ from the intervention."},
-        {!compares && definition->intervention.size_bytes + definition->comparator.size_bytes > 0, "measure",
+        {definition->single_mean && definition->comparator.size_bytes > 0, "comparatorId",
+         "The mean of one group has no comparator."},
+        {!has_arms && definition->intervention.size_bytes + definition->comparator.size_bytes > 0, "measure",
          "A proportion, a rate or a correlation has no intervention and no comparator."},
     };
     check_rules(rules, sizeof rules / sizeof *rules, errors);
@@ -202,6 +206,8 @@ static void check_model(const struct evd_analysis_definition *definition, struct
          "A ratio of means needs the measure MD or SMD."},
         {definition->ratio_of_means && definition->score.value == EVD_SCORE_CHANGE, "ratioOfMeans",
          "A ratio of means needs final scores."},
+        {definition->single_mean && (!evd_meta_measure_is_unit_difference(measure) || definition->ratio_of_means),
+         "singleMean", "The mean of one group needs the measure MD, and no ratio of means."},
         {definition->three_level && (model != EVD_POOLING_REML || !definition->experiments_apart), "threeLevel",
          "Three levels need the model REML, and a row for each experiment."},
         {definition->three_level && definition->hartung_knapp, "hartungKnapp",
@@ -236,7 +242,7 @@ static void check_layout(const struct evd_analysis_definition *definition, struc
         {definition->subgroups_by_bias && has_question, "subgroupsByBias",
          "Form subgroups by a question or by the risk of bias, not by both."},
         {within != 0 && is_between, "subgroupsWithin", "Form subgroups within the studies or between them, not both."},
-        {within == EVD_WITHIN_ARM && !evd_analysis_base_measure(definition)->has_comparator, "subgroupsWithin",
+        {within == EVD_WITHIN_ARM && !evd_analysis_measure(definition)->has_comparator, "subgroupsWithin",
          "Subgroups by arm need a comparison."},
         {definition->only_listed_subgroups && (definition->subgroups.count == 0 || (within == 0 && !is_between)),
          "onlyListedSubgroups", "Form subgroups, and list at least one."},
@@ -257,6 +263,7 @@ void evd_analysis_definition_check(const struct evd_analysis_definition *definit
     check_layout(definition, errors);
     check_lists(definition, errors);
     check_subgroups(definition, errors);
+    evd_conversions_check(definition->conversions, errors);
 }
 
 /* The members that it sets, of those that were added after release 0.5.0. */
@@ -298,6 +305,9 @@ void evd_analysis_update_check(const struct evd_analysis_definition *stored, con
         note(errors, EVD_TEXT("/definition/event"),
              "This would drop the stored event, and with it reverse which side is better. Send the event too, or "
              "confirm with resetsOmitted.");
+    if (stored->conversions != NULL && next->conversions == NULL)
+        note(errors, EVD_TEXT("/definition/conversions"),
+             "This would drop the stored conversions. Send them too, or confirm with resetsOmitted.");
     const struct evd_text dropped = newer_settings(stored, errors->arena);
     if (dropped.size_bytes == 0 || newer_settings(next, errors->arena).size_bytes > 0) return;
     const struct evd_text message = evd_text_print(

@@ -1,7 +1,11 @@
 #include "evidenced/domain/analysis/pooling.h"
 
 #include "domain/analysis/rows.h"
+#include "domain/conversion/candidates.h"
+#include "domain/conversion/donors.h"
+#include "domain/conversion/offers.h"
 #include "evidenced/domain/analysis/method.h"
+#include "evidenced/domain/conversion/unconverted.h"
 #include "evidenced/domain/imported/doubts.h"
 
 #include <assert.h>
@@ -62,7 +66,7 @@ static struct evd_subgroup subgroup_of(const struct run *run, const struct evd_s
 static void note_scores(struct run *run, struct evd_candidates selected) {
     for (size_t i = 0; i < selected.count; i++) {
         const struct evd_candidate *each = selected.items[i];
-        run->has_final_scores |= !each->data.is_change;
+        run->has_final_scores |= !each->data.is_change || each->is_calculated_change;
         run->has_unknown_change |= each->is_unknown_change;
         run->has_aligned |= !each->is_opposed;
         run->has_opposed |= each->is_opposed;
@@ -152,6 +156,10 @@ static void add_studies(struct run *run) {
 
 /* Whether a change needs its direction depends on the other rows, so the studies may have to be added again. */
 static void find_rows(struct run *run) {
+    if (evd_analysis_converts(&run->rules, EVD_CONVERTS_FROM_OTHERS)) {
+        add_studies(run); /* those that report their SDs */
+        run->pooling->donors = run->rules.donors = evd_sd_donors_of(&run->rows);
+    }
     struct evd_arena_mark mark = evd_arena_mark(run->rules.arena);
     add_studies(run);
     bool may_cancel =
@@ -368,11 +376,13 @@ static struct evd_pooling *pool(const struct evd_analysis *analysis, const struc
     find_rows(&run);
     if (run.rows.count > EVD_LIMIT_ANALYSIS_ROWS) drop_rows(&run);
     evd_analysis_rows_mark_unstated_doses(&run.rows);
+    if (!omits_leave_one_out) evd_conversions_offer(&run.rows, pooling->view.studies.items);
     take_doubts(&run, plan);
     take_rows(&run);
     struct evd_meta_settings settings = settings_of(&run);
     settings.omits_leave_one_out = omits_leave_one_out;
     pooling->meta = evd_meta_analyse(settings, run.rows.items, run.rows.count, arena);
+    evd_meta_add_unconverted(&pooling->meta, settings, arena);
     pooling->view.warning = warning_of(&run);
     return pooling;
 }

@@ -31,7 +31,7 @@ static struct evd_analysis_test *test_of(double statistic, size_t df, double p, 
 
 static struct evd_analysis_fit *fit_of(enum evd_meta_measure measure, const struct evd_meta_fit *fit,
                                        struct evd_arena *arena) {
-    if (fit->status != EVD_META_FITTED) return NULL;
+    if (fit == NULL || fit->status != EVD_META_FITTED) return NULL;
     struct evd_analysis_fit view = {
         .row_count = (int64_t)fit->row_count,
         .study_count = (int64_t)fit->study_count,
@@ -166,7 +166,9 @@ static void show_subgroups(struct evd_pooling *pooling, struct evd_arena *arena)
              each++)
             if (evd_text_equal(each->name, pooling->subgroup_order.items[place]))
                 view->subgroups.items[view->subgroups.count++] = (struct evd_analysis_subgroup){
-                    .name = each->name, .pooled = fit_of(meta->settings.measure, &each->fit, arena)};
+                    .name = each->name,
+                    .pooled = fit_of(meta->settings.measure, &each->fit, arena),
+                    .unconverted = fit_of(meta->settings.measure, each->unconverted, arena)};
     view->subgroup_test = test_of(meta->subgroup_test.q, meta->subgroup_test.df, meta->subgroup_test.p, arena);
 }
 
@@ -193,6 +195,7 @@ void evd_pooling_show_numbers(struct evd_pooling *pooling, struct evd_arena *are
     for (size_t i = 0; i < meta->row_count; i++)
         show_row(meta, i, &view->rows.items[i], arena);
     view->pooled = fit_of(meta->settings.measure, &meta->overall, arena);
+    view->unconverted = fit_of(meta->settings.measure, meta->unconverted, arena);
     show_subgroups(pooling, arena);
     show_settings(pooling, arena);
     if (meta->regression != NULL) view->regression = regression_of(meta, arena);

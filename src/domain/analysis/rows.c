@@ -29,6 +29,7 @@ struct evd_analysis_rows evd_analysis_rows_new(const struct evd_analysis_rules *
                                      .items = EVD_NEW_ARRAY(arena, struct evd_meta_row, most),
                                      .views = EVD_NEW_ARRAY(arena, struct evd_analysis_row, most),
                                      .details = EVD_NEW_ARRAY(arena, struct evd_pooled_row, most),
+                                     .candidates = EVD_NEW_ARRAY(arena, struct evd_candidates, most),
                                      .subgroups = EVD_NEW_ARRAY(arena, struct evd_subgroup, most)};
     if (rules->split == EVD_SPLIT_ARMS && rules->definition->shared_control.value == EVD_SHARED_CONTROL_COMBINED)
         rows.total_items = EVD_NEW_ARRAY(arena, struct evd_meta_row, most);
@@ -43,7 +44,7 @@ struct source {
     const struct evd_study_data *study;
     struct evd_risk risk;
     struct evd_text label;
-    struct evd_candidate *const *items;
+    struct evd_candidate **items;
     size_t count;
 };
 
@@ -108,28 +109,31 @@ static double stated_size_of(const struct source *source) {
         if (!(each > 0) || source->items[i]->data.kind == EVD_META_PERSON_TIME ||
             source->items[i]->first->is_asked_in_arm)
             return 0;
-        has_estimate |= source->items[i]->data.kind == EVD_META_ESTIMATE;
+        has_estimate |= source->items[i]->data.kind == EVD_META_ESTIMATE && source->items[i]->data.intervention.n <= 0;
         size += each;
     }
     return has_estimate ? size : 0;
 }
 
-static size_t member_count_of(const struct source *source) {
+static size_t result_count_of(const struct source *source) {
     size_t count = 0;
     for (size_t i = 0; i < source->count; i++)
         for (const struct evd_candidate_member *each = source->items[i]->members; each != NULL; each = each->next)
-            count++;
+            count += 1 + (size_t)(each->baseline != NULL) + (size_t)(each->final != NULL);
     return count;
 }
 
 static void add_results(struct evd_pooled_row *detail, const struct source *source, struct evd_arena *arena) {
-    detail->results = EVD_NEW_ARRAY(arena, size_t, member_count_of(source));
+    detail->results = EVD_NEW_ARRAY(arena, size_t, result_count_of(source));
     for (size_t i = 0; i < source->count; i++) {
         const struct evd_text covariates = source->items[i]->first->adjusted_for;
         if (!evd_text_equal(covariates, detail->adjusted_for))
             detail->adjusted_for = evd_names_join(detail->adjusted_for, "; ", covariates, arena);
-        for (const struct evd_candidate_member *each = source->items[i]->members; each != NULL; each = each->next)
+        for (const struct evd_candidate_member *each = source->items[i]->members; each != NULL; each = each->next) {
             detail->results[detail->result_count++] = each->result->order;
+            if (each->baseline != NULL) detail->results[detail->result_count++] = each->baseline->order;
+            if (each->final != NULL) detail->results[detail->result_count++] = each->final->order;
+        }
     }
 }
 
@@ -178,25 +182,35 @@ static struct evd_meta_row row_of(const struct evd_analysis_rows *rows, const st
     return evd_meta_rows_combine(experiments, source->count, arena);
 }
 
+/* `result` is the member's own, or one that its change is calculated from. Accepts NULL. */
+static void add_source(struct evd_analysis_row *view, const struct evd_candidate_member *member,
+                       const struct evd_study_result *result, struct evd_text label, struct evd_arena *arena) {
+    if (result == NULL) return;
+    const char *side = member->side == EVD_SIDE_INTERVENTION ? "intervention" : "comparator";
+    if (result != member->result) label = evd_names_join(result->outcome.name, ", ", result->time.name, arena);
+    view->sources.items[view->sources.count++] =
+        (struct evd_analysis_source){.part = evd_text_from(result->type == EVD_RESULT_ESTIMATE ? "effect" : side),
+                                     .arm = result->arm == NULL ? ((struct evd_text){0}) : result->arm->name.name,
+                                     .result = label,
+                                     .numbers = {result->numbers, result->number_count}};
+}
+
 static struct evd_analysis_row view_of(const struct evd_meta_row *row, const struct source *source,
                                        struct evd_arena *arena) {
     struct evd_analysis_row view = {.study = row->study_id,
                                     .label = row->label,
                                     .subgroup = row->subgroup,
                                     .is_new = source->study->new_since.size_bytes > 0,
+                                    .conversions = evd_conversion_names(row->conversions, arena),
                                     .is_change = row->data.is_change,
                                     .is_reversed = row->data.is_reversed};
     if (row->judgements != NULL) view.risk = evd_text_from(evd_judgement_name(source->risk.overall));
-    view.sources.items = EVD_NEW_ARRAY(arena, struct evd_analysis_source, member_count_of(source));
+    view.sources.items = EVD_NEW_ARRAY(arena, struct evd_analysis_source, result_count_of(source));
     for (size_t i = 0; i < source->count; i++)
         for (const struct evd_candidate_member *each = source->items[i]->members; each != NULL; each = each->next) {
-            const struct evd_study_result *result = each->result;
-            const char *side = each->side == EVD_SIDE_INTERVENTION ? "intervention" : "comparator";
-            view.sources.items[view.sources.count++] = (struct evd_analysis_source){
-                .part = evd_text_from(result->type == EVD_RESULT_ESTIMATE ? "effect" : side),
-                .arm = result->arm == NULL ? ((struct evd_text){0}) : result->arm->name.name,
-                .result = source->items[i]->label,
-                .numbers = {result->numbers, result->number_count}};
+            add_source(&view, each, each->result, source->items[i]->label, arena);
+            add_source(&view, each, each->baseline, source->items[i]->label, arena);
+            add_source(&view, each, each->final, source->items[i]->label, arena);
         }
     return view;
 }
@@ -262,6 +276,7 @@ static struct source source_at(const struct evd_analysis_rows *rows, struct sour
 static void add_row(struct evd_analysis_rows *rows, const struct source *source, struct evd_subgroup subgroup) {
     size_t at = rows->count++;
     if (at >= EVD_LIMIT_ANALYSIS_ROWS) return;
+    rows->candidates[at] = (struct evd_candidates){.items = source->items, .count = source->count};
     rows->details[at] = detail_of(rows, source);
     rows->details[at].participants = only_participants(rows, source);
     rows->items[at] = row_of(rows, source);

@@ -13,6 +13,7 @@ struct evd_analysis_rows {
     struct evd_meta_row *items;
     struct evd_analysis_row *views;
     struct evd_pooled_row *details;
+    struct evd_candidates *candidates;
     size_t count;
     /* The same, with the arms that share a control combined. NULL unless the definition asks for that. */
     struct evd_meta_row *total_items;

@@ -284,6 +284,14 @@ static void index_lists(struct evd_analysis_rules *rules) {
     }
 }
 
+static void index_signs(struct evd_analysis_rules *rules) {
+    const struct evd_analysis_conversions *conversions = rules->definition->conversions;
+    const size_t count = conversions == NULL ? 0 : conversions->signs.count;
+    rules->signs = map_for(count, rules->arena);
+    for (size_t i = 0; i < count; i++)
+        evd_uuid_map_put(&rules->signs, conversions->signs.items[i].study, &conversions->signs.items[i]);
+}
+
 static void find_subgroup_question(struct evd_analysis_rules *rules, const struct evd_form_data *form) {
     const struct evd_analysis_definition *definition = rules->definition;
     for (size_t i = 0; i < form->moderator_count; i++) {
@@ -308,6 +316,7 @@ struct evd_analysis_rules evd_analysis_rules_of(const struct evd_analysis_defini
                                        .arms = evd_arm_sorting_index(plan->sorting, arena),
                                        .unit = evd_term_of(definition->unit, arena),
                                        .measure = evd_analysis_measure(definition),
+                                       .conversions = evd_conversion_choices_of(definition->conversions, arena),
                                        .better = definition->better.value,
                                        .question = EVD_NO_QUESTION,
                                        .arena = arena};
@@ -316,6 +325,7 @@ struct evd_analysis_rules evd_analysis_rules_of(const struct evd_analysis_defini
     rules.outcomes = index_of(definition->outcomes, &rules.names.outcomes, evd_term_of, arena);
     rules.times = index_of(definition->times, &rules.names.times, evd_term_of_time, arena);
     index_lists(&rules);
+    index_signs(&rules);
     find_subgroup_question(&rules, form);
     evd_analysis_rules_add_directions(&rules);
     return rules;

@@ -6,6 +6,7 @@
 #include "evidenced/domain/analysis/form_data.h"
 #include "evidenced/domain/analysis/meta_row.h"
 #include "evidenced/domain/analysis/sorted_names.h"
+#include "evidenced/domain/conversion/choices.h"
 
 #define EVD_NO_QUESTION SIZE_MAX
 #define EVD_NOT_LISTED  SIZE_MAX
@@ -23,7 +24,7 @@ struct evd_analysis_rules {
     struct evd_review_scope scope;
     struct evd_sorted_names names;
     /* To the items of the sorting and the definition. Outcomes and times have the keys of the review's own names. */
-    struct evd_uuid_map arms, outcomes, times, scales, changes, subgroups, bias_results;
+    struct evd_uuid_map arms, outcomes, times, scales, changes, signs, subgroups, bias_results;
     struct evd_uuid_map directions; /* of subgroups by outcome or scale: to the benefit_direction of their results */
     struct evd_term unit;
     struct evd_term only_outcome; /* empty if the definition names several */
@@ -34,6 +35,8 @@ struct evd_analysis_rules {
     struct evd_term event_outcome;  /* that outcome */
     size_t question;                /* the form's moderator that forms the subgroups */
     enum evd_split split;
+    struct evd_conversion_choices conversions;
+    const struct evd_sd_donors *donors; /* NULL until the rows with their own SDs are known */
     bool asks_change; /* beside the other rows, a change whose direction nobody has stated must wait */
     struct evd_arena *arena;
 };

@@ -198,7 +198,7 @@ static void add_unpaired(const struct addition *to, struct evd_usable_result *gr
         for (size_t i = 0; i < count; i++) {
             if (sorted[i].size_bytes == 0 || !evd_text_equal(sorted[i], analysis->definition->intervention)) continue;
             for (size_t j = 0; j < count; j++) {
-                if ((group[i].has_row && group[j].has_row) ||
+                if ((group[i].has_row && group[j].has_row) || sorted[j].size_bytes == 0 ||
                     !evd_text_equal(sorted[j], analysis->definition->comparator))
                     continue;
                 add_row(to, &(struct evd_effect){.treatment = group[i].result, .control = group[j].result}, false);

@@ -2,6 +2,7 @@
 
 #include "evidenced/base/limits.h"
 #include "evidenced/domain/manuscript/meta_text.h"
+#include "evidenced/domain/manuscript/methods/conversions.h"
 #include "evidenced/domain/wording/counts.h"
 
 #include <assert.h>
@@ -157,7 +158,7 @@ void evd_meta_write_outline(const struct evd_meta_report *report, struct evd_buf
                      out);
     else
         evd_meta_add(result->row_count == 0 ? "No result can be pooled." : "There is no overall total.", out);
-    if (!evd_review_words_of(report->scope).may_favour || report->intervention.size_bytes == 0) return;
+    if (!evd_review_words_of(report->scope).may_favour || report->comparator.size_bytes == 0) return;
     if (report->direction != EVD_META_DIRECTION_UNKNOWN)
         evd_meta_add(EVD_META_PRINT(out->arena, "A %s value favours " EVD_TEXT_FMT ".",
                                     report->direction == EVD_META_LOWER_IS_BETTER ? "lower" : "higher",
@@ -184,6 +185,7 @@ void evd_meta_write_cautions(const struct evd_meta_report *report, struct evd_bu
     const struct evd_meta_result *result = report->result;
     const struct evd_meta_format format = evd_meta_format_of(result, out->arena);
     const size_t *order = evd_meta_subgroup_order(report, out->arena);
+    evd_meta_add_unconverted_result(report, out);
     add_fragility(&format, &result->overall, "the total", out);
     for (size_t i = 0; i < result->subgroup_count; i++) {
         const struct evd_meta_subgroup *subgroup = &result->subgroups[order[i]];

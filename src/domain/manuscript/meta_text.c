@@ -1,6 +1,7 @@
 #include "evidenced/domain/manuscript/meta_text.h"
 
 #include "evidenced/base/arena.h"
+#include "evidenced/domain/conversion/choices.h"
 
 #include <assert.h>
 #include <math.h>
@@ -123,12 +124,14 @@ bool evd_meta_row_has_mark(const struct evd_meta_report *report, size_t row, enu
         return computed->effect.is_corrected && (!computed->shown.is_exact || is_modelled(result, row));
     case EVD_META_MARK_REPORTED:
         return data->kind == EVD_META_ESTIMATE &&
+               (result->rows[row].conversions & (EVD_CONVERTS_MEASURES | EVD_CONVERTS_RATIOS)) == 0 &&
                evd_meta_measure_info(result->settings.measure)->kind != EVD_META_ESTIMATE;
     case EVD_META_MARK_FIGURE: return result->rows[row].is_from_figure;
     case EVD_META_MARK_CHANGE: return data->is_change;
     case EVD_META_MARK_NEGATED: return data->is_reversed && detail.is_change_negated;
     case EVD_META_MARK_DIVIDED: return data->has_divided_arm;
     case EVD_META_MARK_SHARED: return detail.shares_control;
+    case EVD_META_MARK_CONVERTED: return evd_conversions_are_chosen(result->rows[row].conversions);
     case EVD_META_MARKS: break;
     }
     return false;
@@ -153,6 +156,7 @@ size_t evd_meta_inputs(enum evd_meta_measure measure, const struct evd_meta_data
     const struct evd_meta_input one_arm[EVD_META_ESTIMATE + 1][EVD_META_MAX_INPUTS] = {
         [EVD_META_EVENTS] = {{"xi", a->events}, {"ni", a->n}},
         [EVD_META_PERSON_TIME] = {{"xi", a->events}, {"ti", a->time}},
+        [EVD_META_MEANS] = {{"mi", a->mean}, {"sdi", a->sd}, {"ni", a->n}},
         [EVD_META_R] = {{"ri", data->r}, {"ni", a->n}},
     };
     const struct evd_meta_input *inputs = info->has_comparator ? two_arms[info->kind] : one_arm[info->kind];

@@ -256,12 +256,12 @@ struct evd_protocol_change evd_outcomes_change(const struct evd_form_version *be
 
 /* The analyses. */
 
-enum aspect { COMPARISON, OUTCOMES, TIMES, MEASURE, MODEL, SUBGROUPS, MODERATORS, STUDIES, ASPECT_COUNT };
+enum aspect { COMPARISON, OUTCOMES, TIMES, MEASURE, MODEL, SUBGROUPS, MODERATORS, CONVERSIONS, STUDIES, ASPECT_COUNT };
 
 static const char *const aspect_names[ASPECT_COUNT] = {
-    [COMPARISON] = "comparison",      [OUTCOMES] = "outcomes",        [TIMES] = "time points",
-    [MEASURE] = "effect measure",     [MODEL] = "statistical model",  [SUBGROUPS] = "subgroups",
-    [MODERATORS] = "meta-regression", [STUDIES] = "choice of studies"};
+    [COMPARISON] = "comparison",      [OUTCOMES] = "outcomes",       [TIMES] = "time points",
+    [MEASURE] = "effect measure",     [MODEL] = "statistical model", [SUBGROUPS] = "subgroups",
+    [MODERATORS] = "meta-regression", [CONVERSIONS] = "conversions", [STUDIES] = "choice of studies"};
 
 /* The members that make up the aspect, with defaults spelled out. */
 static struct evd_analysis_definition aspect_of(const struct evd_analysis_definition *whole, enum aspect aspect) {
@@ -284,6 +284,7 @@ static struct evd_analysis_definition aspect_of(const struct evd_analysis_defini
         part.measure = whole->measure;
         part.score = whole->score;
         part.ratio_of_means = whole->ratio_of_means;
+        part.single_mean = whole->single_mean;
         break;
     case MODEL:
         part.model = evd_name_of(evd_analysis_base_model(whole));
@@ -303,6 +304,7 @@ static struct evd_analysis_definition aspect_of(const struct evd_analysis_defini
         part.only_listed_subgroups = whole->only_listed_subgroups;
         break;
     case MODERATORS: part.moderators = whole->moderators; break;
+    case CONVERSIONS: part.conversions = whole->conversions; break;
     case STUDIES:
         part.without_high_risk = whole->without_high_risk;
         part.exclusions = whole->exclusions;
@@ -347,6 +349,17 @@ static struct evd_texts subgroup_names(const struct evd_analysis_definition *def
     return names;
 }
 
+static void add_conversions(struct evd_buffer *out, const struct evd_analysis_conversions *conversions) {
+    if (conversions == NULL) return;
+    if (conversions->medians) add_line(out, "Converted: ", EVD_TEXT("medians to means"));
+    if (conversions->tests) add_line(out, "Converted: ", EVD_TEXT("p and t values to SDs and standard errors"));
+    if (conversions->other_studies) add_line(out, "Missing SDs: ", EVD_TEXT("taken from the other studies"));
+    if (conversions->other_measures) add_line(out, "Converted: ", EVD_TEXT("odds ratios, SMDs and correlations"));
+    if (conversions->other_ratios) add_line(out, "Pooled together: ", EVD_TEXT("odds, risk and hazard ratios"));
+    add_line(out, "Correlation of baseline and final scores: ", conversions->change_correlation);
+    add_line(out, "Risk with the comparator: ", conversions->comparator_risk);
+}
+
 /* The settings that have a short value. */
 static struct evd_text setting_lines(const struct evd_analysis_definition *definition, struct evd_arena *arena) {
     struct evd_buffer out;
@@ -360,7 +373,10 @@ static struct evd_text setting_lines(const struct evd_analysis_definition *defin
     }
     add_line(&out, "Subgroups: ", grouping_of(definition, arena));
     add_list(&out, "Listed subgroups: ", subgroup_names(definition, arena));
-    add_line(&out, "Measure: ", evd_name_text(&evd_names_effect_measure, definition->measure));
+    add_line(&out, "Measure: ",
+             definition->single_mean ? EVD_TEXT("mean of one group")
+                                     : evd_name_text(&evd_names_effect_measure, definition->measure));
+    add_conversions(&out, definition->conversions);
     add_line(&out, "Model: ", evd_text_from(model_name(definition)));
     add_line(&out, "Interval: ", definition->hartung_knapp ? EVD_TEXT("Hartung-Knapp") : EVD_TEXT("Wald"));
     add_line(&out, "Peto's method: ",

@@ -13,6 +13,8 @@ static int option_level(const struct evd_question *question, const struct evd_qu
 
 static int question_level(const struct evd_question *question) {
     int level = question->measures.value == EVD_MEASURE_ADJUSTED_FOR ? EVD_LEVEL_MEANINGS : EVD_RECORDS_FLOOR;
+    if (question->measures.value == EVD_MEASURE_P_VALUE || question->measures.value == EVD_MEASURE_T_VALUE)
+        level = EVD_LEVEL_CONVERSIONS;
     for (size_t i = 0; i < question->options.count; i++) {
         const int each = option_level(question, &question->options.items[i]);
         if (each > level) level = each;

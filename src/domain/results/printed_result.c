@@ -74,6 +74,8 @@ struct evd_text evd_result_printed(const struct evd_result *result, struct evd_a
     add_range(&printing, evd_text_print(arena, EVD_TEXT_FMT "%% CI ", EVD_TEXT_ARG(level)).bytes, EVD_MEASURE_CI_LOWER,
               EVD_MEASURE_CI_UPPER);
     add_remark(&printing, evd_result_is_ratio(result) ? "SE of its logarithm " : "SE ", EVD_MEASURE_SE);
+    add_remark(&printing, "p = ", EVD_MEASURE_P_VALUE);
+    add_remark(&printing, "t = ", EVD_MEASURE_T_VALUE);
     add_range(&printing, "IQR ", EVD_MEASURE_Q1, EVD_MEASURE_Q3);
     add_range(&printing, "range ", EVD_MEASURE_MINIMUM, EVD_MEASURE_MAXIMUM);
     add_remark(&printing, "person-time ", EVD_MEASURE_PERSON_TIME);

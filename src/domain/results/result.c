@@ -150,6 +150,7 @@ static void derive_effect(struct evd_result *result, const struct numbers *numbe
 }
 
 #define PRECISION     (EVD_MEASURES(SE) | EVD_INTERVAL_LIMITS | EVD_MEASURES(CI_LEVEL))
+#define TESTS         (EVD_MEASURES(P_VALUE) | EVD_MEASURES(T_VALUE))
 #define OF_EVERY_TYPE (EVD_RESULT_DESCRIPTIONS | EVD_MEASURES(PARTICIPANTS))
 
 static const struct {
@@ -165,7 +166,7 @@ static const struct {
                                 .check = check_events},
     [EVD_RESULT_CONTINUOUS] = {.name = "continuous",
                                .value = EVD_MEASURE_MEAN,
-                               .others = EVD_MEASURES(SD) | PRECISION,
+                               .others = EVD_MEASURES(SD) | PRECISION | TESTS,
                                .needs_participants = true,
                                .check = check_mean},
     [EVD_RESULT_MEDIAN] = {.name = "median",
@@ -179,7 +180,7 @@ static const struct {
                          .check = check_rate},
     [EVD_RESULT_ESTIMATE] = {.name = "estimate",
                              .value = EVD_MEASURE_ESTIMATE,
-                             .others = PRECISION | EVD_MEASURES(ESTIMATE_TYPE) | EVD_MEASURES(TREATMENT) |
+                             .others = PRECISION | TESTS | EVD_MEASURES(ESTIMATE_TYPE) | EVD_MEASURES(TREATMENT) |
                                        EVD_MEASURES(COMPARATOR) | EVD_MEASURES(ADJUSTED_FOR),
                              .check = check_estimate},
     [EVD_RESULT_PROPORTION] = {.name = "proportion",

@@ -27,15 +27,16 @@ bool evd_shown_numbers_agree(struct evd_text a, struct evd_text b) {
 
 /* Texts. */
 
-static struct evd_text text_of(const struct evd_pooled_totals *totals, const struct evd_meta_format *format) {
+static struct evd_text text_of(const struct evd_analysis_result *result, const struct evd_meta_format *format) {
     struct evd_buffer out;
-    if (totals->pooled != NULL) return evd_fit_text(format, totals->pooled);
+    if (result->pooled != NULL) return evd_total_text(format, result->pooled, result->unconverted);
     evd_buffer_init(&out, format->arena, 256);
-    for (size_t i = 0; i < totals->subgroups.count; i++) {
-        const struct evd_analysis_subgroup *subgroup = &totals->subgroups.items[i];
+    for (size_t i = 0; i < result->subgroups.count; i++) {
+        const struct evd_analysis_subgroup *subgroup = &result->subgroups.items[i];
         if (subgroup->pooled != NULL)
             evd_buffer_print(&out, "%s" EVD_TEXT_FMT ": %s", out.size_bytes > 0 ? "; " : "",
-                             EVD_TEXT_ARG(subgroup->name), evd_fit_text(format, subgroup->pooled).bytes);
+                             EVD_TEXT_ARG(subgroup->name),
+                             evd_total_text(format, subgroup->pooled, subgroup->unconverted).bytes);
     }
     return out.size_bytes > 0 ? evd_text_cut(evd_buffer_text(&out), EVD_LIMIT_TEXT_BYTES)
                               : EVD_TEXT("no pooled result");
@@ -57,7 +58,7 @@ struct evd_pooled_totals *evd_pooled_totals_of(const struct evd_analysis_result 
                                        .pooled = result->pooled,
                                        .subgroups = {result->subgroups.items, result->subgroups.count}};
     if (info->no_effect != NULL) totals.no_effect = evd_text_from(info->no_effect);
-    totals.text = text_of(&totals, format);
+    totals.text = text_of(result, format);
     return evd_view_copy(&evd_type_pooled_totals, &totals, arena);
 }
 

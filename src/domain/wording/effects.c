@@ -82,6 +82,13 @@ struct evd_text evd_fit_text(const struct evd_meta_format *format, const struct 
     return evd_text_from(evd_effect_text(format, shown_of(fit->estimate, fit->interval), "", studies));
 }
 
+struct evd_text evd_total_text(const struct evd_meta_format *format, const struct evd_analysis_fit *fit,
+                               const struct evd_analysis_fit *unconverted) {
+    if (unconverted == NULL) return evd_fit_text(format, fit);
+    return evd_text_print(format->arena, "%s, or %s without converted results", evd_fit_text(format, fit).bytes,
+                          evd_fit_text(format, unconverted).bytes);
+}
+
 struct evd_text evd_row_effect_text(const struct evd_meta_format *format, const struct evd_analysis_row *row) {
     return evd_text_from(evd_effect_text(format, shown_of(row->estimate, row->interval), "", ""));
 }

@@ -67,6 +67,7 @@ static struct evd_meta_report forest_report(const struct evd_pooling *pooling, s
                                      .outcome = pooling->outcome,
                                      .unit = pooling->unit,
                                      .subgroup_by = pooling->subgroup_by,
+                                     .conversions = definition->conversions,
                                      .direction = directions[pooling->better],
                                      .is_unconfirmed = view->lacks_direction,
                                      .has_doubts = view->doubts.count > 0,

@@ -62,10 +62,11 @@ static void write_analysis(const struct evd_page_writer *writer, const struct ev
         const struct evd_analysis_subgroup *subgroup = &result->subgroups.items[i];
         if (subgroup->pooled == NULL) continue;
         evd_html_text(out, "<br><bdi>", subgroup->name, "</bdi>: ");
-        evd_html_text(out, "", evd_fit_text(&analysis->format, subgroup->pooled), "");
+        evd_html_text(out, "", evd_total_text(&analysis->format, subgroup->pooled, subgroup->unconverted), "");
         subtotals++;
     }
-    if (result->pooled != NULL) evd_html_text(out, "", evd_fit_text(&analysis->format, result->pooled), "");
+    if (result->pooled != NULL)
+        evd_html_text(out, "", evd_total_text(&analysis->format, result->pooled, result->unconverted), "");
     evd_html_markup(out, result->pooled == NULL && subtotals == 0 ? "not pooled</p></li>\n" : "</p></li>\n");
 }
 

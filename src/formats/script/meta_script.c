@@ -43,6 +43,19 @@ static void write_warnings(const struct evd_meta_script *script, const struct ev
                          evd_meta_script_model_name(fragility->other_model), rows);
 }
 
+/* Without its converted rows, an analysis may have the counts that Mantel-Haenszel needs. */
+static void write_unconverted(const struct evd_meta_script *script, const struct evd_meta_fit *fit, const char *name,
+                              const char *rows) {
+    if (fit == NULL) return;
+    const enum evd_meta_model model = script->result->unconverted_model;
+    const bool is_other = evd_meta_model_is_mantel_haenszel(model);
+    evd_buffer_print(
+        script->out,
+        "report(paste(%s, \"without converted results\"), list(unconverted <- %s(subset(%s, !converted)%s)))\n", name,
+        is_other ? evd_meta_script_model_name(model) : "pool", rows,
+        is_other && fit->is_hartung_knapp ? ", \"knha\"" : "");
+}
+
 static void write_subgroup_test(const struct evd_meta_script *script) {
     const struct evd_meta_result *result = script->result;
     evd_meta_script_add(script, "tested <- c(");
@@ -78,9 +91,12 @@ static void write_subgroups(const struct evd_meta_script *script) {
                                 "groups <- split(rows, rows$subgroup)\n"
                                 "subtotals <- lapply(groups, pool)\n"
                                 "report(subgroups[as.integer(names(groups))], subtotals)\n");
-    for (size_t i = 0; i < result->subgroup_count; i++)
-        write_warnings(script, &result->subgroups[i].fit, EVD_META_PRINT(arena, "subgroups[%zu]", i + 1),
-                       EVD_META_PRINT(arena, "groups[[\"%zu\"]]", i + 1));
+    for (size_t i = 0; i < result->subgroup_count; i++) {
+        const char *name = EVD_META_PRINT(arena, "subgroups[%zu]", i + 1),
+                   *rows = EVD_META_PRINT(arena, "groups[[\"%zu\"]]", i + 1);
+        write_warnings(script, &result->subgroups[i].fit, name, rows);
+        write_unconverted(script, result->subgroups[i].unconverted, name, rows);
+    }
     if (result->subgroup_test.df > 0) write_subgroup_test(script);
 }
 
@@ -110,6 +126,7 @@ static void write_total(const struct evd_meta_script *script) {
     const struct evd_meta_fit *overall = &script->result->overall;
     evd_meta_script_add(script, "\nfit <- pool(total)\nreport(\"Total\", list(fit))\n");
     write_warnings(script, overall, "\"Total\"", "total");
+    write_unconverted(script, script->result->unconverted, "\"Total\"", "total");
     if (overall->status == EVD_META_FITTED && !overall->shown.is_exact)
         evd_buffer_print(script->out,
                          "print(fit)\nif (interactive()) forest(fit, atransf = natural, showweights = %s)\n",

@@ -89,6 +89,7 @@ static bool fills_by(const struct evd_meta_script *script, enum evd_meta_model m
 static bool uses(const struct evd_meta_result *result, enum evd_meta_model model) {
     bool is_used = result->settings.model == model ||
                    (result->regression != NULL && regression_model(result->settings.model) == model);
+    is_used |= evd_meta_model_is_mantel_haenszel(model) && result->unconverted_model == model;
     for (size_t i = 0; i <= result->subgroup_count; i++) {
         const struct evd_meta_fit *fit = i == 0 ? &result->overall : &result->subgroups[i - 1].fit;
         is_used |= fit->fragility.models_disagree && fit->fragility.other_model == model;
@@ -154,7 +155,7 @@ static void write_exact_total(const struct evd_meta_script *script) {
 static void write_pool(const struct evd_meta_script *script) {
     const struct evd_meta_settings *settings = &script->result->settings;
     evd_buffer_print(script->out, "pool <- function(x%s) {\n", settings->is_hartung_knapp ? ", test = \"knha\"" : "");
-    if (script->has_raw && script->info->no_effect == NULL) write_exact_total(script);
+    if (script->has_raw && script->info->strata == EVD_STRATA_SUMMED) write_exact_total(script);
     if (settings->is_hartung_knapp)
         evd_buffer_print(
             script->out,

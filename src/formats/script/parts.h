@@ -10,7 +10,7 @@ struct evd_meta_script {
     const struct evd_meta_measure_info *info;
     struct evd_buffer *out;
     const char *inputs; /* "measure = "RR", ai = ai, n1i = n1i, ..." */
-    bool has_raw, has_reported, has_reversed, has_experiments;
+    bool has_raw, has_reported, has_reversed, has_experiments, has_converted;
 };
 
 static inline void evd_meta_script_add(const struct evd_meta_script *script, const char *code) {

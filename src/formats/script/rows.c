@@ -1,5 +1,6 @@
 /* The script's data, and its steps from raw numbers to one effect for each row. */
 #include "evidenced/base/printable.h"
+#include "evidenced/domain/conversion/choices.h"
 #include "formats/script/parts.h"
 
 #include <math.h>
@@ -64,6 +65,7 @@ static void survey(struct evd_meta_script *script) {
             script->has_reported |= row.experiments[i].kind == EVD_META_ESTIMATE;
             script->has_reversed |= row.experiments[i].is_reversed;
             script->has_experiments |= i > 0;
+            script->has_converted |= evd_conversions_are_chosen(row.row->conversions);
         }
     }
     struct evd_meta_input inputs[EVD_META_MAX_INPUTS];
@@ -112,6 +114,7 @@ static void write_experiment(const struct evd_meta_script *script, const struct 
         add_number(script, "reported", data->kind == EVD_META_ESTIMATE ? data->estimate : NAN);
         add_number(script, "se", data->kind == EVD_META_ESTIMATE ? data->se : NAN);
     }
+    if (script->has_converted) add_number(script, "converted", evd_conversions_are_chosen(row->row->conversions));
     if (script->has_reversed) add_number(script, "sign", data->is_reversed ? -1 : 1);
     for (size_t i = 0; has_regression && i < result->settings.moderator_count; i++)
         add_number(script, EVD_META_PRINT(arena, "moderator%zu", i + 1), moderator_of(result, row->row, i));
@@ -119,6 +122,8 @@ static void write_experiment(const struct evd_meta_script *script, const struct 
 }
 
 static void write_data(const struct evd_meta_script *script) {
+    if (script->has_converted)
+        evd_meta_script_add(script, "# A row with converted = 1 has the numbers that its conversion gave.\n");
     const char *separator = "# Arms are already combined, and cluster trials adjusted.\nraw <- rbind(";
     for (size_t at = 0; at < count_rows(script->result); at++) {
         const struct numbered_row row = row_at(script->result, at);

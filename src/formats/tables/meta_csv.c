@@ -1,5 +1,7 @@
 /* Only rows have yi and vi. Where they may share participants, in_total marks those that can be pooled. */
 #include "evidenced/formats/tables/meta_csv.h"
+#include "evidenced/domain/analysis/plan.h"
+#include "evidenced/domain/conversion/choices.h"
 #include "evidenced/domain/manuscript/meta_text.h"
 #include "evidenced/formats/csv_write.h"
 
@@ -9,7 +11,7 @@
 struct table {
     struct evd_csv_writer writer;
     const struct evd_meta_report *report;
-    bool is_heading, has_figures, has_stated_sizes, has_covariates;
+    bool is_heading, has_figures, has_stated_sizes, has_covariates, has_conversions;
 };
 
 struct line {
@@ -85,6 +87,15 @@ static void put_moderators(struct table *table, const struct evd_meta_row *row) 
     }
 }
 
+static void put_conversions(struct table *table, const struct evd_meta_row *row) {
+    struct evd_arena *arena = table->writer.buffer->arena;
+    const struct evd_texts names = evd_conversion_names(row == NULL ? 0 : row->conversions, arena);
+    struct evd_text all = EVD_TEXT("");
+    for (size_t i = 0; i < names.count; i++)
+        all = evd_names_join(all, "; ", names.items[i], arena);
+    put_text(table, "conversions", all);
+}
+
 static void put_line(struct table *table, struct line line) {
     const struct evd_meta_report *report = table->report;
     struct evd_arena *arena = table->writer.buffer->arena;
@@ -115,6 +126,7 @@ static void put_line(struct table *table, struct line line) {
     const struct evd_meta_row_detail detail = line.detail != NULL ? *line.detail : (struct evd_meta_row_detail){0};
     if (table->has_stated_sizes) put_number(table, "reported_n", detail.stated_size > 0, detail.stated_size);
     if (table->has_covariates) put_text(table, "adjusted_for", detail.adjusted_for);
+    if (table->has_conversions) put_conversions(table, line.computed != NULL ? line.row : NULL);
     evd_csv_write_end(&table->writer);
 }
 
@@ -133,8 +145,10 @@ static void put_row(struct table *table, struct line line) {
 }
 
 void evd_meta_write_csv(const struct evd_meta_report *report, struct evd_buffer *out) {
-    struct table table = {
-        .report = report, .is_heading = true, .has_figures = evd_meta_has_mark(report, EVD_META_MARK_FIGURE)};
+    struct table table = {.report = report,
+                          .is_heading = true,
+                          .has_figures = evd_meta_has_mark(report, EVD_META_MARK_FIGURE),
+                          .has_conversions = evd_meta_has_mark(report, EVD_META_MARK_CONVERTED)};
     for (size_t i = 0; report->details != NULL && i < report->result->row_count; i++) {
         table.has_stated_sizes |= report->details[i].stated_size > 0;
         table.has_covariates |= report->details[i].adjusted_for.size_bytes > 0;

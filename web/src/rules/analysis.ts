@@ -24,6 +24,9 @@ export function modelOf(definition: Method): ModelChoice {
 
 export const comparesArms = (definition: Method) => measureOf(definition).hasComparator;
 
+/** Does it name an intervention? The mean of one group has one, but no comparator. */
+export const takesArms = (definition: Method) => comparesArms(definition) || measureOf(definition).isOfOneSide;
+
 /** Do its results have a unit or scale? The pooled effect may have none. */
 export function hasUnit(definition: Method): boolean {
   const measure = measureOf(definition);

@@ -27,6 +27,7 @@ export const EFFECT_MEASURES = [
     hasUnit: false,
     estimator: undefined,
     isStandardised: false,
+    isOfOneSide: false,
   },
   {
     id: 'OR',
@@ -54,6 +55,7 @@ export const EFFECT_MEASURES = [
     hasUnit: false,
     estimator: undefined,
     isStandardised: false,
+    isOfOneSide: false,
   },
   {
     id: 'peto',
@@ -81,6 +83,7 @@ export const EFFECT_MEASURES = [
     hasUnit: false,
     estimator: undefined,
     isStandardised: false,
+    isOfOneSide: false,
   },
   {
     id: 'RD',
@@ -108,6 +111,7 @@ export const EFFECT_MEASURES = [
     hasUnit: false,
     estimator: undefined,
     isStandardised: false,
+    isOfOneSide: false,
   },
   {
     id: 'MD',
@@ -135,6 +139,7 @@ export const EFFECT_MEASURES = [
     hasUnit: true,
     estimator: undefined,
     isStandardised: false,
+    isOfOneSide: false,
   },
   {
     id: 'SMD',
@@ -162,6 +167,7 @@ export const EFFECT_MEASURES = [
     hasUnit: false,
     estimator: "Hedges' g",
     isStandardised: true,
+    isOfOneSide: false,
   },
   {
     id: 'ratioOfMeans',
@@ -189,6 +195,7 @@ export const EFFECT_MEASURES = [
     hasUnit: false,
     estimator: undefined,
     isStandardised: false,
+    isOfOneSide: false,
   },
   {
     id: 'HR',
@@ -216,6 +223,7 @@ export const EFFECT_MEASURES = [
     hasUnit: false,
     estimator: undefined,
     isStandardised: false,
+    isOfOneSide: false,
   },
   {
     id: 'IRR',
@@ -243,6 +251,7 @@ export const EFFECT_MEASURES = [
     hasUnit: false,
     estimator: undefined,
     isStandardised: false,
+    isOfOneSide: false,
   },
   {
     id: 'proportion',
@@ -270,6 +279,7 @@ export const EFFECT_MEASURES = [
     hasUnit: false,
     estimator: undefined,
     isStandardised: false,
+    isOfOneSide: false,
   },
   {
     id: 'rate',
@@ -297,6 +307,35 @@ export const EFFECT_MEASURES = [
     hasUnit: true,
     estimator: undefined,
     isStandardised: false,
+    isOfOneSide: false,
+  },
+  {
+    id: 'singleMean',
+    stored: 'MD',
+    name: 'mean',
+    heading: 'Mean',
+    label: 'Mean in one group',
+    abbreviation: undefined,
+    metafor: 'MN',
+    noEffect: undefined,
+    source: 'continuous',
+    kind: 'means',
+    scale: 'linear',
+    strata: 'inverseVariance',
+    correction: undefined,
+    assumption: undefined,
+    hasComparator: false,
+    isRatio: false,
+    isEstimateType: false,
+    isOfOdds: false,
+    isHintScale: false,
+    flag: 'singleMean',
+    mayBePercent: false,
+    changeScores: 'apart',
+    hasUnit: true,
+    estimator: undefined,
+    isStandardised: false,
+    isOfOneSide: true,
   },
   {
     id: 'correlation',
@@ -324,6 +363,7 @@ export const EFFECT_MEASURES = [
     hasUnit: false,
     estimator: undefined,
     isStandardised: false,
+    isOfOneSide: false,
   },
 ] as const;
 

@@ -4,6 +4,7 @@
 
 #include "evidenced/domain/analysis/outcome_history.h"
 #include "evidenced/domain/analysis/views.h"
+#include "evidenced/domain/conversion/formulas.h"
 #include "evidenced/domain/results/form_study.h"
 #include "evidenced/domain/wording/review_words.h"
 
@@ -35,6 +36,12 @@ enum evd_study_design {
     EVD_DESIGN_OTHER
 };
 
+/* What a conversion can use of a median, or of a mean or an estimate that lacks only its spread. */
+struct evd_convertible {
+    struct evd_five_numbers five;
+    struct evd_reported_test test;
+};
+
 struct evd_study_result {
     enum evd_result_type type;
     enum evd_omission_reason reason;
@@ -52,12 +59,20 @@ struct evd_study_result {
     double design_effect; /* 1 without clusters; NaN if their size or ICC is missing */
     double value, spread; /* of an estimate: on the scale of the analysis, and its SE */
     double participants, person_time;
-    size_t order;                          /* among all results of its study, also those that are not kept */
-    struct evd_text printed, adjusted_for; /* of an estimate: its numbers and covariates as they were entered */
-    bool is_asked_in_arm;                  /* an estimate whose `participants` may be those of one arm */
-    struct evd_analysis_number *numbers;   /* with `keeps_sources` */
+    const struct evd_convertible *convertible; /* NULL for other results */
+    size_t order;                              /* among all results of its study, also those that are not kept */
+    struct evd_text printed, adjusted_for;     /* of an estimate: its numbers and covariates as they were entered */
+    bool is_asked_in_arm;                      /* an estimate whose `participants` may be those of one arm */
+    struct evd_analysis_number *numbers;       /* with `keeps_sources` */
     size_t number_count;
 };
+
+static inline bool evd_study_result_lacks_spread(const struct evd_study_result *result) {
+    return result->convertible != NULL && result->type != EVD_RESULT_MEDIAN;
+}
+
+/** Does it have a p or t value in place of its spread? */
+bool evd_study_result_has_test(const struct evd_study_result *result);
 
 struct evd_study_data {
     struct evd_study_data *next;

@@ -131,9 +131,10 @@ struct evd_meta_row_result {
 
 struct evd_meta_subgroup {
     struct evd_text name;
-    bool is_unstated;        /* it has a subtotal, but is not in the test */
-    struct evd_meta_fit fit; /* with a tau-squared of its own */
-    double weight;           /* the sum of its rows' */
+    bool is_unstated;                       /* it has a subtotal, but is not in the test */
+    struct evd_meta_fit fit;                /* with a tau-squared of its own */
+    double weight;                          /* the sum of its rows' */
+    const struct evd_meta_fit *unconverted; /* as that of the result */
 };
 
 /*
@@ -164,6 +165,8 @@ struct evd_meta_result {
     struct evd_meta_row_result *total_row_results;
     size_t total_row_count;
     struct evd_meta_fit overall;
+    const struct evd_meta_fit *unconverted; /* without the converted rows; NULL unless it has those and others */
+    enum evd_meta_model unconverted_model;
     struct evd_meta_subgroup *subgroups; /* in the order of their first rows */
     size_t subgroup_count;
     /* Of the subtotals, by Wald's standard errors or in RevMan Hartung-Knapp's. In three levels, of a regression. */

@@ -46,7 +46,17 @@ enum evd_meta_conversion {
     EVD_META_SE_FROM_INTERVAL = 1U << 2U,
     EVD_META_FROM_PERCENT = 1U << 3U,
     EVD_META_INVERTED = 1U << 4U,
-    EVD_META_FROM_OTHER_UNIT = 1U << 5U
+    EVD_META_FROM_OTHER_UNIT = 1U << 5U,
+    /* These rest on an assumption, and so on the lead's choice: see conversion/choices.h. */
+    EVD_META_FROM_MEDIAN = 1U << 6U,
+    EVD_META_FROM_FIVE_NUMBERS = 1U << 7U,
+    EVD_META_SD_FROM_TEST = 1U << 8U,
+    EVD_META_SE_FROM_TEST = 1U << 9U,
+    EVD_META_SD_FROM_CORRELATION = 1U << 10U,
+    EVD_META_SD_FROM_OTHERS = 1U << 11U,
+    EVD_META_BY_LOGISTIC = 1U << 12U,       /* between an odds ratio and an SMD */
+    EVD_META_BY_POINT_BISERIAL = 1U << 13U, /* between an SMD and a correlation */
+    EVD_META_FROM_OTHER_RATIO = 1U << 14U
 };
 
 /* A row's value of one moderator of a meta-regression. */

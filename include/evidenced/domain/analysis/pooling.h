@@ -39,6 +39,7 @@ struct evd_pooling {
     struct evd_text subgroup_by;
     struct evd_texts subgroup_order;
     enum evd_analysis_overlap overlap;
+    const struct evd_sd_donors *donors;  /* NULL unless SDs are taken from other studies */
     size_t excess_row_count;             /* how many rows there would be, if that is more than the limit */
     const struct evd_text *bias_columns; /* none unless a row is judged */
     size_t bias_column_count;
@@ -48,7 +49,7 @@ struct evd_pooling {
 struct evd_pooling *evd_analysis_pool(const struct evd_analysis *analysis, const struct evd_analysis_plan *plan,
                                       const struct evd_review_data *data, struct evd_arena *arena);
 
-/** The same without leave-one-out, whose time grows with the square of the rows. */
+/** The same without leave-one-out, whose time grows with the square of the rows, and without offers of conversions. */
 struct evd_pooling *evd_analysis_pool_totals(const struct evd_analysis *analysis, const struct evd_analysis_plan *plan,
                                              const struct evd_review_data *data, struct evd_arena *arena);
 

@@ -56,7 +56,8 @@ struct evd_meta_report {
     struct evd_text event; /* what the rows count, such as "death" */
     struct evd_review_scope scope;
     bool omits_high_risk, omits_by_choice;
-    const struct evd_text *bias_columns; /* the names of the rows' judgements, such as "Overall" */
+    const struct evd_analysis_conversions *conversions; /* the definition's; may be NULL if no row is converted */
+    const struct evd_text *bias_columns;                /* the names of the rows' judgements, such as "Overall" */
     size_t bias_column_count;
     const struct evd_meta_omission *omissions;
     size_t omission_count;

@@ -90,6 +90,7 @@ struct evd_meta_measure_info {
     enum evd_meta_assumption assumption;
 
     bool has_comparator;
+    bool is_of_one_side;   /* it has no comparator, but takes the arms of one intervention */
     bool is_ratio;         /* of two arms, and so above 0 */
     bool is_of_odds;       /* not estimable if everybody had the event */
     bool has_unit;         /* its value depends on the outcome's unit, so other units need a factor */
@@ -116,6 +117,11 @@ bool evd_effect_measure_is_from(int stored, enum evd_result_type type);
 
 /** The row with this `name`, or NULL. */
 const struct evd_meta_measure_info *evd_meta_measure_named(struct evd_text name);
+
+/** Does its definition name an intervention, so that arms must be sorted? */
+static inline bool evd_meta_measure_has_arms(const struct evd_meta_measure_info *measure) {
+    return measure->has_comparator || measure->is_of_one_side;
+}
 
 /** Is its value a difference in the outcome's own unit? */
 static inline bool evd_meta_measure_is_unit_difference(const struct evd_meta_measure_info *measure) {

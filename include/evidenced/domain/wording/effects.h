@@ -35,6 +35,10 @@ const char *evd_effect_text(const struct evd_meta_format *format, struct evd_met
 /** "−0.30 (95% CI −0.45 to −0.15; 12 studies)" */
 struct evd_text evd_fit_text(const struct evd_meta_format *format, const struct evd_analysis_fit *fit);
 
+/** The same, followed by the fit without converted results unless that is NULL. */
+struct evd_text evd_total_text(const struct evd_meta_format *format, const struct evd_analysis_fit *fit,
+                               const struct evd_analysis_fit *unconverted);
+
 /** "−0.30 (95% CI −0.45 to −0.15)". The row must have an interval. */
 struct evd_text evd_row_effect_text(const struct evd_meta_format *format, const struct evd_analysis_row *row);
 

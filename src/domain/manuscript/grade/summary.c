@@ -367,13 +367,13 @@ static const char *heading_of(const struct run *run, struct evd_text id, const c
                                             : EVD_META_PRINT(run->arena, "With %s", name);
 }
 
-/* An analysis fits a table without an intervention only if it is of one group. */
+/* An analysis fits a table without a comparator only if it is of one group. */
 static bool is_of_single_groups(const struct run *run, const struct evd_grade_definition *table) {
     const int kind = run->sources.data->scope.kind;
     bool compares_nothing = kind == EVD_REVIEW_OF_SINGLE_GROUPS || kind == EVD_REVIEW_SCOPING;
     for (size_t i = 0; i < table->rows.count; i++)
         compares_nothing |= !evd_uuid_is_nil(table->rows.items[i].analysis);
-    return compares_nothing && table->intervention.size_bytes == 0;
+    return compares_nothing && table->comparator.size_bytes == 0;
 }
 
 static struct evd_text *columns_of(const struct run *run, const struct evd_grade_definition *table) {

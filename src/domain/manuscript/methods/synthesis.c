@@ -3,6 +3,7 @@
 #include "evidenced/base/ascii.h"
 #include "evidenced/domain/manuscript/meta_sentences.h"
 #include "evidenced/domain/manuscript/meta_text.h"
+#include "evidenced/domain/manuscript/methods/conversions.h"
 #include "evidenced/domain/manuscript/results/small_studies.h"
 
 static void write_question(const struct evd_meta_report *report, struct evd_buffer *out) {
@@ -15,6 +16,8 @@ static void write_question(const struct evd_meta_report *report, struct evd_buff
     if (info->has_comparator)
         evd_buffer_print(out, " (%s versus %s)", evd_meta_name(report->intervention, words.treated, out->arena),
                          evd_meta_name(report->comparator, words.untreated, out->arena));
+    if (info->is_of_one_side)
+        evd_buffer_print(out, " (%s)", evd_meta_name(report->intervention, "one group", out->arena));
     evd_buffer_print(out, ", the %s was the %s", words.measure, info->name);
     if (info->estimator != NULL) evd_buffer_print(out, " (%s)", info->estimator);
     evd_buffer_print(out, ".");
@@ -123,6 +126,7 @@ static void write_preparation(const struct evd_meta_report *report, struct evd_b
     evd_meta_add_if(evd_meta_has_mark(report, EVD_META_MARK_FIGURE),
                     "Some numbers were read from figures, after calibrating the axis at two ticks.", out);
     write_conversions(report, out);
+    evd_meta_add_conversion_methods(report, out);
     evd_meta_add_if(changes > 0,
                     changes == result->row_count ? "We used changes from baseline."
                                                  : "We used both final scores and changes from baseline.",

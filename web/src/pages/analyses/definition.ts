@@ -8,9 +8,11 @@ import {
   modelOf,
   nameKey,
   sameName,
+  takesArms,
 } from '../../rules/analysis';
 import { EFFECT_MEASURES, type EffectMeasure } from '../../rules/effect-measures';
 import { readNumber } from '../../rules/numbers';
+import { applicableConversions } from './conversions/conversions';
 
 export type Analysis = Schemas['Analysis'];
 export type Definition = Schemas['AnalysisDefinition'];
@@ -144,7 +146,9 @@ export function applicable(input: Definition): Definition {
   const model = modelOf(input);
   const definition: Definition = {
     ...input,
-    ...(!comparesArms(input) && { interventionId: undefined, comparatorId: undefined, sharedControl: undefined }),
+    ...(input.conversions && { conversions: applicableConversions(input) }),
+    ...(!takesArms(input) && { interventionId: undefined }),
+    ...(!comparesArms(input) && { comparatorId: undefined, sharedControl: undefined }),
     ...(!comparesArms(input) && input.subgroupsWithin === 'arm' && groupingChange(input)),
     ...(!allowsModel(input, model) &&
       modelChange(model === 'mantelHaenszelRandom' ? 'derSimonianLaird' : 'inverseVariance')),

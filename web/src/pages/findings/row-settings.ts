@@ -4,7 +4,7 @@ import type { EffectMeasure } from '../../rules/effect-measures';
 
 export type StoredRow = Schemas['GradeRow'];
 
-export const hasMeans = ({ kind }: EffectMeasure) => kind === 'means';
+export const hasMeans = ({ kind, hasComparator }: EffectMeasure) => kind === 'means' && hasComparator;
 export const hasRisks = (measure: EffectMeasure) => measure.hasComparator && !hasMeans(measure);
 export const hasEvents = ({ kind, assumption }: EffectMeasure) => kind === 'events' || assumption === 'riskAtTime';
 export const hasScale = ({ assumption }: EffectMeasure) => assumption === 'scaleSd' || assumption === 'scaleMean';

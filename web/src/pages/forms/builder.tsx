@@ -19,6 +19,7 @@ import {
   withOutcomeBias,
   withOutcomeTables,
   withOwnDirections,
+  withTests,
 } from './outcomes';
 import { Outline } from './outline';
 import { Preview } from './preview';
@@ -52,6 +53,7 @@ export function Builder({ draft, reopen }: { draft: FormDraft; reopen: () => Pro
   const outcomeList = outcomeListOf(draft.questions);
   const withSubgroups = withArmSubgroups(draft.questions);
   const withDirections = withOwnDirections(draft.questions);
+  const withPAndT = withTests(draft.questions);
 
   async function save() {
     checked.current = draft.questions;
@@ -127,6 +129,12 @@ export function Builder({ draft, reopen }: { draft: FormDraft; reopen: () => Pro
             <div class="row">
               <span>Let reviewers enter each arm’s numbers for men and women, or other subgroups:</span>
               <Button onClick={() => draft.edit(withSubgroups)}>Allow subgroups</Button>
+            </div>
+          )}
+          {withPAndT && (
+            <div class="row">
+              <span>Let reviewers enter a p or t value, for papers that give no SD or interval:</span>
+              <Button onClick={() => draft.edit(withPAndT)}>Ask for p and t</Button>
             </div>
           )}
           {withDirections && (

@@ -53,6 +53,31 @@ export function withArmSubgroups(questions: Question[]): Question[] | undefined 
   return anyOf.length > own.anyOf.length ? update(questions, subgroup.id, { parent: { ...own, anyOf } }) : undefined;
 }
 
+const TESTS = [
+  { measures: 'pValue', label: 'p', help: 'The exact two-sided p of the comparison.', min: '0', max: '1' },
+  { measures: 'tValue', label: 't', help: 'The t or z of the comparison.' },
+] as const;
+
+/** Asks for p and t beside means and estimates. Undefined if the tables do already, or have no condition to copy. */
+export function withTests(questions: Question[]): Question[] | undefined {
+  const [mean, estimate] = ['mean', 'estimate'].map((name) => questions.find(({ measures }) => measures === name));
+  const isAsked = questions.some(({ measures }) => measures === 'pValue' || measures === 'tValue');
+  if (isAsked || !mean?.parent?.anyOf) return undefined;
+  const isBeside = estimate?.unit === mean.unit && estimate?.parent?.questionId === mean.parent.questionId;
+  const anyOf = [...new Set([...mean.parent.anyOf, ...((isBeside && estimate?.parent?.anyOf) || [])])];
+  const added = TESTS.map(
+    ({ help, ...test }): Question => ({
+      ...test,
+      id: provisionalId(),
+      kind: 'decimal',
+      help: `${help} Needed only without an SD, SE or interval. For arms, enter it beside the treated one.`,
+      unit: mean.unit,
+      parent: { ...mean.parent!, anyOf },
+    }),
+  );
+  return inOrder(new FormTree([...questions, ...added], []));
+}
+
 /** Tables from before release 0.5.0 ask for the direction of benefit only for unlisted outcomes. Undefined for others. */
 export function withOwnDirections(questions: Question[]): Question[] | undefined {
   const list = outcomeListOf(questions);

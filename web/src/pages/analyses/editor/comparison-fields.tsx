@@ -1,5 +1,6 @@
-import { biasFormFor, comparesArms, measureOf } from '../../../rules/analysis';
+import { biasFormFor, comparesArms, measureOf, takesArms } from '../../../rules/analysis';
 import { EFFECT_MEASURES } from '../../../rules/effect-measures';
+import { withoutSigns } from '../conversions/conversions';
 import { armsText, type Sorting } from '../sorting/sorting';
 import { groupingChange, measureChange, SETTINGS } from '../definition';
 import { Select } from '../../../ui/select';
@@ -32,17 +33,17 @@ export function ComparisonFields({ definition, survey, sorting, onChange }: Fiel
           label={SETTINGS.measure}
           options={EFFECT_MEASURES.map(({ id, label }) => [id, label])}
           value={measureOf(definition).id}
-          onChange={(measure) => measure && onChange(measureChange(measure))}
+          onChange={(measure) => measure && onChange({ ...measureChange(measure), ...withoutSigns(definition) })}
         />
         <small>
           Usually a risk ratio for events, a mean difference for one scale, and a standardised one for several.
         </small>
       </div>
-      {comparesArms(definition) &&
-        (['interventionId', 'comparatorId'] as const).map((side) => (
+      {takesArms(definition) &&
+        (['interventionId', 'comparatorId'] as const).slice(0, comparesArms(definition) ? 2 : 1).map((side) => (
           <div key={side}>
             <Select
-              label={SETTINGS[side]}
+              label={comparesArms(definition) ? SETTINGS[side] : 'Group'}
               required
               none="Choose"
               options={optionsOf(sorting.interventions)}

@@ -6,6 +6,8 @@ import { Button, Field } from '../../../ui/controls';
 import { useAction, useNavigate } from '../../../ui/hooks';
 import { Card, ErrorNote, Note } from '../../../ui/layout';
 import { useUnsent } from '../../../ui/unsent';
+import { ConversionFields } from '../conversions/conversion-fields';
+import { withPlainConversions } from '../conversions/conversions';
 import { withSortedNames } from '../sorting/names';
 import { SuggestedArms } from '../sorting/suggested-arms';
 import { applicable, combined, SETTINGS, withPlainAxis, type Analysis, type Definition } from '../definition';
@@ -57,15 +59,16 @@ export function Editor(props: Props) {
 
   function save(event: Event) {
     event.preventDefault();
+    const sent = withPlainConversions(withPlainAxis(definition));
     const send = () =>
       base && stored
         ? api.post(
             '/analyses/{analysis}',
             { analysis: base.id },
-            { baseVersion: base.version, definition: withPlainAxis(definition), resetsOmitted: true },
+            { baseVersion: base.version, definition: sent, resetsOmitted: true },
             { refresh: false },
           )
-        : api.post('/analyses', {}, { definition: withPlainAxis(definition), sorting: suggested }, { refresh: false });
+        : api.post('/analyses', {}, { definition: sent, sorting: suggested }, { refresh: false });
     void action.run(() => send().then(leave, explainStale));
   }
 
@@ -86,6 +89,7 @@ export function Editor(props: Props) {
           <UnitFields {...fields} />
           {basisOfAnalysis(definition) === 'event' && <MeaningFields {...fields} sorting={suggested ?? list.sorting} />}
           <MoreFields {...fields} sorting={suggested ?? list.sorting} />
+          <ConversionFields {...fields} stored={stored} />
           <RegressionFields {...fields} />
           <PlotFields {...fields} />
         </Card>

@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks';
 import { Button } from '../../../ui/controls';
+import { withoutSigns } from '../conversions/conversions';
 import { SETTINGS } from '../definition';
 import { timeText } from '../wording';
 import { chosenOutcomes, formOf, type FieldsProps } from './fields';
@@ -25,6 +26,7 @@ export function OutcomeFields(props: FieldsProps) {
       scales: undefined,
       changes: undefined,
       biasResults: undefined,
+      ...withoutSigns(definition),
     });
   }
 

@@ -3,6 +3,7 @@ import type { ComponentChild } from 'preact';
 import { NewBadge } from '../../../components/versions/new-badge';
 import type { EffectFormat } from '../../../rules/effect-text';
 import { Table } from '../../../ui/layout';
+import { conversionRemarks } from '../conversions/conversions';
 import {
   effectFormatOf,
   effectText,
@@ -33,8 +34,10 @@ function statisticsOf({ pooled, subgroupTest, egger, asymmetryTest, testsEffect 
   };
 }
 
-const remarksOf = ({ change, reversed }: Row) =>
-  [change && 'change from baseline', reversed && 'sign reversed'].filter(Boolean).join(', ');
+const remarksOf = (row: Row) =>
+  [row.change && 'change from baseline', row.reversed && 'sign reversed', ...conversionRemarks(row)]
+    .filter(Boolean)
+    .join(', ');
 
 /** `total` is its cell in the line of a total. */
 type Column = {
@@ -79,9 +82,11 @@ export function RowTable({ result }: { result: Result }) {
   const line = (row: Row) => columns.map(({ cell }) => cell(row));
   const total = (name: string, fit?: Schemas['AnalysisFit']) =>
     columns.map((column) => <b>{column.total?.(name, fit)}</b>);
+  const unconverted = (fit?: Schemas['AnalysisFit']) => (fit ? [total('Without converted results', fit)] : []);
   const grouped = subgroups.flatMap((group) => [
     ...rows.filter(({ subgroup }) => subgroup === group.name).map(line),
     total(`Subtotal: ${group.name}`, group.pooled),
+    ...unconverted(group.withoutConverted),
   ]);
   return (
     <div class="stack analysis-table">
@@ -89,7 +94,7 @@ export function RowTable({ result }: { result: Result }) {
         columns={columns.map(({ heading }) => heading)}
         rows={[
           ...(subgroups.length > 0 && totals !== 'none' ? grouped : rows.map(line)),
-          ...(totals === 'all' ? [total('Total', pooled)] : []),
+          ...(totals === 'all' ? [total('Total', pooled), ...unconverted(result.withoutConverted)] : []),
         ]}
       />
       <Facts facts={{ ...statisticsOf(result, format), ...smallStudyFacts(result, format) }} />

@@ -2,6 +2,8 @@ import { useState } from 'preact/hooks';
 import { useProject } from '../../../api/context';
 import { Button } from '../../../ui/controls';
 import { ReasonDialog } from '../../../ui/reason-dialog';
+import { ConversionOffers } from '../conversions/conversion-offers';
+import { ConversionSign } from '../conversions/conversion-sign';
 import type { Sorting } from '../sorting/sorting';
 import { withoutStudy } from '../definition';
 import { useUpdate, type StudyProps } from '../result/use-result';
@@ -46,6 +48,8 @@ export function StudyRow({ result, study, sorting }: StudyProps & { sorting: Sor
             />
           ))}
           <ChangeDirection result={result} study={study} />
+          <ConversionSign result={result} study={study} />
+          <ConversionOffers result={result} study={study} />
           <ResultChoice result={result} study={study} />
           <ReasonRemedy result={result} study={study} />
         </div>

@@ -1,0 +1,288 @@
+// Conversions by the lead's choice, from final answers to the plot, the manuscript and a version's changes.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { confirm, pooled, proposed } from './support/analyses.js';
+import { asOperator, type Schemas } from './support/caller.js';
+import {
+  atWeek8,
+  CONVERSION_QUESTIONS,
+  mean,
+  median,
+  MEDIANS,
+  REPORTED,
+  RESPONDERS,
+  trial,
+  trialOf,
+} from './support/conversions.js';
+import { Daemon } from './support/daemon.js';
+import { summaryOf } from './support/grade.js';
+import { manuscriptOf, textOf } from './support/manuscript.js';
+import { reviewOf } from './support/outcome-form.js';
+import { cells, exported, type Tree } from './support/results.js';
+import type { Review } from './support/review.js';
+import { body } from './support/screening.js';
+
+type Result = Schemas['AnalysisResult'];
+
+let daemon: Daemon;
+before(async () => {
+  daemon = await Daemon.start();
+});
+after(() => daemon.done());
+
+const extracted = (...studies: (() => Tree)[]) => reviewOf(daemon, studies, CONVERSION_QUESTIONS);
+const analysed = async (review: Review, changes: object = {}) =>
+  pooled(review, await confirm(review, { measure: 'MD', times: ['8 weeks'], ...changes }));
+const update = (review: Review, { analysis }: Result, changes: object, resetsOmitted = true) =>
+  review.admin.post(`${review.path}/analyses/${analysis.id}`, {
+    baseVersion: analysis.version,
+    definition: { ...analysis.definition, ...changes },
+    resetsOmitted,
+  });
+
+async function edited(review: Review, result: Result, changes: object): Promise<Result> {
+  await body(update(review, result, changes));
+  return pooled(review, result.analysis.id);
+}
+
+const fixed = (number?: string) => Number(number).toFixed(4);
+const reasons = ({ studies }: Result) => studies.map(({ reason }) => reason ?? 'pooled');
+const offers = ({ studies }: Result) => studies.map(({ offeredConversions = [] }) => offeredConversions.join());
+const marks = ({ rows }: Result) => rows.map(({ conversions = [] }) => conversions.join());
+const get = (review: Review, path: string) => review.admin.get(`${review.path}/${path}`);
+
+test('medians are offered, converted only by choice, marked and cited, beside the result without them', async () => {
+  const review = await extracted(...REPORTED, MEDIANS);
+  const listed = await analysed(review);
+  assert.deepEqual(reasons(listed), ['pooled', 'pooled', 'otherMeasure']);
+  assert.deepEqual(offers(listed), ['', '', 'medians']);
+  assert.equal(listed.withoutConverted, undefined);
+  const effects = await exported(review, 'effects.csv');
+  const version = await body(review.admin.post(`${review.path}/versions`, { name: 'First' }));
+
+  const result = await edited(review, listed, { conversions: { medians: true } });
+  const { intervention, sources } = result.rows[2]!;
+  assert.deepEqual(marks(result), ['', '', 'medians']);
+  assert.deepEqual([fixed(intervention!.mean), fixed(intervention!.sd)], ['5.7078', '4.5798']);
+  const entered = sources.find(({ part }) => part === 'intervention')!.numbers.map(({ value }) => value);
+  assert.deepEqual(entered, ['5', '50', '3', '9']);
+  assert.deepEqual(result.withoutConverted, listed.pooled);
+  assert.equal(await exported(review, 'effects.csv'), effects);
+  assert.deepEqual((await body(get(review, 'results-not-pooled'))).results, []);
+
+  const without = /Without converted results, the total is −2\.\d\d \(95% CI −4\.\d\d to −0\.\d\d; 2 studies\)/;
+  assert.match(result.cautions!, without);
+  assert.match(result.forestSvg, /S2 n\.d\. ≈/);
+  assert.match(result.forestSvg, /Mean and SD estimated from a median/);
+  const files = `analyses/${result.analysis.id}/exports`;
+  assert.deepEqual(cells((await get(review, `${files}/rows.csv`)).text, 'type', 'conversions'), [
+    'row|',
+    'row|',
+    'row|medians',
+    'note|',
+  ]);
+  assert.match((await get(review, `${files}/metafor.R`)).text, /subset\(total, !converted\)/);
+
+  const manuscript = await manuscriptOf(review);
+  assert.match(textOf(manuscript, 'analysis-'), without);
+  assert.match(textOf(manuscript), /we estimated the mean by the method of Luo/);
+  const cited = manuscript.references.map(({ doi }) => doi);
+  assert.ok(cited.includes('10.1177/0962280216669183') && cited.includes('10.1186/1471-2288-14-135'));
+  assert.ok(!cited.includes('10.1002/jrsm.1429'));
+
+  const changes: Schemas['ReviewChanges'] = await body(get(review, `versions/${version.id}/changes`));
+  assert.match(changes.analyses[0]!.after!.text, /3 studies\), or −2\.\d\d .*2 studies\) without converted results$/);
+  const saved = await body(review.admin.post(`${review.path}/versions`, { name: 'Second' }));
+  const page = (await get(review, `versions/${saved.id}/review.html`)).text;
+  assert.match(page, /without converted results/);
+  assert.match(page, /mean 5\.7078 \(calculated\)/);
+});
+
+test('impossible numbers are named and not converted', async () => {
+  const review = await extracted(
+    ...REPORTED,
+    trial(median(10, 3, 9), median(9, 7, 11)),
+    trial(mean(6, undefined, { pValue: '1.5' }), mean(8)),
+    trial(mean(6, undefined, { pValue: '0.03' }), mean(8, undefined, { pValue: '0.3' })),
+  );
+  const result = await analysed(review, { conversions: { medians: true, tests: true, otherStudies: true } });
+  assert.deepEqual(reasons(result), ['pooled', 'pooled', 'unusable', 'unusable', 'unusable']);
+  assert.deepEqual(
+    result.studies.slice(2).map(({ explanation }) => explanation!.replace(/ in (Drug|Placebo):/, ':')),
+    [
+      'Not converted: the median is outside its quartiles.',
+      'Not converted: the p value is not between 0 and 1.',
+      'Not converted: the two arms have different p or t values.',
+    ],
+  );
+  assert.match(result.studies[2]!.explanation!, /in Drug/);
+});
+
+test('a missing SD comes from the study’s own test before it comes from studies on the same scale', async () => {
+  const review = await extracted(
+    ...REPORTED,
+    trial(mean(6, undefined, { tValue: '2.5' }), mean(8)),
+    trial(mean(6), mean(8)),
+    trialOf([atWeek8([mean(60), mean(80)], { scale: 'mm', direction: 'lower' })]),
+  );
+  const listed = await analysed(review);
+  assert.deepEqual(offers(listed), ['', '', 'tests,otherStudies', 'otherStudies', '']);
+
+  const result = await edited(review, listed, { conversions: { tests: true, otherStudies: true } });
+  assert.deepEqual(marks(result), ['', '', 'tests', 'otherStudies']);
+  assert.equal(fixed(result.rows[2]!.comparator!.sd), '4.0000');
+  assert.equal(fixed(result.rows[3]!.comparator!.sd), Math.sqrt((16 + 36) / 2).toFixed(4));
+  assert.equal(result.studies[3]!.explanation, 'SD taken from 2 other studies.');
+  assert.match(result.studies[4]!.explanation!, /no other study gives one for this scale/);
+});
+
+test('an estimate takes its standard error from its p value', async () => {
+  const review = await extracted(
+    ...REPORTED,
+    trialOf([atWeek8([{ estimate: '2', pValue: '0.03' }], { estimateType: 'MD' })]),
+  );
+  const listed = await analysed(review);
+  assert.deepEqual(offers(listed), ['', '', 'tests']);
+  assert.match((await body(get(review, 'results-not-pooled'))).results[0].result, /MD 2 \(p = 0\.03\)/);
+  const { interval } = (await edited(review, listed, { conversions: { tests: true } })).rows[2]!;
+  assert.equal((((Number(interval!.upper) - 2) / 1.959964) ** 2).toFixed(4), '0.8494');
+});
+
+test('a p value against the control gives no SD for a comparison of two drugs', async () => {
+  const rows = [mean(5, undefined, { pValue: '0.01' }), mean(6), mean(8)];
+  const review = await extracted(...REPORTED, trialOf([atWeek8(rows)], ['Drug', 'Other', 'Placebo']));
+  const result = await analysed(review, { conversions: { tests: true } });
+  assert.deepEqual(marks(result), ['', '', 'tests']);
+  const other = (await proposed(review)).sorting.interventions.find(({ name }) => name === 'Other')!;
+  assert.equal(reasons(await edited(review, result, { comparatorId: other.id }))[2], 'unusable');
+});
+
+test('changes are calculated with the stated correlation, for both arms or for neither', async () => {
+  const times = (...baseline: Tree[]) => ({ Baseline: baseline, '8 weeks': [mean(30, 12), mean(36, 12)] });
+  const review = await extracted(
+    trialOf([{ times: times(mean(40, 10), mean(41, 10)) }]),
+    trialOf([{ times: times(mean(40, 10)) }]),
+  );
+  const listed = await analysed(review, { measure: 'SMD', score: 'change' });
+  assert.deepEqual(offers(listed), ['changeCorrelation', '']);
+
+  const result = await edited(review, listed, { conversions: { changeCorrelation: '0.5' } });
+  const { intervention, comparator, change, sources } = result.rows[0]!;
+  assert.deepEqual(reasons(result), ['pooled', 'otherScore']);
+  assert.deepEqual([intervention!.mean, comparator!.mean, fixed(comparator!.sd)], ['-10', '-5', '11.1355']);
+  assert.ok(change);
+  assert.equal(sources.length, 4);
+  assert.match(result.methods, /assuming a correlation of 0\.5/);
+  assert.equal(result.cautions, 'The only result is converted.');
+
+  const mixed = await edited(review, result, { measure: 'MD' });
+  assert.deepEqual(marks(mixed), ['changeCorrelation', '']);
+  assert.equal(mixed.rows[1]!.estimate, '-6');
+});
+
+test('counts join an SMD once somebody has said which way they run, and never displace means', async () => {
+  const counts = [
+    { events: 4, participants: 50 },
+    { events: 9, participants: 50 },
+  ];
+  const both = trialOf([atWeek8([mean(6, 4), mean(8, 4)]), atWeek8(counts, { outcome: 'Pain relief' })]);
+  const stated = trialOf([atWeek8(counts, { direction: 'higher' })]);
+  const review = await extracted(...REPORTED, RESPONDERS, both, stated);
+  const listed = await analysed(review, { measure: 'SMD' });
+  assert.deepEqual(offers(listed), ['', '', 'otherMeasures', '', 'otherMeasures']);
+
+  const waiting = await edited(review, listed, { conversions: { otherMeasures: true } });
+  assert.deepEqual(reasons(waiting), ['pooled', 'pooled', 'unknownSign', 'pooled', 'pooled']);
+  assert.deepEqual(waiting.studies[2]!.obstacles, [{ reason: 'unknownSign', name: 'more events' }]);
+  assert.deepEqual(marks(waiting), ['', '', '', 'otherMeasures']);
+  assert.ok(waiting.rows[3]!.reversed);
+
+  const signs = [{ studyId: listed.studies[2]!.id, reversed: false }];
+  const result = await edited(review, waiting, { conversions: { otherMeasures: true, signs } });
+  assert.equal(fixed(result.rows[2]!.estimate), '-0.5175');
+  assert.equal(result.studies[2]!.explanation, 'Converted from its odds ratio of 0.391.');
+  assert.doesNotMatch(result.forestSvg, /estimate that the study reports/);
+  assert.deepEqual(result.withoutConverted, listed.pooled);
+});
+
+test('other ratios are pooled under a stated assumption', async () => {
+  const ratio = (estimateType: string) =>
+    trialOf([atWeek8([{ estimate: '2', ciLower: '1', ciUpper: '4' }], { estimateType })]);
+  const review = await extracted(RESPONDERS, ratio('OR'), ratio('HR'));
+  const listed = await analysed(review, { measure: 'RR' });
+  assert.deepEqual(offers(listed), ['', 'otherRatios', 'otherRatios']);
+  const converted = ({ rows }: Result) => rows.slice(1).map(({ estimate }) => fixed(estimate));
+
+  const rare = await edited(review, listed, { conversions: { otherRatios: true } });
+  assert.deepEqual(converted(rare), ['2.0000', '2.0000']);
+  assert.match(rare.methods, /on the assumption that the event is rare/);
+
+  const common = await edited(review, rare, { conversions: { otherRatios: true, comparatorRisk: '0.2' } });
+  assert.deepEqual(converted(common), ['1.6667', '1.8000']);
+  assert.match(common.methods, /assuming a risk of 20% with the comparator/);
+});
+
+test('the means of one group are pooled without a comparator, and reach the summary of findings', async () => {
+  const review = await extracted(...REPORTED, trialOf([atWeek8([median(5, 3, 9)])], ['Drug']));
+  const listed = await analysed(review, { singleMean: true, comparatorId: undefined });
+  assert.deepEqual(offers(listed), ['', '', 'medians']);
+  const result = await edited(review, listed, { conversions: { medians: true } });
+  assert.deepEqual(
+    result.rows.map(({ estimate, comparator }) => [fixed(estimate), comparator]),
+    [
+      ['6.0000', undefined],
+      ['5.0000', undefined],
+      ['5.7078', undefined],
+    ],
+  );
+  assert.deepEqual([result.measureName, result.testsEffect], ['Mean', false]);
+  assert.doesNotMatch(result.forestSvg + result.methods, /Favours|versus/);
+  assert.doesNotMatch(textOf(await manuscriptOf(review), 'analysis-'), /favour|versus/);
+
+  const rows = [{ id: 'pain', outcome: 'Pain', analysisId: result.analysis.id }];
+  const definition = { interventionId: result.analysis.definition.interventionId, rows };
+  await body(review.admin.post(`${review.path}/grade-tables`, { definition }));
+  const [table] = (await summaryOf(review)).tables;
+  assert.deepEqual(table!.rows[0]!.cells[2]!.lines, ['Mean 5.70', '(4.95 to 6.44)', 'VAS']);
+  assert.doesNotMatch(table!.columns.join(), /comparator|Difference/);
+});
+
+test('impossible settings are refused, and a client that knows no conversions does not drop them', async () => {
+  const review = await extracted(...REPORTED, MEDIANS);
+  const result = await analysed(review, { conversions: { medians: true } });
+  const refused = async (changes: object, resetsOmitted = true) =>
+    (await update(review, result, changes, resetsOmitted)).json.errors.map(({ pointer }: any) => pointer);
+  const at = (member: string) => [`/definition/${member}`];
+  for (const changeCorrelation of ['1', '-1', '0,5', 'high'])
+    assert.deepEqual(await refused({ conversions: { changeCorrelation } }), at('conversions/changeCorrelation'));
+  for (const conversions of [{ otherRatios: true, comparatorRisk: '20' }, { comparatorRisk: '0.2' }])
+    assert.deepEqual(await refused({ conversions }), at('conversions/comparatorRisk'));
+  const signs = [{ reversed: true }, { reversed: false }];
+  assert.deepEqual(await refused({ conversions: { signs } }), at('conversions/signs/1'));
+  assert.deepEqual(await refused({ singleMean: true }), at('comparatorId'));
+  assert.deepEqual(await refused({ singleMean: true, comparatorId: undefined, measure: 'SMD' }), at('singleMean'));
+  assert.deepEqual(await refused({ conversions: undefined }, false), at('conversions'));
+});
+
+test('conversions, single means and p values wait for the activation', async (context) => {
+  const held = await Daemon.start({ activation: 'hold' });
+  context.after(() => held.done());
+  const released = CONVERSION_QUESTIONS.filter(({ id }) => id !== 'pValue' && id !== 'tValue');
+  const review = await reviewOf(held, [...REPORTED, MEDIANS], released);
+  const result = await analysed(review);
+  const create = (changes: object) =>
+    review.admin.post(`${review.path}/analyses`, { definition: { ...result.analysis.definition, ...changes } });
+  const attempts = [
+    () => update(review, result, { conversions: { medians: true } }),
+    () => create({ singleMean: true, comparatorId: undefined }),
+    () =>
+      review.admin.post(`${review.path}/forms`, {
+        name: 'P',
+        capacity: { target: 1 },
+        questions: CONVERSION_QUESTIONS,
+      }),
+  ];
+  for (const attempt of attempts) assert.equal((await attempt()).json.reason, 'notActivated');
+  await body(asOperator(held, 'POST', '/v1/operator/upgrade/activation'));
+  for (const attempt of attempts) await body(attempt());
+});
