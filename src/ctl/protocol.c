@@ -28,6 +28,8 @@ static void show_protocol(struct evd_ctl *ctl, json_t *protocol) {
         evd_ctl_print_line("");
         evd_ctl_show_table(ctl, amendments, amendment_columns, sizeof amendment_columns / sizeof *amendment_columns);
     }
+    const json_int_t undone = json_integer_value(json_object_get(protocol, "undoneSettings"));
+    if (undone > 0) evd_ctl_print_line(evd_text_print(&ctl->arena, "Settings tried and undone: %lld", undone).bytes);
 }
 
 static enum evd_ctl_exit get_protocol(struct evd_ctl *ctl, struct evd_ctl_answer *ret_response) {

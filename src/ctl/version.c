@@ -273,6 +273,9 @@ static void print_changes(struct evd_ctl *ctl, json_t *view) {
                                       json_integer_value(json_object_get(view, "studiesAfter")),
                                       json_is_object(to) ? evd_ctl_member(to, "name") : "now")
                            .bytes);
+    PRINT_PART(ctl, "Conclusions", json_object_get(view, "conclusions"), {"OUTCOME", "outcome"},
+               {"BEFORE", "beforeText"}, {"AFTER", "afterText"});
+    if (json_object_get(view, "conclusionsNote") != NULL) evd_ctl_print_line(evd_ctl_member(view, "conclusionsNote"));
     for (size_t i = 0; i < sizeof lists / sizeof *lists; i++)
         PRINT_PART(ctl, lists[i][1], json_object_get(view, lists[i][0]), {"ID", "id"}, {"STUDY", "label"},
                    {"REASON", "reason"});

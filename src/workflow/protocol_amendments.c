@@ -1,33 +1,36 @@
-/* The amendments: first every change in the definitions' histories, then as much of the work as it takes to date them.
+/*
+ * The amendments: first every edit in the definitions' histories, then the versions and as much of the work as it takes
+ * to date them, and last the two ends of each period in which a subject was edited more than once.
  */
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/analysis/outcome_history.h"
-#include "evidenced/domain/protocol/amendment.h"
+#include "evidenced/domain/protocol/net_changes.h"
 #include "evidenced/domain/protocol/protocol.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/batch.h"
 #include "evidenced/workflow/merge.h"
+#include "evidenced/workflow/version.h"
 #include "workflow/protocol_parts.h"
-
-#include <stdlib.h>
 
 /* A version of a definition may have a megabyte, and so counts for several records. */
 enum { BATCH_VERSIONS = 10, VERSION_WEIGHT = 10, EXPECTED_SCOPES = 16 };
 
+static const struct evd_analysis_plan no_plan;
+
 struct changes {
     struct evd_protocol_reading *reading;
-    struct evd_buffer found; /* struct evd_protocol_change */
+    struct evd_buffer found; /* struct evd_plan_edit */
     unsigned stated;
     evd_stamp planned;
     struct evd_outcome_history outcomes;
     struct evd_uuid_map began; /* evd_stamp of the earliest work found, by profile or form; nil: by any */
 };
 
-static struct evd_protocol_change *changes_list(const struct changes *changes, size_t *ret_count) {
-    *ret_count = changes->found.size_bytes / sizeof(struct evd_protocol_change);
-    return (struct evd_protocol_change *)changes->found.bytes;
+static struct evd_plan_edit *edits_of(const struct changes *changes, size_t *ret_count) {
+    *ret_count = changes->found.size_bytes / sizeof(struct evd_plan_edit);
+    return (struct evd_plan_edit *)changes->found.bytes;
 }
 
 /* The histories. */
@@ -37,6 +40,13 @@ struct history {
     evd_uuid subject;
     struct evd_text name;
     int64_t last_seq;
+};
+
+/* The version that made an edit. */
+struct source {
+    struct history history;
+    int64_t seq;
+    unsigned stated; /* before it, as for evd_question_change */
 };
 
 static evd_uuid version_id(evd_uuid project, const struct history *history, int64_t seq) {
@@ -57,26 +67,57 @@ static bool is_whole(evd_collection in, const void *version) {
     return true;
 }
 
-static struct evd_protocol_change compare(struct changes *changes, const struct history *history, const void *before,
-                                          const void *after) {
-    struct evd_arena *arena = evd_call_arena(changes->reading->call);
-    if (history->in == EVD_IN_PROTOCOL_ENTRY) return evd_question_change(before, after, &changes->stated, arena);
+/* Of a question, criteria or outcomes. */
+static struct evd_protocol_change compare(const struct history *history, const void *before, const void *after,
+                                          unsigned *stated, struct evd_arena *arena) {
+    if (history->in == EVD_IN_PROTOCOL_ENTRY) return evd_question_change(before, after, stated, arena);
     if (history->in == EVD_IN_PROFILE_VERSION) return evd_criteria_change(before, after, history->name, arena);
-    if (history->in == EVD_IN_FORM_VERSION) return evd_outcomes_change(before, after, history->name, arena);
-    const struct evd_analysis_plan *plan = after;
-    if (plan->analyses.count > 0 && plan->base.stamp < changes->planned) changes->planned = plan->base.stamp;
-    /* An analysis that is saved again under its outcome's new name has not changed. */
-    const int64_t at_ms = evd_stamp_ms(plan->base.stamp);
-    return evd_analyses_change(evd_plan_renamed(before, &changes->outcomes, at_ms, arena),
-                               evd_plan_renamed(after, &changes->outcomes, at_ms, arena), arena);
+    return evd_outcomes_change(before, after, history->name, arena);
 }
 
-static void keep(struct changes *changes, struct evd_protocol_change change) {
+/* With the names at the time of `later`: an analysis that is saved again under its outcome's new name has not changed.
+ */
+static const struct evd_analysis_plan *renamed(const struct changes *changes, const struct evd_analysis_plan *plan,
+                                               const struct evd_analysis_plan *later) {
+    return evd_plan_renamed(plan, &changes->outcomes, evd_stamp_ms(later->base.stamp),
+                            evd_call_arena(changes->reading->call));
+}
+
+static struct evd_protocol_change kept(const struct changes *changes, struct evd_protocol_change change) {
     struct evd_text *texts[] = {&change.amendment.summary, &change.amendment.before, &change.amendment.after, NULL};
-    if (change.amendment.summary.size_bytes == 0) return;
     for (size_t i = 0; texts[i] != NULL; i++)
         if (texts[i]->size_bytes > 0) *texts[i] = evd_text_copy(changes->reading->kept, *texts[i]);
-    evd_buffer_add(&changes->found, &change, sizeof change);
+    return change;
+}
+
+static void add_edit(struct changes *changes, const struct source *source, struct evd_protocol_change change) {
+    if (change.amendment.summary.size_bytes == 0) return;
+    const struct evd_plan_edit edit = {.change = kept(changes, change),
+                                       .source = evd_arena_copy(changes->reading->kept, source, sizeof *source)};
+    evd_buffer_add(&changes->found, &edit, sizeof edit);
+}
+
+static void add_plan_edits(struct changes *changes, const struct source *source,
+                           const struct evd_analysis_plan *earlier, const struct evd_analysis_plan *later) {
+    struct evd_arena *arena = evd_call_arena(changes->reading->call);
+    const struct evd_analysis_plan *before = renamed(changes, earlier, later), *after = renamed(changes, later, later);
+    if (after->analyses.count > 0 && later->base.stamp < changes->planned) changes->planned = later->base.stamp;
+    for (size_t i = 0; i < before->analyses.count; i++)
+        add_edit(changes, source, evd_plan_change(before, after, before->analyses.items[i].id, arena));
+    for (size_t i = 0; i < after->analyses.count; i++)
+        if (evd_analysis_find(before, after->analyses.items[i].id) == NULL)
+            add_edit(changes, source, evd_plan_change(before, after, after->analyses.items[i].id, arena));
+}
+
+/* `before` is NULL for the first version. */
+static void add_edits(struct changes *changes, const struct history *history, int64_t seq, const void *before,
+                      const void *after) {
+    const struct source source = {.history = *history, .seq = seq, .stated = changes->stated};
+    if (history->in == EVD_IN_ANALYSIS_PLAN)
+        add_plan_edits(changes, &source, before == NULL ? &no_plan : before, after);
+    else if (before != NULL)
+        add_edit(changes, &source,
+                 compare(history, before, after, &changes->stated, evd_call_arena(changes->reading->call)));
 }
 
 /* Compares the versions after `first` with their predecessors. Returns false at the cut. */
@@ -94,10 +135,8 @@ static bool read_versions(struct changes *changes, const struct history *history
         if (history->in == EVD_IN_FORM_VERSION && (i > 0 || first == 1))
             evd_outcome_history_add(&changes->outcomes, (const struct evd_form_version *)versions[i],
                                     evd_call_arena(reading->call));
-        if (i > 0)
-            keep(changes, compare(changes, history, versions[i - 1], versions[i]));
-        else if (first == 1 && history->in == EVD_IN_ANALYSIS_PLAN)
-            keep(changes, compare(changes, history, &(struct evd_analysis_plan){0}, versions[i]));
+        if (i > 0 || first == 1)
+            add_edits(changes, history, first + (int64_t)i, i > 0 ? versions[i - 1] : NULL, versions[i]);
     }
     return true;
 }
@@ -111,6 +150,63 @@ static void read_history(struct changes *changes, struct history history) {
         has_more = read_versions(changes, &history, first);
         evd_reader_scope_end(changes->reading->call, &scope);
     }
+}
+
+static struct evd_protocol_change compare_ends(void *self, const struct evd_plan_edit *first,
+                                               const struct evd_plan_edit *last) {
+    struct changes *changes = self;
+    struct evd_call *call = changes->reading->call;
+    const struct source *start = first->source, *end = last->source;
+    const struct history *history = &start->history;
+    const struct evd_record *versions[] = {&no_plan.base, NULL};
+    struct evd_protocol_change net = {0};
+    unsigned stated = start->stated;
+    evd_protocol_count(changes->reading, (size_t)2 * VERSION_WEIGHT);
+    const struct evd_reader_scope scope = evd_reader_scope_begin(call);
+    if (start->seq > 1)
+        evd_reader_want(call, history->in, version_id(call->ids.project, history, start->seq - 1), &versions[0]);
+    evd_reader_want(call, history->in, version_id(call->ids.project, history, end->seq), &versions[1]);
+    evd_reader_fetch(call);
+    const void *before = versions[0], *after = versions[1];
+    if (!is_whole(history->in, before) || !is_whole(history->in, after))
+        changes->reading->is_corrupt = true;
+    else if (history->in == EVD_IN_ANALYSIS_PLAN)
+        net = evd_plan_change(renamed(changes, before, after), renamed(changes, after, after),
+                              first->change.amendment.subject, evd_call_arena(call));
+    else
+        net = compare(history, before, after, &stated, evd_call_arena(call));
+    net = kept(changes, net);
+    evd_reader_scope_end(call, &scope);
+    return net;
+}
+
+/* The review's versions. A flow that was only frozen counts once it has been updated. */
+
+static bool was_updated(const struct evd_update_history *updates, evd_uuid version, evd_stamp cut) {
+    for (size_t i = 0; updates != NULL && i < updates->changes.count; i++)
+        if (updates->changes.items[i].stamp <= cut && evd_uuid_equal(updates->changes.items[i].report, version))
+            return true;
+    return false;
+}
+
+static void read_periods(struct changes *changes) {
+    struct evd_protocol_reading *reading = changes->reading;
+    const struct evd_update_history *updates;
+    size_t count;
+    struct evd_plan_edit *edits = edits_of(changes, &count);
+    if (count == 0) return;
+    EVD_WANT(reading->call, UPDATE_HISTORY, reading->call->ids.project, &updates);
+    evd_reader_fetch(reading->call);
+    size_t version_count = 0;
+    for (struct evd_batch batch = evd_batch_of(EVD_INDEX_flow_reports); evd_batch_next(reading->call, &batch);)
+        for (size_t i = 0; i < batch.count; i++, version_count++) {
+            const struct evd_flow_report *version = batch.records[i];
+            if (version->flow == NULL || version->base.stamp > reading->cut) continue;
+            if (version->files.count == 0 && !was_updated(updates, version->base.id, reading->cut)) continue;
+            for (size_t at = 0; at < count; at++)
+                edits[at].period += evd_version_cut(version) < edits[at].change.amendment.stamp;
+        }
+    evd_protocol_count(reading, version_count);
 }
 
 /* The work. */
@@ -131,10 +227,11 @@ static void note_work(struct changes *changes, evd_uuid scope, evd_stamp stamp) 
  */
 static bool is_undecided(const struct changes *changes, unsigned kinds) {
     size_t count;
-    const struct evd_protocol_change *items = changes_list(changes, &count);
+    const struct evd_plan_edit *edits = edits_of(changes, &count);
     for (size_t i = 0; i < count; i++) {
-        if ((kinds & 1U << items[i].amendment.kind.value) == 0) continue;
-        if (began_in(changes, items[i].scope) >= (items[i].adds_analysis ? changes->planned : items[i].amendment.stamp))
+        const struct evd_protocol_change *change = &edits[i].change;
+        if ((kinds & 1U << change->amendment.kind.value) == 0) continue;
+        if (began_in(changes, change->scope) >= (change->adds_analysis ? changes->planned : change->amendment.stamp))
             return true;
     }
     return false;
@@ -224,11 +321,22 @@ static void read_changes(struct changes *changes) {
     for (size_t i = 0; i < profile_count && is_undecided(changes, after_votes); i++)
         read_first_votes(changes, profiles[i]->base.id);
     read_first_saves(changes);
+    read_periods(changes);
 }
 
-static int compare_stamps(const void *left, const void *right) {
-    const struct evd_amendment *a = left, *b = right;
-    return a->stamp != b->stamp ? (a->stamp > b->stamp) - (a->stamp < b->stamp) : evd_uuid_compare(a->id, b->id);
+static struct evd_net_changes net_changes_of(struct changes *changes) {
+    struct evd_protocol_reading *reading = changes->reading;
+    struct evd_plan_history history = {.planned = changes->planned, .compare = compare_ends, .self = changes};
+    history.edits = edits_of(changes, &history.edit_count);
+    for (size_t i = 0; i < history.edit_count; i++) {
+        struct evd_plan_edit *edit = &history.edits[i];
+        const struct evd_protocol_entry *explained = evd_uuid_map_get(&reading->entries, edit->change.amendment.id);
+        edit->began = began_in(changes, edit->change.scope);
+        edit->has_reason = explained != NULL && explained->reason.size_bytes > 0;
+        if (edit->change.adds_analysis && edit->change.amendment.stamp == changes->planned)
+            reading->protocol.has_late_analyses |= edit->began < changes->planned;
+    }
+    return evd_net_changes_of(history, reading->kept);
 }
 
 void evd_protocol_read_amendments(struct evd_protocol_reading *reading) {
@@ -236,23 +344,16 @@ void evd_protocol_read_amendments(struct evd_protocol_reading *reading) {
     evd_buffer_init(&changes.found, reading->kept, EVD_KIB);
     evd_uuid_map_init(&changes.began, reading->kept, EXPECTED_SCOPES);
     read_changes(&changes);
-    size_t change_count, count = 0;
-    const struct evd_protocol_change *found = changes_list(&changes, &change_count);
-    struct evd_amendment *items = EVD_NEW_ARRAY(reading->kept, struct evd_amendment, change_count);
-    for (size_t i = 0; i < change_count; i++) {
-        if (found[i].adds_analysis && found[i].amendment.stamp == changes.planned)
-            reading->protocol.has_late_analyses = began_in(&changes, found[i].scope) < changes.planned;
-        if (!evd_change_is_amendment(&found[i], began_in(&changes, found[i].scope), changes.planned)) continue;
-        const struct evd_protocol_entry *explained = evd_uuid_map_get(&reading->entries, found[i].amendment.id);
-        struct evd_amendment *amendment = &items[count++];
-        *amendment = found[i].amendment;
+    const struct evd_net_changes net = net_changes_of(&changes);
+    for (size_t i = 0; i < net.count; i++) {
+        const struct evd_protocol_entry *explained = evd_uuid_map_get(&reading->entries, net.items[i].id);
         if (explained == NULL) continue;
-        amendment->reason = explained->reason;
-        amendment->reason_version = explained->seq;
+        net.items[i].reason = explained->reason;
+        net.items[i].reason_version = explained->seq;
     }
-    qsort(items, count, sizeof *items, compare_stamps);
-    size_t unlisted = count > EVD_LIMIT_AMENDMENTS ? count - EVD_LIMIT_AMENDMENTS : 0;
-    reading->protocol.amendments.items = items + unlisted;
-    reading->protocol.amendments.count = count - unlisted;
+    const size_t unlisted = net.count > EVD_LIMIT_AMENDMENTS ? net.count - EVD_LIMIT_AMENDMENTS : 0;
+    reading->protocol.amendments.items = net.items + unlisted;
+    reading->protocol.amendments.count = net.count - unlisted;
     reading->protocol.unlisted_amendments = (int64_t)unlisted;
+    reading->protocol.undone_settings = net.undone_count;
 }

@@ -4,6 +4,7 @@ import { after, before, test } from 'node:test';
 import { Caller, type Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { reconcile } from './support/gold.js';
+import { judgement, seen, summaryOf } from './support/grade.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
 import { cells, exported } from './support/results.js';
 import { Review } from './support/review.js';
@@ -208,4 +209,21 @@ test('the published review can be saved after work has begun, and has none of th
   await plain.admin.refused('ValidationFailed', 'POST', `${plain.path}/versions`, {
     body: { name: 'None', asImported: true },
   });
+});
+
+test('the unknown certainty of an imported review differs from nothing, and a new analysis amends it', async () => {
+  const { review, get, post, changes } = await updating();
+  const table = await post('/grade-tables', { definition: (await summaryOf(review)).proposals[0]!.definition });
+  const first = (await summaryOf(review)).tables[0]!.rows[0]!;
+  await post(`/grade-tables/${table.id}/rate`, { ...seen(first), judgement: judgement() });
+  await post('/analyses', { definition: { ...(await get('/analyses')).items[0].definition, name: 'Later' } });
+  const { ratings, conclusions, amendments } = await changes();
+  assert.deepEqual([ratings, conclusions], [[], undefined]);
+  assert.deepEqual(
+    amendments.map(({ summary }) => summary),
+    ['The analysis “Later” was added.'],
+  );
+  const section = textOf(await manuscriptOf(review), 'changes');
+  assert.match(section, /^No summary of findings is recorded for “Published review”, so its conclusions/);
+  assert.doesNotMatch(section, /differ/);
 });

@@ -137,8 +137,8 @@ test('a version holds the whole review without a name, and keeps its bytes throu
   await published.correct(review.studies[1]!, 31);
   await post('update', { versionId: id });
   const unrated = textOf(await manuscriptOf(review), 'changes');
-  assert.match(unrated, /One analysis has changed\..*Some ratings of certainty are outdated \(n = 1\)/s);
-  assert.doesNotMatch(unrated, /certainty of the evidence differs/);
+  assert.match(unrated, /Some ratings of certainty are outdated \(n = 1\).*One analysis has changed\./s);
+  assert.doesNotMatch(unrated, /conclusion differs/);
   await post('update/stop');
   await rate({ imprecision: [1, 'Few participants'] });
   const second = await published.save('Revision');
@@ -203,7 +203,10 @@ test('an update without new records says what is of the previous version, and wh
   assert.match(textOf(manuscript, 'selection'), /The previous version reports on the records of earlier searches/);
   assert.doesNotMatch(textOf(manuscript, 'selection'), /no decision is final/);
   assert.match(textOf(manuscript, 'changes'), /“Published”, as recorded in evidenced on /);
-  assert.match(textOf(manuscript, 'changes'), /^This version \| Not reported.*Before: High\. Now: No result\./ms);
+  assert.match(
+    textOf(manuscript, 'changes'),
+    /no longer drawn\. Before: .* High certainty\..*^This version \| Not reported/ms,
+  );
 });
 
 test('new arms, merges and changed analyses each come in their own step', async () => {

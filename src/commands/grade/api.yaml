@@ -8,6 +8,8 @@ enums:
   grade_design: Randomised trials start at high certainty. Other studies start low, or high if their risk of bias was judged with ROBINS-I.
   grade_domain: The first five lower the certainty. The last three raise it, and not for randomised trials.
   grade_certainty: GRADE's four levels.
+  conclusion_direction: It is `lower` or `higher` if nobody has said which side is better.
+  conclusion_size: The rater's choice. Without one, the smallest important effect tells `trivial` from `important`.
   grade_state: A rating is outdated while its row has another result than the one that its author saw.
 
 operations:
@@ -203,6 +205,14 @@ types:
   grade_suggestion:
     description: The sentence that a rating would give.
     members: {certainty: The rating's level., statement: The sentence., size: The rating's size.}
+  grade_conclusion:
+    description: What a rated row concludes. A version stores it, and the changes compare it.
+    members:
+      direction: Absent for a trivial effect, at very low certainty, and where nothing is compared.
+      size: Absent at very low certainty, and if neither the rater nor a smallest important effect gives one.
+      certainty: Absent while the rating is outdated.
+      statement: Its sentence, or the narrative.
+      byAuthors: The authors wrote the statement.
   grade_row_view:
     description: One outcome with its result and rating.
     members:
@@ -225,6 +235,7 @@ types:
       certainty: The rating's level, also if it is outdated.
       certaintyText: As it is printed, such as "Moderate (outdated)" or "Not rated".
       statement: The sentence of a current rating.
+      conclusion: Absent without a rating or a result.
       change: What has changed since an outdated rating was made.
       suggestions: The sentence of a rating without a `size`, for each level that has one.
       sizedSuggestions: The sentence for each size, at each level above very low. Only for an estimate that compares two groups.

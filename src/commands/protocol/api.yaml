@@ -49,7 +49,8 @@ types:
       amendments: Oldest first.
       unlistedSearches: How many older searches are left out, beyond the limit of 1,000.
       unlistedAmendments: Likewise for amendments.
-      analysesEnteredLate: The first analysis was stored after the first save of its form, so entering one is no amendment.
+      analysesEnteredLate: The first analysis was stored after the first save of its form, so entering one before the first version is no amendment.
+      undoneSettings: How many settings were changed after the work began and then restored. They are no amendments.
   protocol_statements:
     description: What only the authors can state.
     members:
@@ -86,12 +87,12 @@ types:
       importIds: The imports of its files.
       recordedAt: When it was first imported or entered.
   amendment:
-    description: A change after the work on its subject began.
+    description: A net difference from the plan as it stood when the work on its subject began, or from the last version.
     members:
       id: The `amendmentId` for ExplainAmendment.
       kind: What was changed.
       subjectId: The project, profile, form or analysis.
-      at: When it was changed.
+      at: When it was last changed.
       stamp: The stamp of the change.
       summary: What changed, in whole sentences.
       before: The lines that were removed or replaced, cut at 2,000 bytes.

@@ -73,7 +73,7 @@ operations:
     tag: Versions
     summary: List the changes since a version
     description: |
-      The studies, numbers, amendments and ratings that differ, and for each analysis the steps from its old result to its new one.
+      The conclusions, studies, numbers, amendments and ratings that differ, and for each analysis the steps from its old result to its new one.
       This is a long read of both times.
     response: {from: *version, to: null, studiesBefore: 12, studiesAfter: 11, added: [], dropped: [{id: 8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5, label: Aronson 1948, reason: Not randomised}], merged: [], retracted: [], corrections: [], amendments: [], ratings: [], analyses: [], notes: []}
   ExportChangeSteps:
@@ -213,6 +213,18 @@ types:
   rating_change:
     description: A row of the summary of findings whose certainty differs.
     members: {tableId: Its table., rowId: The row., comparison: The table's title., outcome: The row's outcome., before: The earlier certainty in words. Absent if the row is new., after: The later one. Absent if the row was removed., outdated: The later rating is of another result and awaits confirmation.}
+  conclusion_change:
+    description: A row of the summary of findings whose conclusion differs, is new or is no longer drawn.
+    members:
+      tableId: Its table.
+      rowId: The row.
+      comparison: The table's title.
+      outcome: The row's outcome.
+      parts: Which of `direction`, `size`, `certainty` and the authors' own `wording` differ. Empty unless both times have a conclusion.
+      before: Absent if the row had no rating or no result.
+      after: Likewise.
+      beforeText: The earlier conclusion with its certainty, in words.
+      afterText: The later one.
   pooled_totals:
     description: An analysis's total and subtotals.
     members:
@@ -244,13 +256,16 @@ types:
       to: The later version. Null for now.
       studiesBefore: The studies that were included.
       studiesAfter: Those, less `dropped`, plus `added`.
+      conclusions: Those that differ. Absent if there is none.
+      unchangedConclusions: How many rows have a current rating at both times, and the same conclusion.
+      conclusionsNote: Why the conclusions were not compared, or that the earlier ones were recomputed.
       added: Newly included studies.
       dropped: Studies that are no longer included, or that turned out to be another included study.
       merged: Studies that are still included under another record.
       retracted: Studies of either time that were marked as retracted since. A mark excludes nothing.
       corrections: Numbers of analysed outcomes that differ in the studies that stayed.
       amendments: The protocol's amendments in between.
-      ratings: Changes of certainty.
+      ratings: Changes of certainty. Empty if the earlier version has no summary of findings, as after an import.
       analyses: Those of the later time in their order, then the deleted ones.
       syntheses: Likewise, the syntheses that pool nothing.
       notes: Sentences to show with the results.

@@ -53,6 +53,12 @@ static void add_amendment(const struct evd_amendment *amendment, struct evd_buil
     if (evd_prose_is_blank(amendment->reason)) evd_builder_gap(builder, EVD_PLACE_AMENDMENTS, "Give the reason.");
 }
 
+static void add_undone(int64_t count, struct evd_builder *builder) {
+    if (count > 0)
+        evd_builder_print(builder, "During the work, %s tried and undone. ",
+                          evd_prose_count(builder, count, "setting was", "settings were"));
+}
+
 static void add_amendments(const struct evd_protocol *protocol, bool has_imported_analyses,
                            struct evd_builder *builder) {
     evd_prose_section(builder, 2, "amendments", "Amendments");
@@ -65,12 +71,16 @@ static void add_amendments(const struct evd_protocol *protocol, bool has_importe
     if (protocol->amendments.count == 0) {
         evd_builder_print(builder,
                           "The review's records show no %schange to the question, the criteria, the outcomes or the "
-                          "analyses after the work on them began.",
-                          protocol->has_late_analyses ? "other " : "");
+                          "analyses after the work on them began. ",
+                          protocol->undone_settings > 0 ? "lasting "
+                          : protocol->has_late_analyses ? "other "
+                                                        : "");
+        add_undone(protocol->undone_settings, builder);
         return;
     }
     evd_builder_refer(builder, "amendments-table");
     evd_builder_print(builder, " lists the changes that were made after the work on their subject began. ");
+    add_undone(protocol->undone_settings, builder);
     evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS, "Further changes are not listed", protocol->unlisted_amendments,
                           "Add them.");
     evd_builder_begin_supplement(builder);

@@ -16,10 +16,11 @@ enum { SHOWN_BYTES = 2000, EXPECTED_LINES = 64 };
 /* What a change says, while it is written. */
 struct wording {
     struct evd_buffer summary, before, after;
+    unsigned settings;
 };
 
 static struct wording wording_new(struct evd_arena *arena) {
-    struct wording wording;
+    struct wording wording = {0};
     evd_buffer_init(&wording.summary, arena, 0);
     evd_buffer_init(&wording.before, arena, 0);
     evd_buffer_init(&wording.after, arena, 0);
@@ -53,7 +54,25 @@ static struct evd_protocol_change change_of(enum evd_amendment_kind kind, const 
                                                       .summary = shortened(&wording->summary),
                                                       .before = shortened(&wording->before),
                                                       .after = shortened(&wording->after)},
+                                        .settings = wording->settings,
                                         .scope = kind == EVD_AMENDED_QUESTION ? evd_uuid_nil() : subject};
+}
+
+static struct evd_text joined(struct evd_text first, const char *separator, struct evd_text second,
+                              struct evd_arena *arena) {
+    struct evd_buffer out;
+    if (second.size_bytes == 0 || first.size_bytes > SHOWN_BYTES) return first;
+    evd_buffer_init(&out, arena, 0);
+    evd_buffer_add_text(&out, first);
+    separate(&out, separator);
+    evd_buffer_add_text(&out, second);
+    return shortened(&out);
+}
+
+void evd_amendment_join(struct evd_amendment *amendment, const struct evd_amendment *other, struct evd_arena *arena) {
+    amendment->summary = joined(amendment->summary, " ", other->summary, arena);
+    amendment->before = joined(amendment->before, "\n", other->before, arena);
+    amendment->after = joined(amendment->after, "\n", other->after, arena);
 }
 
 /* Lines. */
@@ -121,12 +140,17 @@ struct evd_protocol_change evd_question_change(const struct evd_protocol_entry *
                  {"kind of subjects", evd_name_text(&evd_names_review_subjects, was->subjects),
                   evd_name_text(&evd_names_review_subjects, is->subjects)}};
     struct wording wording = wording_new(arena);
-    const char *changed[sizeof parts / sizeof *parts];
+    enum { PART_COUNT = sizeof parts / sizeof *parts };
+    const char *changed[PART_COUNT];
+    struct evd_text found[PART_COUNT], left[PART_COUNT];
     size_t count = 0;
-    for (size_t i = 0; i < sizeof parts / sizeof *parts; i++) {
+    for (size_t i = 0; i < PART_COUNT; i++) {
         const struct evd_text old = evd_text_trim(parts[i].was), new = evd_text_trim(parts[i].is);
         if (old.size_bytes > 0) *stated |= 1U << i;
-        if ((*stated & 1U << i) == 0 || evd_text_equal(old, new)) continue;
+        found[i] = old;
+        left[i] = (*stated & 1U << i) == 0 ? old : new;
+        if (evd_text_equal(old, left[i])) continue;
+        wording.settings |= 1U << i;
         changed[count++] = parts[i].name;
         add_line(&wording.before, label_of(parts[i].name, arena), old);
         add_line(&wording.after, label_of(parts[i].name, arena), new);
@@ -136,7 +160,10 @@ struct evd_protocol_change evd_question_change(const struct evd_protocol_entry *
         evd_list_write(&wording.summary, changed, count);
         evd_buffer_print(&wording.summary, " %s changed.", count == 1 ? "was" : "were");
     }
-    return change_of(EVD_AMENDED_QUESTION, &after->base, after->subject, &wording);
+    struct evd_protocol_change change = change_of(EVD_AMENDED_QUESTION, &after->base, after->subject, &wording);
+    change.finds = evd_uuid_derive("question", found, PART_COUNT);
+    change.leaves = evd_uuid_derive("question", left, PART_COUNT);
+    return change;
 }
 
 /* The criteria. */
@@ -156,10 +183,12 @@ struct evd_protocol_change evd_criteria_change(const struct evd_profile_version 
     struct wording wording = wording_new(arena);
     const char *changed[2];
     size_t count = 0;
-    if (compare_lines(&wording, before->definition->criteria, after->definition->criteria))
-        changed[count++] = "criteria";
-    if (compare_lines(&wording, reason_lines(before->definition, arena), reason_lines(after->definition, arena)))
-        changed[count++] = "reasons for exclusion";
+    const bool has_criteria = compare_lines(&wording, before->definition->criteria, after->definition->criteria);
+    const bool has_reasons =
+        compare_lines(&wording, reason_lines(before->definition, arena), reason_lines(after->definition, arena));
+    if (has_criteria) changed[count++] = "criteria";
+    if (has_reasons) changed[count++] = "reasons for exclusion";
+    wording.settings = (has_criteria ? 1U : 0) | (has_reasons ? 2U : 0);
     if (count > 0) {
         evd_buffer_print(&wording.summary, "The ");
         evd_list_write(&wording.summary, changed, count);
@@ -245,13 +274,18 @@ struct evd_protocol_change evd_outcomes_change(const struct evd_form_version *be
                                                const struct evd_form_version *after, struct evd_text name,
                                                struct evd_arena *arena) {
     struct wording wording = wording_new(arena);
-    if (compare_lines(&wording, outcome_lines(before, NULL, arena), outcome_lines(after, before, arena))) {
+    const struct evd_text found = outcome_lines(before, NULL, arena), left = outcome_lines(after, before, arena);
+    if (compare_lines(&wording, found, left)) {
+        wording.settings = 1;
         const char *verb = wording.before.size_bytes == 0  ? "added to"
                            : wording.after.size_bytes == 0 ? "removed from"
                                                            : "changed in";
         evd_buffer_print(&wording.summary, "Outcomes were %s the form “" EVD_TEXT_FMT "”.", verb, EVD_TEXT_ARG(name));
     }
-    return change_of(EVD_AMENDED_OUTCOMES, &after->base, after->form, &wording);
+    struct evd_protocol_change change = change_of(EVD_AMENDED_OUTCOMES, &after->base, after->form, &wording);
+    change.finds = evd_uuid_derive("outcomes", &found, 1);
+    change.leaves = evd_uuid_derive("outcomes", &left, 1);
+    return change;
 }
 
 /* The analyses. */
@@ -388,56 +422,55 @@ static struct evd_text setting_lines(const struct evd_analysis_definition *defin
     return evd_buffer_text(&out);
 }
 
-/* Returns whether they differ. */
-static bool compare_analyses(struct wording *wording, const struct evd_analysis_definition *before,
+/* The bits of an analysis's settings, after one for each aspect. A switch is tried apart from the rest of its aspect.
+ */
+enum { INTERVAL = 1 << ASPECT_COUNT, HIGH_RISK = INTERVAL << 1, EXISTENCE = INTERVAL << 2 };
+
+static unsigned settings_between(struct evd_analysis_definition was, struct evd_analysis_definition is,
+                                 enum aspect aspect, struct evd_arena *arena) {
+    unsigned settings = 0;
+    if (was.hartung_knapp != is.hartung_knapp) settings |= INTERVAL;
+    if (was.without_high_risk != is.without_high_risk) settings |= HIGH_RISK;
+    is.hartung_knapp = was.hartung_knapp;
+    is.without_high_risk = was.without_high_risk;
+    return evd_bson_equal(&evd_type_analysis_definition, &was, &is, arena) ? settings : settings | 1U << aspect;
+}
+
+static void compare_analyses(struct wording *wording, const struct evd_analysis_definition *before,
                              const struct evd_analysis_definition *after) {
     struct evd_arena *arena = wording->summary.arena;
     const char *changed[ASPECT_COUNT];
     size_t count = 0;
     for (enum aspect aspect = 0; aspect < ASPECT_COUNT; aspect++) {
-        const struct evd_analysis_definition was = aspect_of(before, aspect), is = aspect_of(after, aspect);
-        if (!evd_bson_equal(&evd_type_analysis_definition, &was, &is, arena)) changed[count++] = aspect_names[aspect];
+        const unsigned settings = settings_between(aspect_of(before, aspect), aspect_of(after, aspect), aspect, arena);
+        if (settings != 0) changed[count++] = aspect_names[aspect];
+        wording->settings |= settings;
     }
-    if (count == 0) return false;
-    separate(&wording->summary, " ");
+    if (count == 0) return;
     evd_buffer_print(&wording->summary, "The analysis “" EVD_TEXT_FMT "” was changed in its ",
                      EVD_TEXT_ARG(after->name));
     evd_list_write(&wording->summary, changed, count);
     evd_buffer_add_byte(&wording->summary, '.');
     (void)compare_lines(wording, setting_lines(before, arena), setting_lines(after, arena));
-    return true;
 }
 
-static void add_sentence(struct wording *wording, const struct evd_analysis *analysis, const char *verb) {
-    separate(&wording->summary, " ");
-    evd_buffer_print(&wording->summary, "The analysis “" EVD_TEXT_FMT "” was %s.",
-                     EVD_TEXT_ARG(analysis->definition->name), verb);
-}
-
-struct evd_protocol_change evd_analyses_change(const struct evd_analysis_plan *before,
-                                               const struct evd_analysis_plan *after, struct evd_arena *arena) {
+struct evd_protocol_change evd_plan_change(const struct evd_analysis_plan *before,
+                                           const struct evd_analysis_plan *after, evd_uuid analysis,
+                                           struct evd_arena *arena) {
+    const struct evd_analysis *was = evd_analysis_find(before, analysis), *is = evd_analysis_find(after, analysis);
+    if (was == NULL ? is == NULL : is != NULL && is->version == was->version) return (struct evd_protocol_change){0};
+    const struct evd_analysis_definition *definition = was != NULL ? was->definition : is->definition;
     struct wording wording = wording_new(arena);
-    const struct evd_analysis *changed = NULL, *added = NULL;
-    for (size_t i = 0; i < before->analyses.count; i++) {
-        const struct evd_analysis *was = &before->analyses.items[i], *is = evd_analysis_find(after, was->id);
-        if (is != NULL && is->version == was->version) continue;
-        if (is == NULL) add_sentence(&wording, was, "removed");
-        if (is == NULL || compare_analyses(&wording, was->definition, is->definition)) changed = was;
+    if (was != NULL && is != NULL) {
+        compare_analyses(&wording, was->definition, is->definition);
+    } else {
+        wording.settings = EXISTENCE;
+        evd_buffer_print(&wording.summary, "The analysis “" EVD_TEXT_FMT "” was %s.", EVD_TEXT_ARG(definition->name),
+                         was == NULL ? "added" : "removed");
     }
-    for (size_t i = 0; i < after->analyses.count; i++) {
-        if (evd_analysis_find(before, after->analyses.items[i].id) != NULL) continue;
-        added = &after->analyses.items[i];
-        add_sentence(&wording, added, "added");
-    }
-    const struct evd_analysis *subject = changed != NULL ? changed : added;
-    if (subject == NULL) return (struct evd_protocol_change){0};
-    struct evd_protocol_change change = change_of(EVD_AMENDED_ANALYSIS, &after->base, subject->id, &wording);
-    change.scope = subject->definition->form;
-    change.adds_analysis = changed == NULL;
+    struct evd_protocol_change change = change_of(EVD_AMENDED_ANALYSIS, &after->base, analysis, &wording);
+    change.scope = definition->form;
+    change.adds_analysis = was == NULL;
+    change.removes_analysis = is == NULL;
     return change;
-}
-
-bool evd_change_is_amendment(const struct evd_protocol_change *change, evd_stamp began, evd_stamp planned) {
-    if (change->amendment.summary.size_bytes == 0 || began >= change->amendment.stamp) return false;
-    return !change->adds_analysis || planned < began;
 }

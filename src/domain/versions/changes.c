@@ -1,6 +1,7 @@
 #include "evidenced/domain/versions/changes.h"
 #include "evidenced/domain/synthesis/changes.h"
 
+#include "evidenced/domain/versions/conclusions.h"
 #include "evidenced/domain/versions/steps.h"
 
 #include <assert.h>
@@ -104,45 +105,6 @@ static void compare_studies(const struct evd_change_inputs *inputs, struct evd_r
     assert(earlier.count - changes->dropped.count + changes->added.count == later.count);
 }
 
-/* Ratings. */
-
-static const struct evd_version_rating *find_rating(const struct evd_version_summary *summary,
-                                                    const struct evd_version_rating *like) {
-    for (size_t i = 0; i < summary->ratings.count; i++) {
-        const struct evd_version_rating *rating = &summary->ratings.items[i];
-        if (evd_uuid_equal(rating->table, like->table) && evd_text_equal(rating->row, like->row)) return rating;
-    }
-    return NULL;
-}
-
-static void add_rating(struct evd_review_changes *changes, const struct evd_version_rating *row, struct evd_text before,
-                       struct evd_text after) {
-    if (evd_text_equal(before, after)) return;
-    changes->ratings.items[changes->ratings.count++] =
-        (struct evd_rating_change){.table = row->table,
-                                   .row = row->row,
-                                   .comparison = row->comparison,
-                                   .outcome = row->outcome,
-                                   .before = before,
-                                   .after = after,
-                                   .is_outdated = row->is_outdated && after.size_bytes > 0};
-}
-
-static void compare_ratings(const struct evd_version_summary *before, const struct evd_version_summary *after,
-                            struct evd_review_changes *changes, struct evd_arena *arena) {
-    static const struct evd_text none;
-    changes->ratings.items =
-        EVD_NEW_ARRAY(arena, struct evd_rating_change, before->ratings.count + after->ratings.count);
-    for (size_t i = 0; i < after->ratings.count; i++) {
-        const struct evd_version_rating *later = &after->ratings.items[i], *earlier = find_rating(before, later);
-        add_rating(changes, later, earlier == NULL ? none : earlier->certainty, later->certainty);
-    }
-    for (size_t i = 0; i < before->ratings.count; i++) {
-        const struct evd_version_rating *earlier = &before->ratings.items[i];
-        if (find_rating(after, earlier) == NULL) add_rating(changes, earlier, earlier->certainty, none);
-    }
-}
-
 /* Analyses. */
 
 static const struct evd_analysis_result *published_result(const struct evd_version_summary *summary, evd_uuid id) {
@@ -197,7 +159,7 @@ struct evd_review_changes evd_review_changes_of(const struct evd_change_inputs *
                                                 const struct evd_change_formats **ret_formats) {
     struct evd_review_changes changes = {.from = inputs->from, .to = inputs->to};
     compare_studies(inputs, &changes, arena);
-    compare_ratings(inputs->before, inputs->after, &changes, arena);
+    evd_conclusions_compare(inputs->before, inputs->after, &changes, arena);
     *ret_formats = compare_analyses(inputs, &changes, arena, scratch);
     changes.syntheses.items = evd_synthesis_changes_of(
         (struct evd_synthesis_summaries){inputs->before->syntheses.items, inputs->before->syntheses.count},

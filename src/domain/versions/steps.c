@@ -12,6 +12,7 @@ struct stop {
     struct evd_pooled_totals *totals;
     struct evd_meta_format format;
     struct evd_text name; /* with the times that it pools */
+    int better;           /* a benefit_direction; 0: not known */
 };
 
 struct run {
@@ -20,6 +21,7 @@ struct run {
     struct evd_analysis_change change;
     struct evd_change_formats *formats;
     struct stop last;
+    int earlier_better;
     struct evd_arena *arena, *scratch;
 };
 
@@ -35,6 +37,7 @@ static struct stop stop_of(const struct evd_analysis *analysis, struct evd_revie
     evd_pooling_show_numbers(pooling, scratch);
     const struct evd_text name = evd_finding_name(analysis->definition->name, pooling, EVD_TEXT(""), scratch);
     struct stop stop = stop_at(&pooling->view, evd_meta_format_of(&pooling->meta, scratch), arena);
+    stop.better = pooling->better;
     stop.name = evd_text_copy(arena, evd_text_cut(name, EVD_LIMIT_NAME_BYTES));
     return stop;
 }
@@ -161,6 +164,16 @@ static void add_studies(const struct run *run, struct evd_change_step *step, con
 
 /* The steps. */
 
+/* The same numbers then mean the opposite. */
+static bool changes_sides(const struct run *run, struct stop later) {
+    return run->earlier_better != 0 && later.better != 0 && run->earlier_better != later.better;
+}
+
+static struct evd_text sides_warning(int better) {
+    return better == EVD_BENEFIT_LOWER ? EVD_TEXT("Lower values now count as better, where higher ones did.")
+                                       : EVD_TEXT("Higher values now count as better, where lower ones did.");
+}
+
 static void add_step(struct run *run, enum evd_change_step_kind kind, struct stop next) {
     static const char *const titles[] = {[EVD_CHANGE_SOFTWARE] = "The same data, with the current software",
                                          [EVD_CHANGE_DROPPED] = "Without the studies that left",
@@ -170,7 +183,8 @@ static void add_step(struct run *run, enum evd_change_step_kind kind, struct sto
     struct evd_change_step step = {
         .kind = evd_name_of(kind), .title = evd_text_from(titles[kind]), .totals = next.totals};
     add_studies(run, &step, next.result);
-    if (step.studies.count > 0 || !evd_pooled_totals_agree(run->last.totals, next.totals)) {
+    if (step.studies.count > 0 || !evd_pooled_totals_agree(run->last.totals, next.totals) ||
+        (kind == EVD_CHANGE_DEFINITION && changes_sides(run, next))) {
         run->formats->steps[run->change.steps.count] = next.format;
         run->change.steps.items[run->change.steps.count++] = step;
     }
@@ -248,6 +262,7 @@ struct evd_analysis_change evd_analysis_change_of(const struct evd_review_pair *
     ret_formats->before = run.last.format;
     run.change.name = recomputed.name;
     if (later == NULL) return run.change;
+    run.earlier_better = recomputed.better;
     add_steps(&run, earlier, later, recomputed);
     const struct evd_shift shift = evd_shift_of(run.change.before, run.last.totals, arena);
     run.change.after = run.last.totals;
@@ -256,6 +271,8 @@ struct evd_analysis_change evd_analysis_change_of(const struct evd_review_pair *
     run.change.status = evd_name_of(run.change.steps.count > 0 ? EVD_ANALYSIS_CHANGED : EVD_ANALYSIS_UNCHANGED);
     run.change.shift = evd_name_of(shift.kind);
     run.change.warning = shift.warning;
+    if (changes_sides(&run, run.last))
+        run.change.warning = evd_names_join(sides_warning(run.last.better), " ", shift.warning, arena);
     return run.change;
 }
 

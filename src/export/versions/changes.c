@@ -5,6 +5,7 @@
  */
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/studies/study.h"
+#include "evidenced/domain/versions/conclusions.h"
 #include "evidenced/formats/figures/steps_svg.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/json.h"
@@ -64,6 +65,18 @@ static struct evd_outcome read_included(const struct comparison *comparison, con
     return counted.outcome;
 }
 
+static struct evd_outcome add_conclusions(const struct comparison *comparison, const struct evd_report *report,
+                                          struct evd_version_summary *stored) {
+    struct evd_grade_summary findings;
+    struct evd_version_summary recomputed = {0};
+    if (!evd_summary_lacks_conclusions(stored)) return evd_ok();
+    const struct evd_outcome outcome = evd_report_grade(comparison->call, report, &findings);
+    if (outcome.code != EVD_OK) return outcome;
+    evd_version_ratings_add(&findings, comparison->arena, &recomputed);
+    evd_summary_add_conclusions(stored, &recomputed, comparison->arena);
+    return outcome;
+}
+
 static struct evd_outcome read_side(const struct comparison *comparison, struct side *side, const struct side *other) {
     struct evd_call *call = comparison->call;
     const struct evd_version_file *stored =
@@ -83,7 +96,7 @@ static struct evd_outcome read_side(const struct comparison *comparison, struct 
     struct evd_review_data *data = evd_arena_copy(comparison->arena, &report->analyses->data, sizeof *data);
     data->history = side->history; /* the report's is freed with it */
     side->state.data = data;
-    if (stored != NULL) return outcome;
+    if (stored != NULL) return add_conclusions(comparison, report, &side->summary);
     outcome = evd_report_synthesis_summaries(report, comparison->arena, &side->summary.syntheses.items,
                                              &side->summary.syntheses.count);
     if (outcome.code == EVD_OK) outcome = evd_report_grade(call, report, &findings);

@@ -133,6 +133,7 @@ static struct evd_version_rating rating_of(const struct evd_grade_table_view *ta
                                        .comparison = evd_text_cut(table->title, EVD_LIMIT_TEXT_BYTES),
                                        .outcome = evd_text_cut(row->outcome, EVD_LIMIT_NAME_BYTES),
                                        .certainty = has_lost_result ? EVD_TEXT("No result") : row->certainty_text,
+                                       .conclusion = row->conclusion,
                                        .is_outdated = is_outdated && !has_lost_result};
 }
 

@@ -131,14 +131,41 @@ static struct evd_text date_of(const struct reader *reader) {
     return evd_text_copy(reader->builder->arena, head(whole, has_day ? 10 : has_month ? 7 : 4));
 }
 
+/* An issue of the Cochrane Library. */
+struct issue {
+    struct evd_text date;
+    double number;
+};
+
+static struct issue issue_of(const struct reader *reader) {
+    const double issue = number(reader, "ISSUE");
+    return (struct issue){.date = date_of(reader), .number = issue >= 1 ? issue : 0};
+}
+
+static int compare_issues(struct issue a, struct issue b) {
+    const int order = evd_text_compare(a.date, b.date);
+    return order != 0 ? order : (a.number > b.number) - (a.number < b.number);
+}
+
+/* The last citation is still the protocol's until the review is published, and an earlier version's in a draft. */
 static void read_dates(struct reader *reader) {
+    enum { YEAR_BYTES = 4 };
     struct evd_imported_review *review = &reader->builder->review;
+    struct issue protocol = {0}, first = {0}, cited = {0};
     for (const size_t depth = reader->event.depth; next_child(reader, depth);) {
-        if (is_at(reader, "LAST_CITATION_ISSUE"))
-            review->published_on = date_of(reader);
+        if (is_at(reader, "PROTOCOL_PUBLISHED"))
+            protocol = issue_of(reader);
+        else if (is_at(reader, "REVIEW_PUBLISHED"))
+            first = issue_of(reader);
+        else if (is_at(reader, "LAST_CITATION_ISSUE"))
+            cited = issue_of(reader);
         else if (is_at(reader, "LAST_SEARCH") && next_child(reader, depth + 1))
             review->searched_on = date_of(reader);
     }
+    const bool cites_review = compare_issues(cited, protocol) > 0 && compare_issues(cited, first) > 0;
+    const struct evd_text published = cites_review ? cited.date : first.date;
+    if (evd_text_compare(evd_text_cut(published, YEAR_BYTES), evd_text_cut(review->searched_on, YEAR_BYTES)) >= 0)
+        review->published_on = published;
 }
 
 static void read_cover_sheet(struct reader *reader) {

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { pooled } from '../support/analyses.js';
 import type { Schemas } from '../support/caller.js';
 import { expectFlow } from '../support/flow.js';
+import { Rated } from '../support/rated.js';
 import { since, testUpgrade, upgrade, verified } from '../support/upgrade.js';
 import { labels, Published, stepsOf } from '../support/versions.js';
 
@@ -34,5 +35,31 @@ testUpgrade(
     assert.match(changes.notes.join(' '), /results were recomputed/);
     await published.save('Update');
     await verified(review);
+  },
+);
+
+testUpgrade(
+  "a release's version keeps its bytes, and its conclusions are compared",
+  { from: since('0.6.0'), timeout: 120_000 },
+  async ({ daemon }) => {
+    const published = await Published.of(daemon, [30, 33, 36], { model: 'inverseVariance', better: 'lower' });
+    const rated = await Rated.of(published, { importantDifference: '5' });
+    const id = await published.save('Published');
+    const files = () =>
+      Promise.all(['content', 'manuscript.md'].map((file) => published.text(`versions/${id}/${file}`)));
+    const saved = await files();
+    await upgrade(daemon);
+
+    const same = await published.changes(id);
+    assert.deepEqual([same.conclusions, same.unchangedConclusions], [undefined, 1]);
+    assert.match(same.conclusionsNote!, /conclusions of “Published” were derived from its data/);
+    await published.redefine({ better: 'higher' });
+    await rated.rate();
+    const [change] = (await published.changes(id)).conclusions!;
+    assert.deepEqual(change!.parts, ['direction']);
+    assert.deepEqual(change!.before, { direction: 'benefit', size: 'important', certainty: 'high' });
+    assert.equal(change!.beforeText, 'An important favourable difference. High certainty.');
+    assert.deepEqual(await files(), saved);
+    await verified(published.review);
   },
 );

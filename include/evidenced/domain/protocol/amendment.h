@@ -1,5 +1,5 @@
 /*
- * Amendments: what differs between two versions of a definition, and whether the work on it had begun. Pure.
+ * What differs between two versions of a definition. net_changes.h says which differences are amendments. Pure.
  *
  *   subject    changes that count                            the work begins with
  *   question   any part that was stated before               the first vote or saved form
@@ -17,8 +17,12 @@
 /* A difference. The amendment's id is that of the record which made it, and its summary is empty if there is none. */
 struct evd_protocol_change {
     struct evd_amendment amendment;
-    evd_uuid scope;     /* the profile or form whose work counts; nil: all */
-    bool adds_analysis; /* and changes no other */
+    evd_uuid scope;    /* the profile or form whose work counts; nil: all */
+    unsigned settings; /* a bit for each part of the subject that differs */
+    bool adds_analysis, removes_analysis;
+    /* Digests of the subject before and after, the second without what was stated for the first time. Nil for subjects
+     * that have no such parts. */
+    evd_uuid finds, leaves;
 };
 
 /* The functions copy their texts into the arena. */
@@ -38,16 +42,15 @@ struct evd_protocol_change evd_outcomes_change(const struct evd_form_version *be
                                                const struct evd_form_version *after, struct evd_text name,
                                                struct evd_arena *arena);
 
-/** An analysis's name, its layout, and how reported arms, names and scales are matched to it do not count. */
-struct evd_protocol_change evd_analyses_change(const struct evd_analysis_plan *before,
-                                               const struct evd_analysis_plan *after, struct evd_arena *arena);
-
 /**
- * began     the first work in the change's scope
- * planned   the first plan that had an analysis
- *
- * A team that had stored no analysis when the work began planned them elsewhere, so entering one amends nothing.
+ * Of one analysis, which either plan may lack. Its name, its role, its layout, and how reported arms, names and scales
+ * are matched to it do not count.
  */
-bool evd_change_is_amendment(const struct evd_protocol_change *change, evd_stamp began, evd_stamp planned);
+struct evd_protocol_change evd_plan_change(const struct evd_analysis_plan *before,
+                                           const struct evd_analysis_plan *after, evd_uuid analysis,
+                                           struct evd_arena *arena);
+
+/** Append the sentences and lines of `other`. */
+void evd_amendment_join(struct evd_amendment *amendment, const struct evd_amendment *other, struct evd_arena *arena);
 
 #endif

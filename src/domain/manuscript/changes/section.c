@@ -154,7 +154,7 @@ static void write_analyses(const struct evd_review_changes *changes, struct evd_
             write_steps(&changes->analyses.items[i], builder);
 }
 
-/* Corrections and ratings. */
+/* Corrections. */
 
 static void write_cell(struct evd_builder *builder, struct evd_text text, const char *absent) {
     evd_builder_cell(builder);
@@ -218,36 +218,46 @@ static void write_corrections(const struct evd_review_changes *changes, struct e
         write_correction(&changes->corrections.items[i], builder);
 }
 
-static void write_rating(const struct evd_rating_change *rating, struct evd_builder *builder) {
-    static const struct evd_text absent = EVD_TEXT_INIT("Not in the table");
-    const struct evd_text before = rating->before.size_bytes > 0 ? rating->before : absent,
-                          after = rating->after.size_bytes > 0 ? rating->after : absent;
+/* Conclusions. */
+
+static void write_conclusion(const struct evd_conclusion_change *change, struct evd_builder *builder) {
     evd_builder_list_item(builder);
-    evd_builder_print(builder, EVD_TEXT_FMT " (" EVD_TEXT_FMT "). Before: " EVD_TEXT_FMT ". Now: " EVD_TEXT_FMT ".",
-                      EVD_TEXT_ARG(rating->outcome), EVD_TEXT_ARG(rating->comparison), EVD_TEXT_ARG(before),
-                      EVD_TEXT_ARG(after));
+    evd_builder_strong(builder, EVD_TEXT_FMT, EVD_TEXT_ARG(change->outcome));
+    evd_builder_print(builder, " (" EVD_TEXT_FMT "): ", EVD_TEXT_ARG(change->comparison));
+    if (change->before == NULL) evd_builder_print(builder, "new");
+    if (change->after == NULL) evd_builder_print(builder, "no longer drawn");
+    for (size_t i = 0; i < change->parts.count; i++)
+        evd_builder_print(builder, "%s" EVD_TEXT_FMT,
+                          i == 0 ? "changed in " : evd_list_separator(i, change->parts.count),
+                          EVD_TEXT_ARG(change->parts.items[i]));
+    evd_builder_print(builder, ". ");
+    if (change->before != NULL)
+        evd_builder_print(builder, "Before: " EVD_TEXT_FMT " ", EVD_TEXT_ARG(change->before_text));
+    if (change->after != NULL) evd_builder_print(builder, "Now: " EVD_TEXT_FMT " ", EVD_TEXT_ARG(change->after_text));
 }
 
 /* Nobody knows yet whether the certainty of an outdated rating differs. */
-static void write_ratings(const struct evd_review_changes *changes, struct evd_builder *builder) {
-    size_t outdated = 0;
-    if (changes->ratings.count == 0) return;
+static void write_conclusions(const struct evd_review_changes *changes, struct evd_builder *builder) {
+    int64_t outdated = 0;
     for (size_t i = 0; i < changes->ratings.count; i++)
         outdated += changes->ratings.items[i].is_outdated;
-    evd_builder_paragraph(builder);
-    evd_prose_counted_gap(builder, EVD_PLACE_FINDINGS, "Some ratings of certainty are outdated", (int64_t)outdated,
+    write_status(builder, changes->conclusions.count, "conclusion differs from the previous version",
+                 "conclusions differ from the previous version");
+    write_status(builder, (size_t)changes->unchanged_conclusions, "conclusion is unchanged",
+                 "conclusions are unchanged");
+    evd_prose_sentence(builder, changes->conclusions_note);
+    evd_prose_counted_gap(builder, EVD_PLACE_FINDINGS, "Some ratings of certainty are outdated", outdated,
                           "Confirm or change them, so that they can be compared with the previous version.");
-    if (outdated == changes->ratings.count) return;
-    evd_builder_print(builder, "The certainty of the evidence differs from the previous version for these outcomes:");
-    for (size_t i = 0; i < changes->ratings.count; i++)
-        if (!changes->ratings.items[i].is_outdated) write_rating(&changes->ratings.items[i], builder);
+    for (size_t i = 0; i < changes->conclusions.count; i++)
+        write_conclusion(&changes->conclusions.items[i], builder);
+    evd_builder_paragraph(builder);
 }
 
 void evd_changes_write_section(const struct evd_review_changes *changes, struct evd_builder *builder) {
     evd_prose_section(builder, 2, "changes", "Changes since the previous version");
+    write_conclusions(changes, builder);
     write_overview(changes, builder);
     write_analyses(changes, builder);
     evd_changes_write_syntheses(changes, builder);
     write_corrections(changes, builder);
-    write_ratings(changes, builder);
 }

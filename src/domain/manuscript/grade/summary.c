@@ -5,6 +5,7 @@
 #include "evidenced/domain/grade/conclusion.h"
 #include "evidenced/domain/grade/proposals.h"
 #include "evidenced/domain/manuscript/grade/statement.h"
+#include "evidenced/domain/versions/conclusions.h"
 #include "evidenced/domain/wording/counts.h"
 #include "evidenced/domain/wording/names.h"
 
@@ -339,6 +340,7 @@ static void show_row(struct run *run, const struct evd_grade_table *table, struc
         evd_grade_line(&cells, EVD_GRADE_COLUMN_STATEMENT, evidence.problem);
     }
     show_rating(&cells, evidence.pooling == NULL ? NULL : &evidence);
+    row->conclusion = evd_row_conclusion(row, stored, evidence.pooling == NULL ? NULL : &evidence, arena);
     for (int column = 0; column < EVD_GRADE_COLUMNS; column++)
         if (row->cells.items[column].lines.count == 0) evd_grade_line(&cells, (enum evd_grade_column)column, "–");
 }

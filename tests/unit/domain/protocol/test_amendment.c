@@ -1,7 +1,7 @@
 #include "../../../support/test.h"
 
 #include "evidenced/base/arena.h"
-#include "evidenced/domain/protocol/amendment.h"
+#include "evidenced/domain/protocol/net_changes.h"
 
 static struct evd_arena *arena(void) {
     static struct evd_arena shared;
@@ -139,9 +139,9 @@ static struct evd_protocol_change analysis_change(struct evd_analysis_definition
                                                   struct evd_analysis_definition *is) {
     struct evd_analysis before = {.id = {{1}}, .version = 1, .definition = was};
     struct evd_analysis after = {.id = {{1}}, .version = 2, .definition = is};
-    return evd_analyses_change(&(struct evd_analysis_plan){.analyses = {&before, was != NULL}},
-                               &(struct evd_analysis_plan){.base.stamp = 20, .analyses = {&after, is != NULL}},
-                               arena());
+    return evd_plan_change(&(struct evd_analysis_plan){.analyses = {&before, was != NULL}},
+                           &(struct evd_analysis_plan){.base.stamp = 20, .analyses = {&after, is != NULL}}, before.id,
+                           arena());
 }
 
 START_TEST(an_analysis_changes_with_its_method_and_not_with_its_name_or_layout) {
@@ -165,15 +165,101 @@ START_TEST(an_analysis_changes_with_its_method_and_not_with_its_name_or_layout) 
 }
 END_TEST
 
-START_TEST(a_change_amends_once_work_has_begun_and_an_addition_only_a_plan) {
+static bool counts(struct evd_protocol_change change, evd_stamp began, evd_stamp planned, size_t period) {
+    return evd_edit_counts(&(struct evd_plan_edit){.change = change, .began = began, .period = period}, planned);
+}
+
+START_TEST(a_change_amends_once_work_has_begun_and_an_addition_only_a_plan_or_a_version) {
     struct evd_analysis_definition definition = {.name = EVD_TEXT("Pain")};
     const struct evd_protocol_change removed = analysis_change(&definition, NULL);
     const struct evd_protocol_change added = analysis_change(NULL, &definition);
-    ck_assert(evd_change_is_amendment(&removed, 10, 15));
-    ck_assert(!evd_change_is_amendment(&removed, 30, 15));
-    ck_assert(!evd_change_is_amendment(&removed, EVD_WORK_NOT_BEGUN, 15));
-    ck_assert(evd_change_is_amendment(&added, 10, 5));
-    ck_assert(!evd_change_is_amendment(&added, 10, 15));
+    ck_assert(counts(removed, 10, 15, 0));
+    ck_assert(!counts(removed, 30, 15, 0));
+    ck_assert(!counts(removed, EVD_WORK_NOT_BEGUN, 15, 0));
+    ck_assert(counts(added, 10, 5, 0));
+    ck_assert(!counts(added, 10, 15, 0));
+    ck_assert(counts(added, 10, 15, 1));
+}
+END_TEST
+
+/* One analysis after each command. It was planned at stamp 1, the work began at 2, and command n has stamp 10 + n. */
+struct state {
+    bool is_absent, hartung_knapp, without_high_risk, has_reason;
+    int model;
+    size_t period;
+};
+
+static struct evd_protocol_change compare_states(const struct state *was, const struct state *is) {
+    struct evd_analysis_definition definitions[2];
+    for (size_t i = 0; i < 2; i++) {
+        const struct state *state = i == 0 ? was : is;
+        definitions[i] = (struct evd_analysis_definition){.name = EVD_TEXT("Pain"),
+                                                          .measure = evd_name_of(EVD_EFFECT_MD),
+                                                          .model = evd_name_of(state->model),
+                                                          .hartung_knapp = state->hartung_knapp,
+                                                          .without_high_risk = state->without_high_risk};
+    }
+    return analysis_change(was->is_absent ? NULL : &definitions[0], is->is_absent ? NULL : &definitions[1]);
+}
+
+static struct evd_protocol_change compare_ends(void *self, const struct evd_plan_edit *first,
+                                               const struct evd_plan_edit *last) {
+    (void)self;
+    return compare_states((const struct state *)first->source - 1, last->source);
+}
+
+/* "COMMAND: LINES THAT CAME, or the summary; " for each amendment, and then the undone settings. */
+static const char *net_of(const struct state *states, size_t count) {
+    struct evd_plan_edit *edits = EVD_NEW_ARRAY(arena(), struct evd_plan_edit, count);
+    for (size_t i = 1; i < count; i++) {
+        edits[i] = (struct evd_plan_edit){.change = compare_states(&states[i - 1], &states[i]),
+                                          .began = 2,
+                                          .period = states[i].period,
+                                          .has_reason = states[i].has_reason,
+                                          .source = &states[i]};
+        edits[i].change.amendment.id = (evd_uuid){{(uint8_t)i}};
+        edits[i].change.amendment.stamp = 10 + i;
+    }
+    const struct evd_net_changes net = evd_net_changes_of(
+        (struct evd_plan_history){.edits = edits + 1, .edit_count = count - 1, .planned = 1, .compare = compare_ends},
+        arena());
+    const char *text = "";
+    for (const struct evd_amendment *each = net.items; each < net.items + net.count; each++)
+        text = evd_text_print(arena(), "%s%d: %s; ", text, (int)each->stamp - 10,
+                              string(each->after.size_bytes > 0 ? each->after : each->summary))
+                   .bytes;
+    return evd_text_print(arena(), "%s%d undone", text, (int)net.undone_count).bytes;
+}
+
+#define NET_OF(...) net_of((struct state[]){__VA_ARGS__}, sizeof((struct state[]){__VA_ARGS__}) / sizeof(struct state))
+
+START_TEST(settings_that_were_undone_are_counted_and_are_no_amendments) {
+    const struct state plain = {0}, knapp = {.hartung_knapp = true}, fixed = {.model = EVD_POOLING_INVERSE_VARIANCE},
+                       both = {.hartung_knapp = true, .without_high_risk = true};
+    ck_assert_str_eq(NET_OF(plain, knapp, plain, fixed, plain), "2 undone");
+    ck_assert_str_eq(NET_OF(plain, knapp, plain, knapp, plain), "1 undone");
+    ck_assert_str_eq(NET_OF(plain, knapp, both, knapp), "1: Interval: Hartung-Knapp; 1 undone");
+    ck_assert_str_eq(NET_OF(plain, knapp, both),
+                     "2: Interval: Hartung-Knapp\nStudies at high risk of bias: left out; 0 undone");
+}
+END_TEST
+
+START_TEST(an_analysis_that_came_or_went_is_one_change) {
+    const struct state absent = {.is_absent = true}, plain = {0}, knapp = {.hartung_knapp = true};
+    ck_assert_str_eq(NET_OF(absent, plain, knapp), "1: The analysis “Pain” was added.; 0 undone");
+    ck_assert_str_eq(NET_OF(plain, knapp, absent), "2: The analysis “Pain” was removed.; 0 undone");
+    ck_assert_str_eq(NET_OF(absent, plain, knapp, absent), "1 undone");
+}
+END_TEST
+
+START_TEST(a_version_or_a_reason_ends_an_amendment) {
+    const struct state plain = {0}, knapp = {.hartung_knapp = true}, updated = {.period = 1},
+                       explained = {.hartung_knapp = true, .has_reason = true},
+                       both = {.hartung_knapp = true, .without_high_risk = true};
+    ck_assert_str_eq(NET_OF(plain, knapp, updated), "1: Interval: Hartung-Knapp; 2: Interval: Wald; 0 undone");
+    ck_assert_str_eq(NET_OF(plain, explained, both),
+                     "1: Interval: Hartung-Knapp; 2: Studies at high risk of bias: left out; 0 undone");
+    ck_assert_str_eq(NET_OF(plain, explained, plain), "1 undone");
 }
 END_TEST
 
@@ -182,4 +268,6 @@ EVD_TEST_MAIN("domain: amendments", stating_the_question_is_no_change_but_cleari
               a_first_event_is_a_change_only_if_it_reverses_the_sides_of_counts, criteria_are_compared_by_line,
               a_long_change_is_cut_between_characters, only_the_listed_outcomes_of_a_form_count,
               an_analysis_changes_with_its_method_and_not_with_its_name_or_layout,
-              a_change_amends_once_work_has_begun_and_an_addition_only_a_plan)
+              a_change_amends_once_work_has_begun_and_an_addition_only_a_plan_or_a_version,
+              settings_that_were_undone_are_counted_and_are_no_amendments, an_analysis_that_came_or_went_is_one_change,
+              a_version_or_a_reason_ends_an_amendment)

@@ -535,9 +535,32 @@ START_TEST(the_limits_are_named) {
 }
 END_TEST
 
-EVD_TEST_MAIN("formats: RevMan", a_file_that_is_cut_off_inside_an_intact_package_is_named,
-              a_revman_5_file_gives_its_studies, a_revman_5_file_gives_its_analyses, what_is_not_taken_is_listed,
-              a_package_gives_its_studies_and_analyses, a_package_that_another_program_saved_is_still_joined,
+static void expect_published(const char *dates, const char *expected) {
+    const struct evd_buffer buffer = new_buffer();
+    const struct evd_text content =
+        evd_text_print(buffer.arena, REVIEW(STUDY, "<COVER_SHEET><DATES>%s</DATES></COVER_SHEET>"), dates);
+    struct evd_imported_review review;
+    struct evd_table_refusal refusal;
+    ck_assert(evd_revman_read(&(struct evd_review_file){.content = content}, &arena, &review, &refusal));
+    ck_assert_msg(evd_text_equal(review.published_on, evd_text_from(expected)), "%s", dates);
+    evd_arena_done(&arena);
+}
+
+START_TEST(a_review_is_not_dated_by_its_protocol_or_before_its_search) {
+#define PROTOCOL           "<PROTOCOL_PUBLISHED ISSUE='3' YEAR='2015'/>"
+#define CITED(issue, year) "<LAST_CITATION_ISSUE ISSUE='" issue "' YEAR='" year "'/>"
+    expect_published(PROTOCOL CITED("3", "2015"), "");
+    expect_published(PROTOCOL "<REVIEW_PUBLISHED ISSUE='1' YEAR='2018'/>" CITED("3", "2015"), "2018");
+    expect_published(PROTOCOL "<REVIEW_PUBLISHED ISSUE='1' YEAR='2018'/>" CITED("2", "2021"), "2021");
+    expect_published(PROTOCOL CITED("11", "2015"), "2015");
+    expect_published("<LAST_SEARCH><DATE YEAR='2017'/></LAST_SEARCH>" CITED("3", "2015"), "");
+}
+END_TEST
+
+EVD_TEST_MAIN("formats: RevMan", a_review_is_not_dated_by_its_protocol_or_before_its_search,
+              a_file_that_is_cut_off_inside_an_intact_package_is_named, a_revman_5_file_gives_its_studies,
+              a_revman_5_file_gives_its_analyses, what_is_not_taken_is_listed, a_package_gives_its_studies_and_analyses,
+              a_package_that_another_program_saved_is_still_joined,
               an_early_package_names_its_subgroups_and_may_lack_its_studies,
               a_package_loses_no_judgement_to_its_headings, settings_notes_and_details_of_references_are_listed_once,
               rows_that_cannot_be_pooled_are_named, equal_names_are_made_distinct,

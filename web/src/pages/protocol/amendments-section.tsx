@@ -13,15 +13,16 @@ const CHANGE_FIELDS: TextField[] = [
 
 export function AmendmentsSection({ protocol }: { protocol: Schemas['Protocol'] }) {
   const { api } = useProject();
-  const { amendments, unlistedAmendments } = protocol;
+  const { amendments, unlistedAmendments, undoneSettings } = protocol;
   const explain = (amendmentId: string, baseVersion: number, values: Values) =>
     api.post('/protocol/reasons', {}, { amendmentId, baseVersion, ...values });
   return (
     <Section id="amendments" title="Amendments">
       <p class="muted">
         {amendments.length === 0 && 'None so far. '}A change to the question, criteria, outcomes or analyses is listed
-        here if the work on them had begun.
+        here if it lasted, and was made after the work on them began or after a version.
       </p>
+      {undoneSettings && <p class="muted">{count(undoneSettings, 'setting was', 'settings were')} tried and undone.</p>}
       {unlistedAmendments && <p class="muted">Not shown: {count(unlistedAmendments, 'older amendment')}.</p>}
       {amendments.length > 0 && (
         <ul class="list">

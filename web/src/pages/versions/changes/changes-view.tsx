@@ -2,6 +2,7 @@ import { useProject } from '../../../api/context';
 import { dateTime } from '../../../rules/format';
 import { Card, Loaded, Table, Totals } from '../../../ui/layout';
 import { AnalysisChange } from './analysis-change';
+import { Conclusions } from './conclusions';
 import { Corrections } from './corrections';
 import { MissedCopies } from './missed-copies';
 import { StudyChanges } from './study-changes';
@@ -22,6 +23,7 @@ export function ChangesView({ version }: { version: string }) {
     <Loaded from={useChanges(version)}>
       {(changes) => (
         <>
+          <Conclusions changes={changes} />
           <Card>
             <Totals values={totalsOf(changes)} />
             <MissedCopies changes={changes} />
@@ -40,19 +42,6 @@ export function ChangesView({ version }: { version: string }) {
           <StudyChanges title="Added" studies={changes.added} />
           <StudyChanges title="Merged into another record" studies={changes.merged} />
           {changes.corrections.length > 0 && <Corrections changes={changes} />}
-          {changes.ratings.length > 0 && (
-            <Card title="Certainty of the evidence">
-              <Table
-                columns={['Comparison', 'Outcome', 'Before', 'After']}
-                rows={changes.ratings.map(({ comparison, outcome, before, after }) => [
-                  comparison,
-                  outcome,
-                  before ?? 'Not in the table',
-                  after ?? 'Not in the table',
-                ])}
-              />
-            </Card>
-          )}
           {changes.amendments.length > 0 && (
             <Card title="Amendments" actions={<a href={link('protocol?section=amendments')}>See the protocol</a>}>
               <Table

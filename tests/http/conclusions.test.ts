@@ -1,0 +1,117 @@
+// An update compares conclusions first, and its amendments are net differences.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import type { Schemas } from './support/caller.js';
+import { Daemon } from './support/daemon.js';
+import { stateKind } from './support/grade.js';
+import { manuscriptOf, textOf } from './support/manuscript.js';
+import { Rated } from './support/rated.js';
+import { Published } from './support/versions.js';
+
+let daemon: Daemon;
+before(async () => (daemon = await Daemon.start()));
+after(() => daemon.done());
+
+/** Pain is 7 points lower with the drug, and 5 points matter. */
+async function updating() {
+  const published = await Published.of(daemon, [30, 33, 36], { model: 'inverseVariance', better: 'lower' });
+  await stateKind(published.review);
+  const rated = await Rated.of(published, { importantDifference: '5' });
+  const version = await published.save('Published');
+  await published.post('update', { versionId: version });
+  const section = async () => textOf(await manuscriptOf(published.review), 'changes');
+  return { published, rated, version, section, changes: () => published.changes(version) };
+}
+
+test('a version stores its conclusions, and the same ones are unchanged', async () => {
+  const { published, version, changes, section } = await updating();
+  const content: Schemas['VersionContent'] = await published.get(`versions/${version}/content`);
+  assert.deepEqual(content.findings[0]!.rows[0]!.conclusion, {
+    direction: 'benefit',
+    size: 'important',
+    certainty: 'high',
+    statement: 'The use of drug improves pain at 8 weeks.',
+  });
+  const { conclusions, unchangedConclusions } = await changes();
+  assert.deepEqual([conclusions, unchangedConclusions], [undefined, 1]);
+  assert.match(await section(), /^One conclusion is unchanged\./);
+});
+
+test('a changed direction comes first, before and after the rating is confirmed', async () => {
+  const { published, rated, changes, section } = await updating();
+  await published.redefine({ better: 'higher' });
+  const outdated = await changes();
+  assert.deepEqual(outdated.conclusions![0]!.parts, ['direction']);
+  assert.equal(
+    outdated.conclusions![0]!.afterText,
+    'An important unfavourable difference. The rating of its certainty is outdated.',
+  );
+  assert.equal(outdated.analyses[0]!.status, 'changed');
+  assert.match(outdated.analyses[0]!.warning!, /^Higher values now count as better/);
+
+  await rated.rate();
+  const text = await section();
+  assert.match(text, /^One conclusion differs from the previous version\./);
+  assert.match(text, /changed in direction\. Before: .* improves pain .* High certainty\. Now: .* worsens pain /);
+  assert.doesNotMatch(text, /unchanged/);
+  const second = await published.save('Update');
+  assert.match(await published.text(`versions/${second}/review.html`), /changed in direction\. Before: /);
+});
+
+test('a changed threshold, size, certainty or sentence changes the conclusion', async () => {
+  const { published, rated, version, changes } = await updating();
+  const parts = async (from = version) => (await published.changes(from)).conclusions?.map((each) => each.parts);
+  await rated.edit({ importantDifference: '10' });
+  await rated.rate();
+  assert.deepEqual(await parts(), [['size']]);
+  assert.match((await changes()).conclusions![0]!.afterText!, /makes little or no difference/);
+
+  await rated.rate({ size: 'small' });
+  assert.equal(await parts(), undefined);
+  const small = await published.save('Small');
+  await rated.rate({ size: 'large' }, { imprecision: [1, 'Few participants'] });
+  assert.deepEqual(await parts(small), [['size', 'certainty']]);
+  await rated.rate({ size: 'small', statement: 'The drug is harmful.' });
+  assert.deepEqual(await parts(small), [['wording']]);
+  await rated.rate({}, { imprecision: [3, 'Very few participants'] });
+  assert.deepEqual(await parts(small), [['certainty']]);
+});
+
+test('a conclusion whose row is removed is no longer drawn', async () => {
+  const { published, rated, section } = await updating();
+  await published.post(`grade-tables/${rated.table}/delete`, { baseVersion: 1 });
+  assert.match(await section(), /: no longer drawn\. Before: The use of drug improves pain/);
+});
+
+test('undone settings are one note, and an analysis that follows a version is an amendment', async () => {
+  const published = await Published.of(daemon, [30, 33], { model: 'inverseVariance' });
+  const { review, get, post } = published;
+  const protocol = async () => {
+    const { amendments, undoneSettings }: Schemas['Protocol'] = await get('protocol');
+    return [undoneSettings, ...amendments.map(({ summary }) => summary)];
+  };
+  const { definition } = (await get('analyses')).items[0];
+  const add = (name: string) => post('analyses', { definition: { ...definition, name } });
+  await add('Entered late');
+  await published.redefine({ model: 'reml' });
+  await published.redefine({ model: 'inverseVariance' });
+  await published.redefine({ measure: 'SMD' });
+  await published.redefine({ measure: 'MD' });
+  assert.deepEqual(await protocol(), [2]);
+  assert.match(
+    textOf(await manuscriptOf(review), 'amendments'),
+    /no lasting change .* During the work, 2 settings were tried and undone\.$/,
+  );
+
+  await published.redefine({ model: 'reml' });
+  const version = await published.save('Published');
+  await published.redefine({ model: 'inverseVariance' });
+  await add('After publication');
+  const changed = `The analysis “${definition.name}” was changed in its statistical model.`;
+  const added = 'The analysis “After publication” was added.';
+  assert.deepEqual(await protocol(), [1, changed, changed, added]);
+  assert.deepEqual(
+    (await published.changes(version)).amendments.map(({ summary }) => summary),
+    [changed, added],
+  );
+});
