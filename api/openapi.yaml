@@ -23462,6 +23462,14 @@ paths:
       parameters:
         - $ref: "#/components/parameters/Project"
         - $ref: "#/components/parameters/Version"
+        - name: part
+          in: query
+          description: Give only the paper or only its supplement. By default, one document has both.
+          schema:
+            type: string
+            enum:
+              - paper
+              - supplement
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -23515,6 +23523,109 @@ paths:
         - StoreUnavailable
         - StoreCorrupt
         - OutOfMemory
+  /v1/projects/{project}/versions/{version}/manuscript-parts.json:
+    get:
+      operationId: exportVersionManuscriptParts
+      tags:
+        - Versions
+      summary: Get a version's paper and supplement
+      description: |-
+        The saved manuscript as two documents. The supplement of a version from 0.6.0 has only the appendices.
+        A report that was only frozen has no manuscript, and gives 404.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Version"
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ManuscriptParts"
+              example:
+                paper:
+                  title: Honey for coughs
+                  softwareVersion: 0.7.0
+                  cut:
+                    asOf: 2026-03-01T09:30:00.000Z
+                    stamp: "116154556416000000"
+                    sealed: true
+                  gapCount: 0
+                  sections:
+                    - id: funding
+                      level: 2
+                      title: Funding
+                      blocks:
+                        - kind: paragraph
+                          runs:
+                            - kind: text
+                              text: None.
+                  references: []
+                  checklist: []
+                supplement:
+                  title: "Honey for coughs: supplement"
+                  softwareVersion: 0.7.0
+                  cut:
+                    asOf: 2026-03-01T09:30:00.000Z
+                    stamp: "116154556416000000"
+                    sealed: true
+                  gapCount: 0
+                  sections:
+                    - id: strategies
+                      level: 1
+                      title: "Appendix 1: Search strategies"
+                      blocks:
+                        - kind: verbatim
+                          text: honey AND cough
+                  references: []
+                  checklist: []
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/GetVersionContentConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportVersionManuscriptParts
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
   /v1/projects/{project}/versions/{version}/changes:
     get:
       operationId: getChanges
@@ -23522,7 +23633,7 @@ paths:
         - Versions
       summary: List the changes since a version
       description: |-
-        The studies, numbers, amendments and ratings that differ, and for each analysis the steps from its old result to its new one.
+        The conclusions, studies, numbers, amendments and ratings that differ, and for each analysis the steps from its old result to its new one.
         This is a long read of both times.
 
         Needs the role `admin` or `reconciler`.
@@ -32260,6 +32371,14 @@ paths:
           schema:
             type: string
             format: uuid
+        - name: part
+          in: query
+          description: Give only the paper or only its supplement. By default, one document has both.
+          schema:
+            type: string
+            enum:
+              - paper
+              - supplement
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -32380,6 +32499,14 @@ paths:
           schema:
             type: string
             format: uuid
+        - name: part
+          in: query
+          description: Give only the paper or only its supplement. By default, one document has both.
+          schema:
+            type: string
+            enum:
+              - paper
+              - supplement
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -32429,6 +32556,138 @@ paths:
         default:
           $ref: "#/components/responses/Transport"
       x-command: ExportManuscriptMarkdown
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/exports/manuscript-parts.json:
+    get:
+      operationId: exportManuscriptParts
+      tags:
+        - Exports
+      summary: Build the paper and its supplement
+      description: |-
+        `manuscript.json` as two documents from one cut. Each numbers its own tables, figures and references.
+        A mention of the other document is a run of the kind `text` with a `target`.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
+          schema:
+            type: string
+        - name: screening
+          in: query
+          description: The profile that screens titles and abstracts. The default is the one whose stages require no other.
+          schema:
+            type: string
+            format: uuid
+        - name: eligibility
+          in: query
+          description: The profile that assesses full texts. The default follows the stages' `requiresInclude`.
+          schema:
+            type: string
+            format: uuid
+        - name: previous
+          in: query
+          description: The previous version of the review, after which only later searches are counted. The default is the version
+            that the project updates. The nil UUID means none.
+          schema:
+            type: string
+            format: uuid
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ManuscriptParts"
+              example:
+                paper:
+                  title: Honey for coughs
+                  softwareVersion: 0.7.0
+                  cut:
+                    asOf: 2026-03-01T09:30:00.000Z
+                    stamp: "116154556416000000"
+                    sealed: true
+                  gapCount: 0
+                  sections:
+                    - id: funding
+                      level: 2
+                      title: Funding
+                      blocks:
+                        - kind: paragraph
+                          runs:
+                            - kind: text
+                              text: None.
+                  references: []
+                  checklist: []
+                supplement:
+                  title: "Honey for coughs: supplement"
+                  softwareVersion: 0.7.0
+                  cut:
+                    asOf: 2026-03-01T09:30:00.000Z
+                    stamp: "116154556416000000"
+                    sealed: true
+                  gapCount: 0
+                  sections:
+                    - id: strategies
+                      level: 1
+                      title: "Appendix 1: Search strategies"
+                      blocks:
+                        - kind: verbatim
+                          text: honey AND cough
+                  references: []
+                  checklist: []
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/GetVersionContentConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportManuscriptParts
       x-capability: export
       x-outcomes:
         - RetryableConflict
@@ -34755,7 +35014,7 @@ components:
           commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
     Amendment:
       type: object
-      description: A change after the work on its subject began.
+      description: A net difference from the plan as it stood when the work on its subject began, or from the last version.
       required:
         - id
         - kind
@@ -34779,7 +35038,7 @@ components:
         at:
           type: string
           format: date-time
-          description: When it was changed.
+          description: When it was last changed.
         stamp:
           type: string
           pattern: ^[0-9]{1,20}$
@@ -35898,6 +36157,23 @@ components:
           items:
             $ref: "#/components/schemas/SortableName"
           description: The times' names, likewise.
+    AnalysisRankTest:
+      type: object
+      description: Begg's rank correlation test of a funnel plot's asymmetry.
+      required:
+        - tau
+        - p
+      properties:
+        tau:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: Kendall's tau-b between the standardised effects and their variances.
+        p:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: Its two-sided p value.
     AnalysisRegression:
       type: object
       description: A meta-regression on the definition's moderators.
@@ -36009,12 +36285,15 @@ components:
           description: The test for differences between them.
         egger:
           $ref: "#/components/schemas/AnalysisTest"
-          description: The test of the funnel plot's asymmetry, from ten studies.
+          description: The test of the funnel plot's asymmetry.
         asymmetryTest:
           type: string
           maxLength: 40
           x-max-bytes: 40
           description: "Which test `egger` holds: `egger`, or for SMDs `pustejovskyRodgers`."
+        smallStudies:
+          $ref: "#/components/schemas/AnalysisSmallStudies"
+          description: Present with a funnel plot.
         suggestsHartungKnapp:
           type: boolean
           description: τ² is above 0 with more than two studies, so the Wald interval may be too narrow.
@@ -36037,7 +36316,7 @@ components:
           type: string
           maxLength: 67108864
           x-max-bytes: 67108864
-          description: The funnel plot, from ten studies.
+          description: The funnel plot, from ten studies, or from three with `smallStudyTests`.
         title:
           type: string
           maxLength: 20000
@@ -36267,6 +36546,21 @@ components:
           $ref: "#/components/schemas/BenefitDirectionOrNull"
           description: The scale's direction, for studies that do not state it.
       additionalProperties: false
+    AnalysisSmallStudies:
+      type: object
+      description: Further methods on the rows of a funnel plot.
+      properties:
+        begg:
+          $ref: "#/components/schemas/AnalysisRankTest"
+          description: Absent if all effects, or all variances, are equal.
+        trimAndFill:
+          $ref: "#/components/schemas/AnalysisTrimFill"
+          description: Absent in that case too, with three levels, and if it does not converge.
+        cautions:
+          type: string
+          maxLength: 1000
+          x-max-bytes: 1000
+          description: Why the funnel plot and its tests may mislead in this analysis.
     AnalysisSource:
       type: object
       description: One reported result that a row uses.
@@ -36407,6 +36701,33 @@ components:
         - subtotals
         - none
         - null
+    AnalysisTrimFill:
+      type: object
+      description: Trim and fill with the estimator L0. It is a sensitivity analysis, and never the analysis's result.
+      required:
+        - side
+        - filledCount
+        - estimate
+        - interval
+      properties:
+        side:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: "Where it looked for missing results: `left` of the estimate, or `right`."
+        filledCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: How many results it imputed.
+        estimate:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The pooled effect with them.
+        interval:
+          $ref: "#/components/schemas/AnalysisInterval"
+          description: Its confidence interval, of the same kind as the analysis's.
     AnswerChange:
       type: object
       description: One changed answer.
@@ -39235,6 +39556,77 @@ components:
         - keepCounted
         - needsUpdating
         - notCounted
+    ConclusionChange:
+      type: object
+      description: A row of the summary of findings whose conclusion differs, is new or is no longer drawn.
+      required:
+        - tableId
+        - rowId
+        - comparison
+        - outcome
+        - parts
+      properties:
+        tableId:
+          type: string
+          format: uuid
+          description: Its table.
+        rowId:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The row.
+        comparison:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The table's title.
+        outcome:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The row's outcome.
+        parts:
+          type: array
+          maxItems: 4
+          items:
+            type: string
+            maxLength: 40
+            x-max-bytes: 40
+          description: Which of `direction`, `size`, `certainty` and the authors' own `wording` differ. Empty unless both times
+            have a conclusion.
+        before:
+          $ref: "#/components/schemas/GradeConclusion"
+          description: Absent if the row had no rating or no result.
+        after:
+          $ref: "#/components/schemas/GradeConclusion"
+          description: Likewise.
+        beforeText:
+          type: string
+          maxLength: 40000
+          x-max-bytes: 40000
+          description: The earlier conclusion with its certainty, in words.
+        afterText:
+          type: string
+          maxLength: 40000
+          x-max-bytes: 40000
+          description: The later one.
+    ConclusionDirection:
+      type: string
+      description: It is `lower` or `higher` if nobody has said which side is better.
+      enum:
+        - benefit
+        - harm
+        - lower
+        - higher
+    ConclusionSize:
+      type: string
+      description: The rater's choice. Without one, the smallest important effect tells `trivial` from `important`.
+      enum:
+        - trivial
+        - small
+        - moderate
+        - large
+        - important
     ConfirmDuplicateRequest:
       type: object
       description: The confirmation of a pair.
@@ -44763,6 +45155,27 @@ components:
         - low
         - moderate
         - high
+    GradeConclusion:
+      type: object
+      description: What a rated row concludes. A version stores it, and the changes compare it.
+      properties:
+        direction:
+          $ref: "#/components/schemas/ConclusionDirection"
+          description: Absent for a trivial effect, at very low certainty, and where nothing is compared.
+        size:
+          $ref: "#/components/schemas/ConclusionSize"
+          description: Absent at very low certainty, and if neither the rater nor a smallest important effect gives one.
+        certainty:
+          $ref: "#/components/schemas/GradeCertainty"
+          description: Absent while the rating is outdated.
+        statement:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Its sentence, or the narrative.
+        byAuthors:
+          type: boolean
+          description: The authors wrote the statement.
     GradeDefinition:
       type: object
       description: What a summary-of-findings table shows.
@@ -45110,7 +45523,7 @@ components:
         outsideResultId:
           type: string
           format: uuid
-          description: An outside result.
+          description: The synthesis of an outside result, in place of an analysis or a narrative.
         subgroup:
           type: string
           maxLength: 2000
@@ -45191,7 +45604,7 @@ components:
             - string
             - "null"
           format: uuid
-          description: An outside result.
+          description: The synthesis of an outside result, in place of an analysis or a narrative.
         subgroup:
           type:
             - string
@@ -45356,6 +45769,9 @@ components:
           maxLength: 20000
           x-max-bytes: 20000
           description: The sentence of a current rating.
+        conclusion:
+          $ref: "#/components/schemas/GradeConclusion"
+          description: Absent without a rating or a result.
         change:
           type: string
           maxLength: 60000
@@ -47771,6 +48187,20 @@ components:
           maxLength: 33554432
           x-max-bytes: 33554432
           description: The page as standalone SVG.
+    ManuscriptParts:
+      type: object
+      description: A manuscript as the two files that a journal takes. Each block of the manuscript is in exactly one of them.
+      required:
+        - paper
+        - supplement
+      properties:
+        paper:
+          $ref: "#/components/schemas/Manuscript"
+          description: The methods and the main results.
+        supplement:
+          $ref: "#/components/schemas/Manuscript"
+          description: The rest, as numbered appendices. Its tables and figures are labelled S1, S2 and so on, and it has its own
+            references.
     ManuscriptReference:
       type: object
       description: A cited work.
@@ -51801,7 +52231,13 @@ components:
           description: Likewise for amendments.
         analysesEnteredLate:
           type: boolean
-          description: The first analysis was stored after the first save of its form, so entering one is no amendment.
+          description: The first analysis was stored after the first save of its form, so entering one before the first version is
+            no amendment.
+        undoneSettings:
+          type: integer
+          format: int64
+          minimum: 0
+          description: How many settings were changed after the work began and then restored. They are no amendments.
     ProtocolSearch:
       type: object
       description: One search of one source.
@@ -54542,6 +54978,22 @@ components:
           format: int64
           minimum: 0
           description: Those, less `dropped`, plus `added`.
+        conclusions:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/ConclusionChange"
+          description: Those that differ. Absent if there is none.
+        unchangedConclusions:
+          type: integer
+          format: int64
+          minimum: 0
+          description: How many rows have a current rating at both times, and the same conclusion.
+        conclusionsNote:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: Why the conclusions were not compared, or that the earlier ones were recomputed.
         added:
           type: array
           maxItems: 2147483647
@@ -54583,7 +55035,7 @@ components:
           maxItems: 2147483647
           items:
             $ref: "#/components/schemas/RatingChange"
-          description: Changes of certainty.
+          description: Changes of certainty. Empty if the earlier version has no summary of findings, as after an import.
         analyses:
           type: array
           maxItems: 400
@@ -54673,7 +55125,7 @@ components:
         analysisId:
           type: string
           format: uuid
-          description: The analysis that it concerns.
+          description: The analysis or synthesis that it concerns.
         studyCount:
           type: integer
           format: int64
@@ -57170,6 +57622,24 @@ components:
           format: uuid
           description: The version to update.
       additionalProperties: false
+    StatementQuote:
+      type: object
+      description: A passage that supports a statement.
+      required:
+        - page
+        - text
+      properties:
+        page:
+          type: integer
+          format: int64
+          minimum: 1
+          maximum: 100000
+          description: Its page.
+        text:
+          type: string
+          maxLength: 4000
+          x-max-bytes: 4000
+          description: Its words.
     StatisticsMode:
       type: object
       description: How a project's progress is counted.
@@ -58410,6 +58880,9 @@ components:
         counts:
           $ref: "#/components/schemas/CountResult"
           description: The result of a count.
+        themes:
+          $ref: "#/components/schemas/ThemeResult"
+          description: The statements of a synthesis of themes. Each theme is one of the summary's groups.
     SynthesisStudy:
       type: object
       description: A study in a synthesis.
@@ -58953,7 +59426,7 @@ components:
           maxItems: 5000
           items:
             $ref: "#/components/schemas/ThemeAssignment"
-          description: Those that are sorted.
+          description: Those that are grouped or set aside.
     ThemeGroupingInputOrNull:
       type:
         - object
@@ -58985,7 +59458,7 @@ components:
           maxItems: 5000
           items:
             $ref: "#/components/schemas/ThemeAssignmentInput"
-          description: Those that are sorted.
+          description: Those that are grouped or set aside.
       additionalProperties: false
     ThemeInput:
       type: object
@@ -59012,6 +59485,92 @@ components:
           x-max-bytes: 8000
           description: The authors' account of it.
       additionalProperties: false
+    ThemeResult:
+      type: object
+      description: The statements of a synthesis of themes.
+      required:
+        - statements
+        - ungroupedCount
+        - studiesWithoutStatement
+        - studiesNotFinal
+      properties:
+        question:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The question's label. Absent if the form has no study.
+        statements:
+          type: array
+          maxItems: 5000
+          items:
+            $ref: "#/components/schemas/ThemeStatement"
+          description: By study, and then by their words.
+        ungroupedCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Those that are new or corrected.
+        studiesWithoutStatement:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Included studies whose final answers have none.
+        studiesNotFinal:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Included studies without final answers.
+    ThemeStatement:
+      type: object
+      description: A final answer of an included study.
+      required:
+        - id
+        - answerId
+        - study
+        - text
+        - quotes
+        - grouped
+        - themeIds
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: A digest of its study and its words.
+        answerId:
+          type: string
+          format: uuid
+          description: The answer that holds it, which a correction keeps.
+        study:
+          $ref: "#/components/schemas/SynthesisStudy"
+          description: Its study.
+        text:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Its words.
+        quotes:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/StatementQuote"
+          description: The answer's quotes.
+        grouped:
+          type: boolean
+          description: Somebody has put it in themes, or set it aside.
+        themeIds:
+          type: array
+          maxItems: 10
+          items:
+            type: string
+            maxLength: 100
+            x-max-bytes: 100
+          description: Its themes.
+        example:
+          type: boolean
+          description: The manuscript's text quotes it.
+        beforeCorrection:
+          $ref: "#/components/schemas/ThemeAssignment"
+          description: How this answer was grouped under its earlier words. It has no effect.
     TicketReceipt:
       type: object
       description: A ticket for the event stream.

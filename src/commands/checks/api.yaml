@@ -50,7 +50,7 @@ types:
       detail: What is particular to this finding.
       stageId: The stage in which it is settled.
       formId: The form that it concerns.
-      analysisId: The analysis that it concerns.
+      analysisId: The analysis or synthesis that it concerns.
       studyCount: How many studies it concerns.
       studies: The first 100 of them.
       accepted: Absent while the finding is open.

@@ -116,6 +116,7 @@ types:
       summary: Its groups of studies.
       figurePages: Its figure, as one SVG for each page. In a count, the `data-row` of a bar or bubble is an index into `cells`.
       counts: The result of a count.
+      themes: The statements of a synthesis of themes. Each theme is one of the summary's groups.
 
   count_axis:
     description: What divides the studies. Give `questionId` or `publicationYear`.
@@ -176,7 +177,30 @@ types:
       example: The manuscript's text quotes it.
   theme_grouping:
     description: How the final answers to one text question are grouped into themes.
-    members: {formId: A published form., questionId: The question., themes: In their order., statements: Those that are sorted.}
+    members: {formId: A published form., questionId: The question., themes: In their order., statements: Those that are grouped or set aside.}
+  statement_quote:
+    description: A passage that supports a statement.
+    members: {page: Its page., text: Its words.}
+  theme_statement:
+    description: A final answer of an included study.
+    members:
+      id: A digest of its study and its words.
+      answerId: The answer that holds it, which a correction keeps.
+      study: Its study.
+      text: Its words.
+      quotes: The answer's quotes.
+      grouped: Somebody has put it in themes, or set it aside.
+      themeIds: Its themes.
+      example: The manuscript's text quotes it.
+      beforeCorrection: How this answer was grouped under its earlier words. It has no effect.
+  theme_result:
+    description: The statements of a synthesis of themes.
+    members:
+      question: The question's label. Absent if the form has no study.
+      statements: By study, and then by their words.
+      ungroupedCount: Those that are new or corrected.
+      studiesWithoutStatement: Included studies whose final answers have none.
+      studiesNotFinal: Included studies without final answers.
 
   outside_source:
     description: The export that an outside result was computed from.

@@ -12,6 +12,7 @@
 #include "evidenced/workflow/study_update.h"
 #include "export/analyses/analyses.h"
 #include "export/analyses/grade.h"
+#include "export/syntheses/syntheses.h"
 
 #include <assert.h>
 
@@ -247,6 +248,7 @@ struct evd_review_checks evd_report_findings(struct evd_call *call, const struct
     evd_study_checks_finish(&reading->studies);
     evd_check_analyses(&reading->checks, report->analyses->plan, &report->analyses->data);
     check_ratings(call, report);
+    evd_report_syntheses_check(report, &reading->checks);
     evd_check_flow(&reading->checks, report->counted.flow);
     const struct evd_uuid_map shown = read_named(call, reading);
     size_t count = 0;

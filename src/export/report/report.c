@@ -187,7 +187,7 @@ static struct evd_outcome read_records(struct evd_call *call, struct evd_report 
     if (outcome.code == EVD_OK && has_any(report, EVD_REPORT_ANALYSES))
         outcome = evd_report_analyses_read(call, report);
     if (outcome.code == EVD_OK && report->analyses != NULL) outcome = evd_report_mark_new_studies(call, report);
-    if (outcome.code == EVD_OK && has_any(report, EVD_REPORT_SYNTHESES))
+    if (outcome.code == EVD_OK && has_any(report, EVD_REPORT_SYNTHESES | EVD_REPORT_CHECKS))
         outcome = evd_report_syntheses_read(call, report);
     if (outcome.code == EVD_OK) outcome = begin_labels(&walk);
     if (outcome.code != EVD_OK) return outcome;

@@ -2,6 +2,7 @@
 #ifndef EXPORT_SYNTHESES_KIND_H
 #define EXPORT_SYNTHESES_KIND_H
 
+#include "evidenced/domain/checks/checks.h"
 #include "evidenced/domain/manuscript/figures.h"
 #include "evidenced/domain/synthesis/set.h"
 #include "export/report/report.h"
@@ -33,6 +34,8 @@ struct evd_synthesis_kind {
                       const struct evd_result_study *study, struct evd_arena *scratch);
     /* Sets the kind's member of the result, and the text and groups of its summary. May fetch. */
     struct evd_outcome (*finish)(struct evd_synthesis_reading *reading, struct evd_synthesis_result *result);
+    /* For the checks before publishing. A case's `analysis` is the synthesis. */
+    void (*add_findings)(const struct evd_synthesis_result *result, struct evd_checks *checks);
 
     /* These two get all results of the kind, at least one. The first continues the section "Synthesis methods", and
      * the second begins its own sections. */
@@ -51,5 +54,6 @@ extern const struct evd_synthesis_kind *const evd_synthesis_kinds[];
 const struct evd_synthesis_kind *evd_synthesis_kind_of(const struct evd_synthesis_definition *definition);
 
 extern const struct evd_synthesis_kind evd_synthesis_counts;
+extern const struct evd_synthesis_kind evd_synthesis_themes;
 
 #endif

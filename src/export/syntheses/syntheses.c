@@ -94,6 +94,14 @@ struct evd_outcome evd_report_synthesis_summaries(const struct evd_report *repor
     return outcome;
 }
 
+void evd_report_syntheses_check(const struct evd_report *report, struct evd_checks *checks) {
+    const struct evd_report_syntheses *all = report->syntheses;
+    struct evd_synthesis_results results;
+    if (evd_report_syntheses(report, &results).code != EVD_OK) return;
+    for (size_t i = 0; i < results.count; i++)
+        if (all->entries[i].kind->add_findings != NULL) all->entries[i].kind->add_findings(&results.items[i], checks);
+}
+
 /* The manuscript. */
 
 static struct evd_synthesis_results of_kind(struct evd_synthesis_results all, const struct evd_synthesis_kind *kind,

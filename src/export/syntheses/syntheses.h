@@ -2,6 +2,7 @@
 #ifndef EXPORT_SYNTHESES_SYNTHESES_H
 #define EXPORT_SYNTHESES_SYNTHESES_H
 
+#include "evidenced/domain/checks/checks.h"
 #include "evidenced/domain/manuscript/builder.h"
 #include "evidenced/domain/synthesis/views.h"
 #include "export/paper/paper.h"
@@ -22,6 +23,9 @@ struct evd_outcome evd_report_syntheses(const struct evd_report *report, struct 
 /** Likewise, copies of their summaries in `arena`. None for a report without syntheses. */
 struct evd_outcome evd_report_synthesis_summaries(const struct evd_report *report, struct evd_arena *arena,
                                                   struct evd_synthesis_summary **ret_items, size_t *ret_count);
+
+/** Likewise, add their findings. None if one is beyond its limits, which its own page and the manuscript report. */
+void evd_report_syntheses_check(const struct evd_report *report, struct evd_checks *checks);
 
 /** A paragraph for each kind, in the current section. */
 void evd_syntheses_write_methods(struct evd_synthesis_results results, struct evd_builder *builder);

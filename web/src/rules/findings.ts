@@ -38,6 +38,8 @@ export function remedyOf({ id, kind, studies, studyCount, analysisId }: Finding,
   switch (kind) {
     case 'analysis':
       return { label: 'Open the analysis', path: ['analyses', `${analysisId}?study=${studies[0]?.id ?? ''}`] };
+    case 'ungroupedStatements':
+      return { label: 'Group the statements', path: ['syntheses', analysisId!] };
     case 'outdatedRating':
     case 'rowWithoutResult':
       return { label: 'Open the summary of findings', path: ['findings'] };

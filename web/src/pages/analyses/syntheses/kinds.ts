@@ -1,5 +1,7 @@
 import { CountEditor } from '../counts/count-editor';
 import { CountView } from '../counts/count-view';
+import { ThemesEditor } from '../themes/themes-editor';
+import { ThemesView } from '../themes/themes-view';
 import type { Definition, Kind } from './kind';
 
 export const KINDS: Kind[] = [
@@ -10,6 +12,14 @@ export const KINDS: Kind[] = [
     hint: 'By one or two questions, as a table, bars or an evidence map.',
     Editor: CountEditor,
     View: CountView,
+  },
+  {
+    member: 'themes',
+    label: 'Themes',
+    action: 'Group findings into themes',
+    hint: 'For findings in words. Each theme has your text, its studies and their quotes.',
+    Editor: ThemesEditor,
+    View: ThemesView,
   },
 ];
 
