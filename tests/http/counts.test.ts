@@ -1,19 +1,24 @@
 // Counts of studies, from their definition to the manuscript, versions and archives.
 import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { unzipSync } from 'fflate';
+import type { Caller } from './support/caller.js';
 import { by, cellsOf, Charted, CHARTED, options, totalsOf } from './support/counts.js';
 import { Daemon } from './support/daemon.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
 import { republish, settled } from './support/publishing.js';
 import { cells, complete, type Tree } from './support/results.js';
-import { body, refusal, Screening } from './support/screening.js';
+import { body, Screening } from './support/screening.js';
 
 let daemon: Daemon;
 before(async () => {
   daemon = await Daemon.start();
 });
 after(() => daemon.done());
+
+const refusal = async (reply: ReturnType<Caller['get']>) => (await reply).problem.outcome;
 
 const STUDIES: Tree[] = [
   { design: 'trial', blinded: true, topics: ['sleep', 'pain'], country: 'Ghana', size: 12 },
@@ -94,6 +99,40 @@ test('a linked report is no further study', async () => {
   assert.deepEqual([result.counts!.studyCount, result.counts!.uncounted], [3, []]);
 });
 
+test('split options count like others, and pair only with the answers under them', async () => {
+  const questions: typeof CHARTED = [
+    { id: 'tools', label: 'Tools', kind: 'multichoice', split: true, options: options('Diary', 'App') },
+    { id: 'worked', label: 'Worked', kind: 'boolean', parent: { questionId: 'tools' } },
+  ];
+  const instances = [
+    { $id: 'diary', tools: true, worked: false },
+    { $id: 'app', tools: true },
+  ];
+  const made = await Charted.of(daemon, [{ tools: { instances } }], questions);
+  assert.deepEqual(cellsOf(await made.count(by('tools', 'worked'))), ['Diary × No: A0', 'App × Not reported: A0']);
+});
+
+test('decimals fall in half-open ranges, and a date counts as its year', async () => {
+  const questions: typeof CHARTED = [
+    { id: 'change', label: 'Change', kind: 'decimal' },
+    { id: 'ended', label: 'Ended', kind: 'date' },
+  ];
+  const studies = [
+    { change: '-0.5', ended: '2020-12-31' },
+    { change: '5.0', ended: '2020-01-01' },
+    { change: '5', ended: '2021-01-01' },
+  ];
+  const made = await Charted.of(daemon, studies, questions);
+  const rowsOf = async (rows: object) => totalsOf((await made.count({ rows, display: 'table' })).counts!.rows);
+  assert.deepEqual(await rowsOf({ questionId: 'change' }), ['−0.5 1', '5 2']);
+  assert.deepEqual(await rowsOf({ questionId: 'change', width: 5 }), [
+    '−5 to under 0 1',
+    '0 to under 5 0',
+    '5 to under 10 2',
+  ]);
+  assert.deepEqual(await rowsOf({ questionId: 'ended' }), ['2020 2', '2021 1']);
+});
+
 test('a question that joined the form later was not sought', async () => {
   const made = await Charted.of(daemon, STUDIES.slice(0, 1));
   const later = { id: 'funded', label: 'Funded', kind: 'boolean' } as const;
@@ -170,6 +209,43 @@ test('too many categories are a problem that the result and the manuscript name'
   assert.ok(textOf(await manuscriptOf(made.review), 'counts').includes(problem!));
 });
 
+test('30 categories with long names continue on further pages, which have each cell once', async () => {
+  const long = (what: string) =>
+    Array.from({ length: 30 }, (_, at) => ({
+      id: `o${at}`,
+      label: `${what}${' in low-income and middle-income countries'.repeat(at % 4)}, type ${at + 1}`,
+    }));
+  const questions = [
+    { id: 'down', label: 'Intervention', kind: 'choice', options: long('Peer support') } as const,
+    { id: 'across', label: 'Outcome', kind: 'multichoice', options: long('Quality of life') } as const,
+    ...CHARTED,
+  ];
+  const studies = Array.from({ length: 24 }, (_, at) => ({
+    ...STUDIES[at % 5],
+    down: `o${at < 12 ? 0 : (at * at) % 30}`,
+    across: [...new Set([at % 3, (at * 7) % 30])].map((option) => `o${option}`),
+  }));
+  const made = await Charted.of(daemon, studies, questions);
+  const years = { ...by('topics', undefined, 'map'), columns: { publicationYear: true } };
+  const shown = [by('down', 'across', 'map'), by('down', undefined, 'bars'), by('design', 'topics', 'map'), years];
+  for (const [number, counts] of shown.entries()) {
+    const { figurePages = [], counts: result } = await made.count(counts);
+    const drawn = [...figurePages.join().matchAll(/data-row="(\d+)"/g)].map(([, cell]) => Number(cell));
+    assert.deepEqual(
+      drawn.sort((a, b) => a - b),
+      [...result!.cells.keys()],
+    );
+    assert.equal(figurePages.length > 1, number < 2);
+    for (const [at, svg] of figurePages.entries()) {
+      const [, width, height] = /width="(\d+)" height="(\d+)"/.exec(svg)!;
+      assert.ok(Number(width) <= 875 && Number(height) <= 1013, `${width} by ${height}`);
+      if (process.env['SCREENSHOTS']) writeFileSync(join(process.env['SCREENSHOTS'], `count-${number}-${at}.svg`), svg);
+    }
+  }
+  await made.store(by('down', 'across'), 'Wide');
+  assert.equal(textOf(await manuscriptOf(made.review), 'counts').match(/^Wide \(continued\)$/gm)?.length, 2);
+});
+
 test('counts reach the manuscript, a version, its changes, the reader’s page and the archives', async () => {
   const made = await Charted.of(daemon, STUDIES);
   const { review } = made;
@@ -198,7 +274,10 @@ test('counts reach the manuscript, a version, its changes, the reader’s page a
   assert.deepEqual(syntheses[1].details, ['“Cohort × Mood” is new, with 1 study. Added: A4 2010.']);
   assert.match(textOf(await manuscriptOf(review), 'changes'), /“Designs”, “The <map>” and “Blinding” have changed/);
   assert.equal((await made.get(`versions/${version}/content`)).syntheses[0].groups[1].studies.length, 1);
-  assert.match(await made.text(`versions/${version}/review.html`), /We counted 4 studies[^]*The &lt;map&gt;[^]*<circle/);
+  assert.match(
+    await made.text(`versions/${version}/review.html`),
+    /We counted 4 studies[^]*The &lt;map&gt;[^]*<circle/,
+  );
   async function zip(name: string) {
     const headers = { Authorization: `Bearer ${review.admin.token}` };
     const response = await fetch(`${daemon.api}${review.path}/exports/${name}`, { headers });

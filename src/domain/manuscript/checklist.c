@@ -2,7 +2,7 @@
 
 #include "evidenced/domain/manuscript/prose.h"
 
-enum { MOST_SECTIONS = 2 };
+enum { MOST_SECTIONS = 4 };
 
 struct item {
     const char *topic, *sections[MOST_SECTIONS];
@@ -56,7 +56,7 @@ static const struct item scoping_items[] = {
     {"What the included sources were like", {"characteristics"}},
     {"Each source's appraisal, if there was one", {"bias"}},
     {"Each source's charted data", {"characteristics"}},
-    {"The data in summary", {"analyses"}},
+    {"The data in summary", {"counts", "themes", "analyses", "outside-results"}},
     {"The main findings", {NULL}},
     {"The limits of the review", {NULL}},
     {"What the findings mean", {NULL}},

@@ -7,6 +7,7 @@
 #include "formats/figures/svg_text.h"
 
 #include <math.h>
+#include <string.h>
 
 enum {
     MARGIN = 16,
@@ -23,7 +24,9 @@ enum {
     LEAST_COLUMN_WIDTH = 42, /* two lines of an upright heading */
     MOST_COLUMN_WIDTH = 130,
     UPRIGHT_LENGTH = 230,
+    LEAST_RADIUS = 14,
     MOST_RADIUS = 26,
+    ROWS_HEIGHT = 700, /* bubbles shrink, so that more rows fit in this */
     DIGIT_WIDTH = 8
 };
 
@@ -44,15 +47,22 @@ static struct evd_svg_block wrap_all(struct evd_text text, int width, struct evd
     return block;
 }
 
+/* About `kept` bytes from the two ends, cut at spaces where there are any. */
+static struct evd_text shortened(struct evd_text text, size_t kept, struct evd_arena *arena) {
+    size_t head = evd_text_cut(text, kept * 2 / 3).size_bytes,
+           tail = evd_text_cut(text, text.size_bytes - kept / 3).size_bytes;
+    const char *before = memrchr(text.bytes, ' ', head),
+               *after = memchr(text.bytes + tail, ' ', text.size_bytes - tail);
+    if (before != NULL) head = (size_t)(before - text.bytes) + 1;
+    if (after != NULL) tail = (size_t)(after - text.bytes);
+    return evd_text_print(arena, "%.*s…%.*s", (int)head, text.bytes, (int)(text.size_bytes - tail), text.bytes + tail);
+}
+
 /* A text that needs more lines loses its middle, because long names often differ only at their end. */
 static struct evd_svg_block wrap(struct evd_text text, int width, int most_lines, struct evd_arena *arena) {
     struct evd_svg_block block = wrap_all(text, width, arena);
     for (size_t kept = text.size_bytes * 9 / 10; block.height > most_lines * LINE && kept > 0; kept = kept * 9 / 10) {
-        const struct evd_text start = evd_text_cut(text, kept * 2 / 3);
-        const size_t end = evd_text_cut(text, text.size_bytes - kept / 3).size_bytes;
-        block = wrap_all(evd_text_print(arena, EVD_TEXT_FMT "…%.*s", EVD_TEXT_ARG(start), (int)(text.size_bytes - end),
-                                        text.bytes + end),
-                         width, arena);
+        block = wrap_all(shortened(text, kept, arena), width, arena);
     }
     return block;
 }
@@ -297,7 +307,8 @@ static struct evd_figure_pages draw_map(const struct evd_synthesis_result *whole
     map.column_width = clamp(room / (int)widest, LEAST_COLUMN_WIDTH, MOST_COLUMN_WIDTH);
     map.width = map.left + (int)widest * map.column_width + TOTAL_WIDTH + MARGIN;
     map.are_headings_upright = !fit_level(result->columns, map.column_width, arena);
-    map.radius = clamp((map.column_width - PADDING) / 2, 0, MOST_RADIUS);
+    const int cell = clamp(ROWS_HEIGHT / (int)result->rows->categories.count, 0, map.column_width);
+    map.radius = clamp((cell - PADDING) / 2, LEAST_RADIUS, MOST_RADIUS);
     struct evd_figure_part *parts = EVD_NEW_ARRAY(arena, struct evd_figure_part, part_count);
     for (size_t i = 0; i < part_count; i++) {
         map.first = i * count / part_count;

@@ -25,6 +25,7 @@ export const TOPICS: Record<string, string[]> = {
   analyses: ['analyses'],
   'analyses#checking-and-correcting-a-number': ['sources'],
   'analyses#grouping-arms-outcomes-and-times': ['arms', 'outcomes', 'times'],
+  'counting-studies': ['syntheses'],
   'summary-of-findings': ['findings'],
   'reporting#the-prisma-diagram': ['prisma', 'links', 'steps'],
   'reporting#checks': ['checks'],

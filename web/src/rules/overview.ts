@@ -200,6 +200,16 @@ export function findingsStep(tables: Schemas['GradeTable'][], areChecksClean: bo
   };
 }
 
+/** A scoping review has this instead of the analyses and the summary of findings. */
+export function synthesesStep(total: number): PlainStep {
+  return {
+    title: 'Counts and themes',
+    progress: total > 0 ? count(total, 'synthesis', 'syntheses') : '',
+    text: total > 0 ? 'They follow the final answers' : 'Optional: tables, charts and an evidence map',
+    action: { label: total > 0 ? 'See the results' : 'Summarise the studies', path: 'analyses' },
+  };
+}
+
 export const MANUSCRIPT_STEP: PlainStep = {
   title: 'Manuscript',
   text: 'Optional: the methods and results, as a Word file',

@@ -9,7 +9,7 @@ import { kindOf } from './syntheses/kinds';
 import { SynthesisView } from './syntheses/synthesis-view';
 import { comparisonText, nameText } from './wording';
 
-/** `id` is an analysis or a synthesis without pooling. Without it, the first of them, or the proposals until there is one. */
+/** `id` is an analysis or a synthesis. Without it, the first of them, or the proposals until there is one. */
 export function AnalysesPage({ id }: { id?: string }) {
   const { link, archived } = useProject();
   const list = useGet('/analyses', {});

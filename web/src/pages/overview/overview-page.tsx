@@ -3,7 +3,15 @@ import { useProject } from '../../api/context';
 import { PartnerNote } from '../../components/members/partner-note';
 import { useOverview } from '../../components/overview/use-overview';
 import { UpdateNote } from '../../components/versions/update-note';
-import { findingsStep, importedStep, MANUSCRIPT_STEP, protocolStep, stepTitle, type Step } from '../../rules/overview';
+import {
+  findingsStep,
+  importedStep,
+  MANUSCRIPT_STEP,
+  protocolStep,
+  stepTitle,
+  synthesesStep,
+  type Step,
+} from '../../rules/overview';
 import { Loaded, Note, Page } from '../../ui/layout';
 import { BlindingNote } from './blinding-note';
 import { InvitePartner } from './invite-partner';
@@ -18,11 +26,12 @@ import { useSkippedRecords } from './use-skipped-records';
 
 type Props = { overview: Schemas['Overview']; facts: PlainStepFacts; skippedRecords: number };
 
-function Steps({ overview, facts: { statements, origin, tables }, skippedRecords }: Props) {
+function Steps({ overview, facts: { statements, origin, tables, synthesisCount }, skippedRecords }: Props) {
   const { archived, link, hasRole } = useProject();
   const { steps, todo } = overview;
   const unused = steps.find(({ kind, total }) => kind === 'analyses' && total === 0);
-  const poolsNothing = useHasEffects(Boolean(unused)) === false && Boolean(unused);
+  const hasEffects = useHasEffects(Boolean(unused));
+  const poolsNothing = Boolean(unused) && (hasEffects === false || statements.kind === 'scoping');
   const imported = steps.some(({ asImported }) => asImported) ? origin : undefined;
   // An imported review's answers came with its file, so nobody extracted or compared them here.
   const cameWithFile = ({ asImported, stageId, state }: Step) =>
@@ -35,6 +44,7 @@ function Steps({ overview, facts: { statements, origin, tables }, skippedRecords
     ...(mayEdit || statements.question ? [protocolStep(statements, mayEdit)] : []),
     ...(imported ? [importedStep(imported, mayEdit)] : []),
     ...shown,
+    ...(synthesisCount === undefined ? [] : [synthesesStep(synthesisCount)]),
     ...(mayExport && (!poolsNothing || tables.length > 0) ? [findingsStep(tables, isFinished)] : []),
     ...(mayExport ? [MANUSCRIPT_STEP] : []),
   ];

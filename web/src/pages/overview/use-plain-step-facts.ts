@@ -11,7 +11,8 @@ export function usePlainStepFacts() {
       api.get('', {}),
       mayExport ? api.get('/grade-tables', {}) : undefined,
     ]);
-    return { statements, origin, tables: grades?.items ?? [] };
+    const syntheses = mayExport && statements.kind === 'scoping' ? await api.get('/syntheses', {}) : undefined;
+    return { statements, origin, tables: grades?.items ?? [], synthesisCount: syntheses?.items.length };
   });
 }
 

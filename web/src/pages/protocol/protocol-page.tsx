@@ -38,7 +38,9 @@ export function ProtocolPage() {
                 />
                 <CriteriaSection criteria={criteria} />
                 <OutcomesSection forms={outcomes} scope={protocol.statements} plan={plan} />
-                {plan && <AnalysesSection plan={plan} forms={outcomes} scope={protocol.statements} />}
+                {plan && (plan.items.length > 0 || protocol.statements.kind !== 'scoping') && (
+                  <AnalysesSection plan={plan} forms={outcomes} scope={protocol.statements} />
+                )}
                 {mayExport && <SearchesSection protocol={protocol} />}
                 {mayExport && <AmendmentsSection protocol={protocol} />}
                 <StatementsSection
