@@ -57532,6 +57532,7 @@ components:
             - reason
             - analysis
             - sorting
+            - synthesis
             - table
             - rating
             - result
