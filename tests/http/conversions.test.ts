@@ -238,6 +238,7 @@ test('the means of one group are pooled without a comparator, and reach the summ
   assert.deepEqual([result.measureName, result.testsEffect], ['Mean', false]);
   assert.doesNotMatch(result.forestSvg + result.methods, /Favours|versus/);
   assert.doesNotMatch(textOf(await manuscriptOf(review), 'analysis-'), /favour|versus/);
+  assert.match(textOf(await manuscriptOf(review)), /Drug, without a comparator/);
 
   const rows = [{ id: 'pain', outcome: 'Pain', analysisId: result.analysis.id }];
   const definition = { interventionId: result.analysis.definition.interventionId, rows };

@@ -485,6 +485,9 @@ static void keep_subject(struct keeping keeping, const struct evd_meta_report *r
     written->method = keep(
         keeping, evd_text_print(scratch, "%d %d %d", (int)measure, (int)settings->model, (int)settings->conventions));
     written->has_nothing_to_pool = report->result->overall.row_count < 2;
+    if (info->is_of_one_side)
+        written->comparison =
+            keep(keeping, evd_text_print(scratch, "%s, without a comparator", side_of(report, false, scratch)));
     if (!info->has_comparator) return;
     written->comparison = keep(keeping, evd_text_print(scratch, "%s versus %s", side_of(report, false, scratch),
                                                        side_of(report, true, scratch)));
