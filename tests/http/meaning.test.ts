@@ -323,6 +323,25 @@ test('a corrected name does not sort the arm of another study', async () => {
   assert.deepEqual(reasonsOf(await pooled(made.review, id)), ['pooled', 'otherComparison']);
 });
 
+test('an arm with another name and other numbers is another treatment, until somebody sorts it', async () => {
+  const both = trial(
+    counts({ listed: 'a' }, 20, 30),
+    counts({ listed: 'b' }, 60, 40),
+    counts({ outcome: 'Rash' }, 7, 8),
+  );
+  const made = await Meanings.of(daemon, [death, cure], [both, both]);
+  await made.sortArms(['Drug'], ['Placebo']);
+  const id = await made.analyse('Death', 'RR');
+  await made.renameArms(0, { Drug: 'Drug 10 mg' }, { 20: 21 });
+  await made.renameArms(1, { Drug: 'Surgery' }, { 20: 5, 60: 90, 7: 2 });
+  assert.deepEqual(reasonsOf(await pooled(made.review, id)), ['pooled', 'unsortedArm']);
+  assert.equal((await made.findings('analysis')).length, 1);
+  assert.deepEqual(
+    (await proposed(made.review)).arms.filter((arm) => arm.new).map(({ name }) => name),
+    ['Surgery'],
+  );
+});
+
 test('only a study of the comparison, whose reviewers were asked for the outcome, lacks it', async () => {
   const died = counts({ listed: 'a' }, 20, 30);
   const made = await Meanings.of(daemon, [death], [trial(died)]);

@@ -2,15 +2,14 @@
 
 #include "domain/results/arm_results.h"
 #include "evidenced/domain/analysis/plan.h"
-#include "evidenced/domain/checks/checklist.h"
 #include "evidenced/records/list.h"
 
 /* An arm in one set of answers. */
 struct arm {
     const struct evd_element *element;
     struct evd_term name;
-    evd_uuid results; /* a digest; nil without any */
-    bool is_control, is_paired;
+    struct evd_uuids values; /* digests of its results, sorted; or of the study's, as for an estimate's control */
+    bool has_results, is_control, is_paired;
     struct evd_texts *former; /* of the present arm that it became; NULL if it became none */
 };
 
@@ -51,15 +50,37 @@ static struct arms arms_of(const struct evd_elements *elements, struct evd_arena
     return arms;
 }
 
+static bool is_of(const struct evd_found_result *found, const struct arm *arm) {
+    return found->arm == arm->element || evd_text_equal(found->result.subject.arm, arm->name.name);
+}
+
+/* Those of the arm, or all for NULL. */
+static struct evd_uuids values_of(const struct arm *arm, const struct evd_found_result *found, size_t count,
+                                  struct evd_arena *arena) {
+    struct evd_uuids values = {0};
+    size_t room = 0;
+    for (size_t i = 0; i < count; i++)
+        room += arm == NULL || is_of(&found[i], arm);
+    if (room == 0) return values;
+    values.items = EVD_NEW_ARRAY(arena, evd_uuid, room);
+    for (size_t i = 0; i < count; i++)
+        if (arm == NULL || is_of(&found[i], arm))
+            values.items[values.count++] = evd_uuid_derive("result", &found[i].result.value, 1);
+    evd_uuids_sort(values);
+    return values;
+}
+
 static void add_results(const struct evd_arm_history *history, struct arms *arms) {
     if (arms->has_results) return;
     arms->has_results = true;
     struct evd_found_result *found;
     const size_t count = evd_arm_results_find(history->form, arms->elements, history->arena, &found);
-    for (size_t i = 0; i < count; i++)
-        for (struct arm *arm = arms->items; arm < arms->items + arms->count; arm++)
-            if (found[i].arm == arm->element || evd_text_equal(found[i].result.subject.arm, arm->name.name))
-                evd_checklist_add_fact(&arm->results, found[i].result.value);
+    const struct evd_uuids all = values_of(NULL, found, count, history->arena);
+    for (struct arm *arm = arms->items; arm < arms->items + arms->count; arm++) {
+        const struct evd_uuids own = values_of(arm, found, count, history->arena);
+        arm->has_results = own.count > 0;
+        arm->values = arm->has_results ? own : all;
+    }
 }
 
 struct evd_arm_history *evd_arm_history_new(const struct evd_effect_form *form, const struct evd_elements *elements,
@@ -88,12 +109,28 @@ static bool have_same_name(const struct arm *a, const struct arm *b) {
     return evd_terms_equal(a->name, b->name);
 }
 
-static bool have_same_role(const struct arm *a, const struct arm *b) {
-    return a->is_control == b->is_control;
+/* 0 if one is a control and the other is not. */
+static size_t count_shared(const struct arm *a, const struct arm *b) {
+    size_t shared = 0;
+    if (a->is_control != b->is_control) return 0;
+    for (size_t i = 0, k = 0; i < a->values.count && k < b->values.count;) {
+        const int order = evd_uuid_compare(a->values.items[i], b->values.items[k]);
+        shared += order == 0;
+        i += order <= 0;
+        k += order >= 0;
+    }
+    return shared;
 }
 
 static bool have_same_results(const struct arm *a, const struct arm *b) {
-    return have_same_role(a, b) && !evd_uuid_is_nil(a->results) && evd_uuid_equal(a->results, b->results);
+    return a->has_results && b->has_results && a->values.count == b->values.count &&
+           count_shared(a, b) == a->values.count;
+}
+
+/* With another name and other numbers, nothing shows that it is the same treatment. */
+static bool share_most_results(const struct arm *a, const struct arm *b) {
+    const size_t fewer = a->values.count < b->values.count ? a->values.count : b->values.count;
+    return a->has_results == b->has_results && 2 * count_shared(a, b) > fewer;
 }
 
 /* NULL unless exactly one of those without a partner is like it. */
@@ -121,7 +158,7 @@ static void pair(struct evd_arm_history *history, struct arms earlier, likeness 
 }
 
 void evd_arm_history_add(struct evd_arm_history *history, const struct evd_elements *earlier) {
-    static likeness *const steps[] = {have_same_id, have_same_name, have_same_results, have_same_role};
+    static likeness *const steps[] = {have_same_id, have_same_name, have_same_results, share_most_results};
     struct arms arms = arms_of(earlier, history->arena);
     add_results(history, &history->earliest);
     add_results(history, &arms);

@@ -112,18 +112,19 @@ export class Meanings {
     return (await this.post('analyses', { definition: { ...compared, ...definition, ...more } })).id;
   }
 
-  /** The reviewer corrects her form, and the lead takes her answers. */
-  async renameArms(study: number, names: Record<string, string>): Promise<void> {
+  /** The reviewer corrects her form, perhaps with some numbers of `events`, and the lead takes her answers. */
+  async renameArms(study: number, names: Record<string, string>, events: Record<number, number> = {}): Promise<void> {
     const task = taskPath(this.review, this.review.studies[study]);
     const session = await body(this.reviewer.get(`${task}/session`));
+    const changes: Record<string, Record<string, string | number>> = { arm: names, events };
     const answers = (session.answers as Schemas['GoldAnswer'][])
-      .filter(({ question, value }) => question === 'arm' && (value as string) in names)
       .map(({ question, path, revision, value }) => ({
         question,
         path,
         baseRevision: revision,
-        value: names[value as string],
-      }));
+        value: changes[question]?.[String(value)],
+      }))
+      .filter(({ value }) => value !== undefined);
     const bases = { stage: this.review.stage, formVersion: this.formVersion, baseVersion: session.versionId };
     await body(this.reviewer.post(`${task}/session/complete`, { ...bases, draft: null, answers }));
     await this.publish(study, () => []);

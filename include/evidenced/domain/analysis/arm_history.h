@@ -14,8 +14,8 @@ struct evd_arm_history *evd_arm_history_new(const struct evd_effect_form *form, 
 evd_stamp evd_arm_history_named_at(const struct evd_arm_history *history);
 
 /**
- * Go back to earlier answers. An instance's id follows from its name, so a renamed arm is recognised by its results, or
- * as the only treatment or control that changed.
+ * Go back to earlier answers. An instance's id follows from its name, so a renamed arm is recognised by its results: it
+ * keeps its role, and more than half of them.
  */
 void evd_arm_history_add(struct evd_arm_history *history, const struct evd_elements *earlier);
 
