@@ -1,10 +1,19 @@
 #include "evidenced/domain/analysis/outcome_history.h"
 
+#include "evidenced/domain/analysis/method.h"
 #include "evidenced/domain/results/measure.h"
+#include "evidenced/records/list.h"
 
 #include <assert.h>
 
 enum { EXPECTED_OUTCOMES = 256 };
+
+/* The label of an outcome's numbers, from one publication on. A later one corrects it. */
+struct unit {
+    struct evd_text label;
+    int64_t from_ms;
+    struct unit *next;
+};
 
 /* A time during which an outcome had one name. */
 struct evd_outcome_span {
@@ -14,7 +23,8 @@ struct evd_outcome_span {
     evd_uuid form;
     struct evd_term name, first_name;
     int64_t from_ms, until_ms;
-    int64_t first_seq, last_seq; /* the versions that first had the outcome, and last had this name for it */
+    int64_t first_seq, last_seq;         /* the versions that first had the outcome, and last had this name for it */
+    struct unit *first_unit, *last_unit; /* since the outcome last joined the list */
     bool is_released;
 };
 
@@ -22,6 +32,17 @@ void evd_outcome_history_init(struct evd_outcome_history *history, struct evd_ar
     *history = (struct evd_outcome_history){0};
     evd_uuid_map_init(&history->by_outcome, arena, EXPECTED_OUTCOMES);
     evd_uuid_map_init(&history->by_name, arena, EXPECTED_OUTCOMES);
+}
+
+static void add_unit(struct evd_outcome_history *history, struct evd_outcome_span *span,
+                     const struct evd_question_option *option, int64_t at_ms) {
+    if (option == NULL || option->outcome == NULL) return;
+    if (span->last_unit != NULL && evd_text_equal(span->last_unit->label, option->outcome->unit)) return;
+    struct unit *unit = EVD_NEW(history->by_name.arena, struct unit);
+    *unit = (struct unit){.label = evd_text_copy(history->by_name.arena, option->outcome->unit), .from_ms = at_ms};
+    history->has_corrected_units |= span->last_unit != NULL;
+    *(span->last_unit == NULL ? &span->first_unit : &span->last_unit->next) = unit;
+    span->last_unit = unit;
 }
 
 static void add_outcome(struct evd_outcome_history *history, const struct evd_form_version *version,
@@ -35,6 +56,7 @@ static void add_outcome(struct evd_outcome_history *history, const struct evd_fo
     struct evd_outcome_span *last = evd_uuid_map_get(&history->by_outcome, id);
     if (last != NULL && last->until_ms == EVD_TODAY && evd_text_equal(last->name.name, name.name)) {
         last->last_seq = version->seq;
+        add_unit(history, last, option, version->published_at);
         return;
     }
     struct evd_outcome_span *span = EVD_NEW(arena, struct evd_outcome_span);
@@ -47,6 +69,11 @@ static void add_outcome(struct evd_outcome_history *history, const struct evd_fo
                                       .first_seq = last == NULL ? version->seq : last->first_seq,
                                       .last_seq = version->seq};
     span->first_name = last == NULL ? span->name : last->first_name;
+    if (last != NULL && last->until_ms == EVD_TODAY) {
+        span->first_unit = last->first_unit;
+        span->last_unit = last->last_unit;
+    }
+    add_unit(history, span, option, version->published_at);
     if (last != NULL) last->next = span;
     history->has_renames |= last != NULL;
     history->newest = span;
@@ -188,9 +215,45 @@ static struct evd_texts all_renamed(renamer *rename_one, struct evd_naming namin
             (list).items = evd_arena_copy((arena), (list).items, (list).count * sizeof *(list).items);                 \
     } while (0)
 
+/* What became of a unit that was written for this outcome. */
+static struct evd_text corrected_unit(struct evd_naming naming, struct evd_text outcome, struct evd_text unit,
+                                      struct evd_arena *scratch) {
+    const struct evd_outcome_span *span = holder_of(naming, evd_term_of(outcome, scratch).key);
+    for (const struct unit *each = span == NULL ? NULL : span->first_unit;
+         each != NULL && each->next != NULL && each->next->from_ms <= naming.read_ms; each = each->next)
+        if (each->next->from_ms >= naming.written_ms &&
+            evd_terms_equal(evd_term_of(each->label, scratch), evd_term_of(unit, scratch)))
+            unit = each->next->label;
+    return unit;
+}
+
+/* A conversion's factor, or another outcome's numbers, may really be in the old unit. Such an analysis keeps it. */
+static struct evd_text corrected_unit_of(const struct evd_analysis_definition *stored, struct evd_naming naming,
+                                         struct evd_arena *scratch) {
+    struct evd_text unit = stored->unit;
+    if (unit.size_bytes == 0 && !evd_analysis_measure(stored)->has_unit) return unit;
+    for (size_t i = 0; i < stored->scales.count; i++)
+        if (stored->scales.items[i].factor.size_bytes > 0) return unit;
+    for (size_t i = 0; i < stored->outcomes.count; i++) {
+        const struct evd_text own = corrected_unit(naming, stored->outcomes.items[i], stored->unit, scratch);
+        if (i > 0 && !evd_text_equal(own, unit)) return stored->unit;
+        unit = own;
+    }
+    return unit;
+}
+
+static void relabel(struct evd_analysis_definition *definition, struct evd_text unit, struct evd_arena *arena) {
+    if (evd_text_equal(definition->unit, unit)) return;
+    definition->unit = unit;
+    for (size_t i = definition->scales.count; i-- > 0;)
+        if (evd_terms_equal(evd_term_of(definition->scales.items[i].unit, arena), evd_term_of(unit, arena)))
+            EVD_LIST_PUT(arena, definition->scales, &definition->scales.items[i], NULL);
+}
+
 static struct evd_analysis_definition *definition_renamed(const struct evd_analysis_definition *stored,
                                                           struct evd_naming naming, struct evd_arena *arena) {
     struct evd_analysis_definition *to = evd_arena_copy(arena, stored, sizeof *stored);
+    relabel(to, corrected_unit_of(stored, naming, arena), arena);
     to->outcomes = all_renamed(evd_outcome_name, naming, to->outcomes, arena);
     for (size_t i = 0; i < to->outcomes.count; i++)
         if (!evd_text_equal(to->outcomes.items[i], stored->outcomes.items[i]))
@@ -212,7 +275,7 @@ static struct evd_analysis_definition *definition_renamed(const struct evd_analy
 const struct evd_analysis_plan *evd_plan_renamed(const struct evd_analysis_plan *plan,
                                                  const struct evd_outcome_history *history, int64_t read_ms,
                                                  struct evd_arena *arena) {
-    if (!history->has_renames) return plan;
+    if (!history->has_renames && !history->has_corrected_units) return plan;
     struct evd_analysis_plan *to = evd_arena_copy(arena, plan, sizeof *plan);
     struct evd_naming naming = {.history = history, .read_ms = read_ms};
     COPY_LIST(arena, to->analyses);

@@ -2,7 +2,8 @@
  * Which outcome a name meant. Pure.
  *
  * A form's outcomes have ids, but analyses, sortings and typed answers name them by text. A name means the outcome that
- * had it when it was written, so it is translated to that outcome's later name where it is read.
+ * had it when it was written, so it is translated to that outcome's later name where it is read. So is an analysis's
+ * unit, if the label of its outcomes' unit has been corrected since.
  */
 #ifndef EVIDENCED_DOMAIN_ANALYSIS_OUTCOME_HISTORY_H
 #define EVIDENCED_DOMAIN_ANALYSIS_OUTCOME_HISTORY_H
@@ -17,7 +18,7 @@ struct evd_outcome_span;
 struct evd_outcome_history {
     struct evd_outcome_span *newest;
     struct evd_uuid_map by_outcome, by_name;
-    bool has_renames;
+    bool has_renames, has_corrected_units;
 };
 
 void evd_outcome_history_init(struct evd_outcome_history *history, struct evd_arena *arena);
@@ -51,7 +52,7 @@ int64_t evd_outcome_asked_since(const struct evd_outcome_history *history, evd_u
 /** When the names in the plan's sorting of outcomes were written. */
 int64_t evd_outcomes_sorted_ms(const struct evd_analysis_plan *plan);
 
-/** The plan with the names that its outcomes have at `read_ms`. Borrows from both. */
+/** The plan with the names and units that its outcomes have at `read_ms`. Borrows from both. */
 const struct evd_analysis_plan *evd_plan_renamed(const struct evd_analysis_plan *plan,
                                                  const struct evd_outcome_history *history, int64_t read_ms,
                                                  struct evd_arena *arena);
