@@ -194,10 +194,10 @@ test('after a recheck, whoever imported a study screens it again', async () => {
   await idle(review);
   assert.ok((await todo(review, admin)).includes('votes 1'));
   const problems: Schemas['ReviewFinding'][] = (await get('/checks')).findings;
-  const others = problems.filter(({ kind }) => kind !== 'leftOut').length;
-  assert.ok(others < problems.length);
-  const listed = (await todo(review, admin)).filter((item) => item.startsWith('findings'));
-  assert.deepEqual(listed, others > 0 ? [`findings ${others}`] : []);
+  const kinds = problems.map(({ kind }) => kind);
+  assert.deepEqual([kinds.includes('undecided'), kinds.includes('leftOut')], [true, false]);
+  const leftOut = await admin.get(`${path}/forms/${review.form}/exports/left-out.csv`);
+  assert.match(leftOut.text, /notIncluded,"The study has final answers, but awaits a screening decision\."/);
 
   const [{ id }] = (await get('/studies')).items;
   assert.equal((await body(admin.post(`${path}/stages/${stage.id}/next`, {}))).study, id);

@@ -29,6 +29,22 @@ const NONE = '00000000-0000-0000-0000-000000000000';
 const FIXED = { model: 'inverseVariance' };
 const sha256 = (text: string) => createHash('sha256').update(text).digest('hex');
 
+test('a study of the previous version that is screened again is not called no longer included', async () => {
+  const published = await Published.of(daemon, [43, 37], FIXED);
+  const { review, reviewer, fullTexts, get, post } = published;
+  await post('update', { versionId: await published.save('Published') });
+  const baseDecision = (await fullTexts.read(reviewer, review.studies[0]!)).own!.id;
+  await body(
+    reviewer.post(`${review.path}/stages/${fullTexts.stage}/studies/${review.studies[0]}/decision/withdraw`, {
+      baseDecision,
+    }),
+  );
+  const { findings }: Schemas['ReviewChecks'] = await get('checks');
+  const details = findings.map(({ detail }) => detail).join(' ');
+  assert.match(details, /Awaiting a new decision: Author0 2000\./);
+  assert.doesNotMatch(details, /no longer included/i);
+});
+
 test('an update keeps the published count, names the trial that left, and shows both estimates', async () => {
   const published = await Published.of(daemon, [43, 37, 36, 38, 37, 36, 35, 38, 37, 36, 37, 34], FIXED);
   const { review, get, post, text } = published;

@@ -222,15 +222,22 @@ static void add_included(struct evd_study_checks *studies, const struct evd_stud
         evd_uuid_map_put(&studies->included, study->aliases.items[i], included);
 }
 
+/* One that the file lists as awaiting classification or ongoing needs no decision here. One that a recheck reopened
+ * does. */
+static bool stands_as_imported(const struct evd_study *study, bool waits) {
+    if (!evd_study_is_as_imported(study)) return false;
+    const int status = study->origin->status.value;
+    return !waits || (status != EVD_ORIGIN_INCLUDED && status != EVD_ORIGIN_EXCLUDED);
+}
+
 void evd_study_checks_add(struct evd_study_checks *studies, const struct evd_cut_study *study) {
     if (study->facts.is_gone) return;
     const evd_uuid id = study->stored->base.id, *partners = evd_uuid_map_get(&studies->paired, id);
     enum evd_flow_key key = study->flow.key;
     if (partners != NULL)
         note(studies, (struct evd_checklist_case){.kind = EVD_CHECKLIST_DUPLICATES, .study = id, .facts = *partners});
-    /* A study that the imported review lists as awaiting classification or ongoing needs no decision here. */
-    if (!evd_study_is_as_imported(study->screened) && !check_screening(studies, study->screened) &&
-        (key == EVD_FLOW_UNSCREENED || key == EVD_FLOW_UNASSESSED))
+    const bool waits = key == EVD_FLOW_UNSCREENED || key == EVD_FLOW_UNASSESSED;
+    if (!stands_as_imported(study->screened, waits) && !check_screening(studies, study->screened) && waits)
         note(studies, (struct evd_checklist_case){
                           .kind = EVD_CHECKLIST_UNDECIDED,
                           .study = id,

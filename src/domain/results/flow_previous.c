@@ -143,7 +143,8 @@ void evd_tally_place_imported(struct evd_flow_tally *tally) {
 static void drop_study(struct evd_flow_tally *tally, struct drops *drops, evd_uuid id, struct evd_text reason) {
     const struct counted_study *study = evd_uuid_map_get(&tally->studies_by_id, id);
     evd_tally_add(tally, EVD_FLOW_DROPPED_STUDIES, reason, id, 1);
-    evd_tally_add_name(&drops->names, study, tally->arena);
+    const bool waits = study != NULL && evd_uuid_is_nil(study->merged_into) && is_waiting(study->result.key);
+    evd_tally_add_name(waits ? &drops->waiting : &drops->names, study, tally->arena);
 }
 
 static struct evd_text drop_reason(const struct counted_study *then, const struct counted_study *now) {
@@ -218,10 +219,11 @@ void evd_tally_finish_previous(struct evd_flow_tally *tally, struct drops drops)
             tally, evd_text_print(
                        tally->arena,
                        CHANGED_WARNING
-                       " Its studies: %lld then, %lld still included. Its reports: %lld then, %lld still included.%s",
+                       " Its studies: %lld then, %lld still included. Its reports: %lld then, %lld still included.%s%s",
                        (long long)studies.n, (long long)(studies.n - now[EVD_FLOW_DROPPED_STUDIES].n),
                        (long long)reports.n, (long long)(reports.n - now[EVD_FLOW_DROPPED_REPORTS].n),
-                       name_sentence("No longer included", &drops.names, tally->arena)));
+                       name_sentence("No longer included", &drops.names, tally->arena),
+                       name_sentence("Awaiting a new decision", &drops.waiting, tally->arena)));
     if (tally->previous.reopened > 0)
         evd_tally_warn(tally,
                        evd_text_print(tally->arena,

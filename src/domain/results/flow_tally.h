@@ -75,7 +75,7 @@ struct evd_flow_tally {
 };
 
 struct drops {
-    struct names names;
+    struct names names, waiting;
     int64_t excused; /* additional reports that were entered as a number, and whose place links have not yet taken */
 };
 

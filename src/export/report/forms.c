@@ -138,6 +138,7 @@ static int reason_of(struct evd_call *call, const struct evd_report *report, con
         return has_gold || evd_position_counts(evd_position_for_form(workflow, id, &facts, arena)) ? EVD_OMITTED_REMOVED
                                                                                                    : NOT_LISTED;
     }
+    if (position == EVD_POSITION_WAITING) return has_gold ? EVD_OMITTED_UNDECIDED : NOT_LISTED;
     if (position != EVD_POSITION_LINKED) return has_gold ? EVD_OMITTED_NOT_INCLUDED : NOT_LISTED;
     if (!evd_position_counts(evd_position_for_form(workflow, id, &study->main_facts, arena)))
         return EVD_OMITTED_MAIN_NOT_INCLUDED;
