@@ -5,8 +5,10 @@
 #include "evidenced/domain/sessions/exposure.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/domain/wording/dates.h"
+#include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/gold_state.h"
+#include "evidenced/workflow/history.h"
 #include "evidenced/workflow/independence.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/ranking_rows.h"
@@ -72,7 +74,10 @@ struct evd_report_methods *evd_report_methods_new(struct evd_report *report) {
     methods->forms = EVD_NEW_ARRAY(arena, struct evd_methods_form, report->form_count);
     draft->extracted = EVD_NEW_ARRAY(arena, struct evd_buffer, report->form_count);
     for (size_t i = 0; i < report->form_count; i++) {
-        methods->forms[i] = (struct evd_methods_form){.results = &report->forms[i].results};
+        const struct evd_result_form *results = &report->forms[i].results;
+        const int64_t newest_seq = evd_definition_version(results->definition)->seq;
+        methods->forms[i] = (struct evd_methods_form){.results = results, .newest_seq = newest_seq};
+        methods->forms[i].late_items = EVD_NEW_ARRAY(arena, struct evd_late_items, (size_t)newest_seq + 1);
         evd_buffer_init(&draft->extracted[i], arena, EVD_KIB);
     }
     return draft;
@@ -223,15 +228,15 @@ static enum evd_exposure_class read_class(struct evd_call *call, const struct ev
     return is_in_doubt ? EVD_EXPOSURE_UNKNOWN : class;
 }
 
-/* A correction of the imported answers is a later version of their session, and is no second extraction. */
-static bool is_imported(struct evd_call *call, const struct evd_study *study,
-                        const struct evd_form_session_version *version) {
-    if (study->origin == NULL || !study->origin->has_answers) return false;
+/* The imported version that this one is, or corrects; or NULL. A correction is no second extraction. */
+static const struct evd_form_session_version *read_import(struct evd_call *call, const struct evd_study *study,
+                                                          const struct evd_form_session_version *version) {
+    if (study->origin == NULL || !study->origin->has_answers) return NULL;
     while (version != NULL && evd_uuid_is_nil(version->adopted_by)) {
         EVD_WANT(call, FORM_SESSION_VERSION, version->base_version, &version);
         evd_reader_fetch(call);
     }
-    return version != NULL;
+    return version;
 }
 
 /* The snapshot before the reviewers' own revisions, which rest on the same versions. NULL if there were none. */
@@ -248,25 +253,41 @@ static const struct evd_gold_snapshot *read_settlement(struct evd_call *call, co
     return first == gold ? NULL : first;
 }
 
+static void add_author(struct evd_call *call, const struct evd_report_methods *draft, const struct evd_study *study,
+                       const struct evd_form_session_version *version, struct evd_methods_authors *authors) {
+    const struct evd_form_session_version *import = read_import(call, study, version);
+    if (import == NULL && evd_uuids_contain(authors->ids, version->author)) return;
+    if (import == NULL || version->form_version_seq > import->form_version_seq)
+        EVD_LIST_PUT(evd_call_arena(call), authors->versions.of_reviewers, NULL, &version->form_version_seq);
+    if (import != NULL) {
+        authors->has_import = true;
+        authors->versions.imported = import->form_version_seq;
+        return;
+    }
+    EVD_LIST_PUT(evd_call_arena(call), authors->ids, NULL, &version->author);
+    authors->worst_class = evd_exposure_worse(authors->worst_class, read_class(call, draft, version));
+}
+
 static struct evd_methods_authors read_authors(struct evd_call *call, const struct evd_report_methods *draft,
+                                               struct evd_form_history history,
                                                const struct evd_gold_subject *subject) {
     const struct evd_gold_snapshot *gold = subject->snapshot;
     struct evd_methods_authors authors = {.worst_class = EVD_EXPOSURE_INDEPENDENT,
                                           .settlement = read_settlement(call, gold)};
+    bool are_all_excused = true;
     if (evd_step_was_joined_at(subject->study, gold->form, draft->report->request.stamp))
         authors.worst_class = EVD_EXPOSURE_UNKNOWN;
     for (size_t i = 0; i < gold->inputs.count; i++) {
         const struct evd_form_session_version *version;
         EVD_WANT(call, FORM_SESSION_VERSION, gold->inputs.items[i], &version);
         evd_reader_fetch(call);
-        if (version != NULL && is_imported(call, subject->study, version)) {
-            authors.has_import = true;
-            continue;
-        }
-        if (version == NULL || evd_uuids_contain(authors.ids, version->author)) continue;
-        EVD_LIST_PUT(evd_call_arena(call), authors.ids, NULL, &version->author);
-        authors.worst_class = evd_exposure_worse(authors.worst_class, read_class(call, draft, version));
+        if (version == NULL) continue;
+        add_author(call, draft, subject->study, version, &authors);
+        are_all_excused &= evd_form_history_lacked(history, gold->base.stamp, version->form_version_seq,
+                                                   version->author, evd_call_arena(call))
+                               .is_excused;
     }
+    if (are_all_excused) authors.versions.reconciled = gold->form_version;
     return authors;
 }
 
@@ -293,7 +314,7 @@ static size_t read_subjects(struct evd_call *call, const struct evd_report_form 
 
 /* Returns how many of the studies it has counted. */
 static size_t add_gold(struct evd_call *call, const struct evd_report_methods *draft, size_t form,
-                       struct evd_uuids studies) {
+                       struct evd_form_history history, struct evd_uuids studies) {
     struct evd_report *report = draft->report;
     struct evd_methods_form *counts = &report->methods.forms[form];
     struct evd_gold_subject subjects[BATCH_STUDIES] = {{0}};
@@ -306,9 +327,40 @@ static size_t add_gold(struct evd_call *call, const struct evd_report_methods *d
     counts->unfinished += (int64_t)(count - whole);
     const enum evd_gold_state *states = evd_gold_states_read(call, counts->results->id, stamp, subjects, whole);
     for (size_t i = 0; i < whole; i++)
-        evd_methods_add_gold(counts, subjects[i].snapshot, states[i], read_authors(call, draft, &subjects[i]),
+        evd_methods_add_gold(counts, subjects[i].snapshot, states[i], read_authors(call, draft, history, &subjects[i]),
                              report->totals);
     return count;
+}
+
+static void read_late_labels(struct evd_call *call, struct evd_methods_form *form, struct evd_arena *arena) {
+    for (int64_t seq = 2; seq <= form->newest_seq; seq++) {
+        if (!evd_late_items_have_studies(&form->late_items[seq])) continue;
+        struct evd_reader_scope scope = evd_reader_scope_inherit(call);
+        const struct evd_form_version *before, *after;
+        EVD_WANT(call, FORM_VERSION, evd_form_version_id(call->ids.project, form->results->id, seq - 1), &before);
+        EVD_WANT(call, FORM_VERSION, evd_form_version_id(call->ids.project, form->results->id, seq), &after);
+        evd_reader_fetch(call);
+        if (before != NULL && after != NULL)
+            form->late_items[seq].labels =
+                evd_late_items_between(before, after, evd_definition_version(form->results->definition), arena);
+        evd_reader_scope_end(call, &scope);
+    }
+}
+
+static void add_extractions(struct evd_call *call, const struct evd_report_methods *draft, size_t form) {
+    struct evd_methods_form *counts = &draft->report->methods.forms[form];
+    evd_uuid *studies = (evd_uuid *)draft->extracted[form].bytes;
+    const struct evd_form *head = NULL;
+    if (counts->newest_seq > 1) EVD_WANT(call, FORM, counts->results->id, &head);
+    evd_reader_fetch(call);
+    const struct evd_form_history history = evd_form_history_read(call, head);
+    for (size_t done = 0, count = draft->extracted[form].size_bytes / sizeof *studies; done < count;) {
+        struct evd_reader_scope scope = evd_reader_scope_inherit(call);
+        done +=
+            add_gold(call, draft, form, history, (struct evd_uuids){.items = studies + done, .count = count - done});
+        evd_reader_scope_end(call, &scope);
+    }
+    read_late_labels(call, counts, draft->report->totals);
 }
 
 /* Imports. */
@@ -349,12 +401,6 @@ void evd_report_methods_finish(struct evd_call *call, struct evd_report_methods 
     for (struct evd_batch batch = evd_batch_of(EVD_INDEX_operations); evd_batch_next(call, &batch);)
         add_imports(call, report, &batch);
     if (report->form_count > 0) read_exposures(call, draft);
-    for (size_t form = 0; form < report->form_count; form++) {
-        evd_uuid *studies = (evd_uuid *)draft->extracted[form].bytes;
-        for (size_t done = 0, count = draft->extracted[form].size_bytes / sizeof *studies; done < count;) {
-            struct evd_reader_scope scope = evd_reader_scope_inherit(call);
-            done += add_gold(call, draft, form, (struct evd_uuids){.items = studies + done, .count = count - done});
-            evd_reader_scope_end(call, &scope);
-        }
-    }
+    for (size_t form = 0; form < report->form_count; form++)
+        add_extractions(call, draft, form);
 }

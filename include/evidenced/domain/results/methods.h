@@ -6,6 +6,7 @@
 #include "evidenced/domain/protocol/views.h"
 #include "evidenced/domain/results/flow.h"
 #include "evidenced/domain/results/form_study.h"
+#include "evidenced/domain/results/late_items.h"
 #include "evidenced/domain/screening/kappa.h"
 #include "evidenced/domain/screening/stopping.h"
 
@@ -42,6 +43,8 @@ struct evd_methods_form {
     int64_t approved, by_reconciler, by_consensus, unfinished, in_doubt;
     int64_t revised; /* later, by one of the reviewers; also counted by how they were first settled */
     int64_t by_class[EVD_END_OF_exposure_class]; /* studies with several reviewers, by the worst class among them */
+    int64_t newest_seq;
+    struct evd_late_items *late_items; /* by version, up to that; only those that have studies have labels */
 };
 
 /* The days on which a source's files were imported, as they are printed. */
@@ -91,6 +94,7 @@ struct evd_methods_authors {
     enum evd_exposure_class worst_class;
     bool has_import; /* it also rests on answers from the imported file, whose importer is not among `ids` */
     const struct evd_gold_snapshot *settlement; /* the earlier snapshot that a reviewer has since revised, or NULL */
+    struct evd_answered_versions versions;
 };
 
 /** Count one study of the form. `gold` is NULL if it has none. */

@@ -65,6 +65,7 @@ void evd_methods_add_extraction(const struct evd_methods_form *form, enum evd_me
         add_settlements(form, style, builder);
     else
         add_settling(form, builder);
+    evd_methods_add_late_items(form, builder);
     evd_prose_counted_gap(builder, EVD_PLACE_OVERVIEW, "Some studies have no final answers yet", form->unfinished,
                           "They are not counted here.");
     evd_prose_counted_gap(builder, EVD_PLACE_CHECKS, "The final answers of some studies are outdated or queried",

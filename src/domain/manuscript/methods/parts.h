@@ -29,6 +29,9 @@ void evd_methods_add_extraction(const struct evd_methods_form *form, enum evd_me
                                 struct evd_builder *builder);
 void evd_methods_add_items(const struct evd_methods_form *form, struct evd_builder *builder);
 
+/** Its additions that fewer people answered than the rest. */
+void evd_methods_add_late_items(const struct evd_methods_form *form, struct evd_builder *builder);
+
 void evd_methods_add_team(const char *start, const struct evd_methods_team *team, enum evd_methods_style style,
                           struct evd_builder *builder);
 

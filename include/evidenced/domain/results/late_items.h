@@ -1,0 +1,35 @@
+/* What a form gained after studies were extracted, and for how many studies fewer people answered it. Pure. */
+#ifndef EVIDENCED_DOMAIN_RESULTS_LATE_ITEMS_H
+#define EVIDENCED_DOMAIN_RESULTS_LATE_ITEMS_H
+
+#include "evidenced/domain/forms/definition.h"
+
+/* The additions of one version of a form. The counts leave out the studies in which every reviewer answered them. */
+struct evd_late_items {
+    struct evd_texts labels;
+    int64_t by_several, by_one, by_reconciler, by_nobody;
+};
+
+/* The versions of the form that a study's final answers rest on. */
+struct evd_answered_versions {
+    struct {
+        int64_t *items;
+        size_t count;
+    } of_reviewers;     /* one for each */
+    int64_t imported;   /* that of its imported answers, or 0 */
+    int64_t reconciled; /* the one whose additions were left to its reconciler, or 0 */
+};
+
+/** Count one study under each later version up to `newest_seq`. by_seq: indexed by the version's number. */
+void evd_late_items_count(struct evd_late_items *by_seq, int64_t newest_seq, const struct evd_answered_versions *study);
+
+bool evd_late_items_have_studies(const struct evd_late_items *items);
+
+/**
+ * The labels of the listed outcomes, subgroups and questions that `after` asks anew, if `newest` still has them. A new
+ * group stands for the questions in it. They are copied to the arena.
+ */
+struct evd_texts evd_late_items_between(const struct evd_form_version *before, const struct evd_form_version *after,
+                                        const struct evd_form_version *newest, struct evd_arena *arena);
+
+#endif

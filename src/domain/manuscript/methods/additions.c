@@ -1,0 +1,32 @@
+/* The late additions to a form that fewer people answered than the rest of it. */
+#include "domain/manuscript/methods/parts.h"
+
+#include "evidenced/domain/wording/lists.h"
+
+enum { MOST_NAMED = 10 };
+
+static void add_labels(struct evd_texts labels, struct evd_builder *builder) {
+    const size_t named = labels.count <= MOST_NAMED ? labels.count : MOST_NAMED - 1;
+    for (size_t i = 0; i < named; i++)
+        evd_builder_print(builder, "%s“" EVD_TEXT_FMT "”", evd_list_separator(i, named + (named < labels.count)),
+                          EVD_TEXT_ARG(labels.items[i]));
+    if (named < labels.count) evd_builder_print(builder, " and %zu other items", labels.count - named);
+}
+
+void evd_methods_add_late_items(const struct evd_methods_form *form, struct evd_builder *builder) {
+    for (int64_t seq = 2; seq <= form->newest_seq; seq++) {
+        const struct evd_late_items *items = &form->late_items[seq];
+        const struct evd_share shares[] = {{"extracted by only some of the reviewers", items->by_several},
+                                           {"extracted by one reviewer alone", items->by_one},
+                                           {"left to the person who settled the answers", items->by_reconciler},
+                                           {"not sought", items->by_nobody}};
+        if (items->labels.count == 0) continue;
+        evd_builder_print(builder, "We added ");
+        add_labels(items->labels, builder);
+        evd_builder_print(builder, " to the form later. ");
+        evd_prose_shares(builder,
+                         items->labels.count == 1 ? "Unlike the rest of the form, this item was"
+                                                  : "Unlike the rest of the form, these items were",
+                         shares, COUNT(shares));
+    }
+}

@@ -1,0 +1,87 @@
+#include "evidenced/domain/results/late_items.h"
+
+#include "evidenced/domain/results/measure.h"
+#include "evidenced/records/list.h"
+
+#include <assert.h>
+
+void evd_late_items_count(struct evd_late_items *by_seq, int64_t newest_seq,
+                          const struct evd_answered_versions *study) {
+    assert(study->of_reviewers.count > 0 || study->imported > 0);
+    for (int64_t seq = 2; seq <= newest_seq; seq++) {
+        size_t answered = 0;
+        for (size_t i = 0; i < study->of_reviewers.count; i++)
+            answered += study->of_reviewers.items[i] >= seq;
+        if (study->imported >= seq || (study->imported == 0 && answered == study->of_reviewers.count)) continue;
+        if (answered > 1)
+            by_seq[seq].by_several++;
+        else if (answered == 1)
+            by_seq[seq].by_one++;
+        else if (study->reconciled >= seq)
+            by_seq[seq].by_reconciler++;
+        else
+            by_seq[seq].by_nobody++;
+    }
+}
+
+bool evd_late_items_have_studies(const struct evd_late_items *items) {
+    return items->by_several + items->by_one + items->by_reconciler + items->by_nobody > 0;
+}
+
+static const struct evd_question *question_in(const struct evd_form_version *version, struct evd_text id) {
+    for (size_t i = 0; i < version->questions.count; i++)
+        if (evd_text_equal(version->questions.items[i].id, id)) return &version->questions.items[i];
+    return NULL;
+}
+
+/* A question of another shape cannot take over the earlier answers. */
+static bool is_asked_anew(const struct evd_form_version *before, const struct evd_question *question) {
+    const struct evd_question *old = question_in(before, question->id);
+    return old == NULL || old->kind.value != question->kind.value || old->split != question->split ||
+           !evd_text_equal(old->target, question->target) || !evd_text_equal(old->unit, question->unit);
+}
+
+static bool has_subgroup(const struct evd_listed_outcome *outcome, struct evd_text name) {
+    for (size_t i = 0; i < outcome->subgroups.count; i++)
+        if (evd_text_equal(outcome->subgroups.items[i], name)) return true;
+    return false;
+}
+
+static void add_label(struct evd_texts *labels, struct evd_text label, struct evd_arena *arena) {
+    label = evd_text_copy(arena, label);
+    EVD_LIST_PUT(arena, *labels, NULL, &label);
+}
+
+static void add_outcomes(struct evd_texts *labels, const struct evd_question *before, const struct evd_question *after,
+                         const struct evd_question *newest, struct evd_arena *arena) {
+    for (size_t i = 0; i < after->options.count; i++) {
+        const struct evd_question_option *option = &after->options.items[i],
+                                         *old = evd_question_find_option(before, option->id),
+                                         *now = evd_question_find_option(newest, option->id);
+        if (option->outcome == NULL || now == NULL || now->outcome == NULL) continue;
+        if (old == NULL) add_label(labels, now->label, arena);
+        for (size_t at = 0; old != NULL && old->outcome != NULL && at < option->outcome->subgroups.count; at++) {
+            const struct evd_text name = option->outcome->subgroups.items[at];
+            if (has_subgroup(old->outcome, name) || !has_subgroup(now->outcome, name)) continue;
+            add_label(
+                labels,
+                evd_text_print(arena, EVD_TEXT_FMT ": " EVD_TEXT_FMT, EVD_TEXT_ARG(now->label), EVD_TEXT_ARG(name)),
+                arena);
+        }
+    }
+}
+
+struct evd_texts evd_late_items_between(const struct evd_form_version *before, const struct evd_form_version *after,
+                                        const struct evd_form_version *newest, struct evd_arena *arena) {
+    struct evd_texts labels = {0};
+    for (size_t i = 0; i < after->questions.count; i++) {
+        const struct evd_question *question = &after->questions.items[i], *now = question_in(newest, question->id),
+                                  *group = question_in(after, question->unit);
+        if (now == NULL || (group != NULL && is_asked_anew(before, group))) continue;
+        if (is_asked_anew(before, question))
+            add_label(&labels, now->label, arena);
+        else if (evd_question_measure(question) == EVD_MEASURE_LISTED_OUTCOME)
+            add_outcomes(&labels, question_in(before, question->id), question, now, arena);
+    }
+    return labels;
+}

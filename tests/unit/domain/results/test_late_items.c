@@ -1,0 +1,59 @@
+#include "../../../support/test.h"
+
+#include "evidenced/base/arena.h"
+#include "evidenced/domain/results/late_items.h"
+
+#define COUNT(array) (sizeof(array) / sizeof *(array))
+
+START_TEST(a_study_counts_under_each_version_that_fewer_people_answered) {
+    int64_t seqs[] = {2, 3, 4};
+    struct evd_late_items by_seq[7] = {0};
+    evd_late_items_count(by_seq, 6, &(struct evd_answered_versions){.of_reviewers = {seqs, 3}, .reconciled = 5});
+    ck_assert(!evd_late_items_have_studies(&by_seq[2]));
+    ck_assert_int_eq(by_seq[3].by_several, 1);
+    ck_assert_int_eq(by_seq[4].by_one, 1);
+    ck_assert_int_eq(by_seq[5].by_reconciler, 1);
+    ck_assert_int_eq(by_seq[6].by_nobody, 1);
+}
+END_TEST
+
+START_TEST(an_import_holds_nothing_that_was_added_after_it) {
+    int64_t importer = 3;
+    struct evd_late_items by_seq[5] = {0};
+    evd_late_items_count(by_seq, 4, &(struct evd_answered_versions){.of_reviewers = {&importer, 1}, .imported = 2});
+    ck_assert(!evd_late_items_have_studies(&by_seq[2]));
+    ck_assert_int_eq(by_seq[3].by_one, 1);
+    ck_assert_int_eq(by_seq[4].by_nobody, 1);
+}
+END_TEST
+
+START_TEST(new_outcomes_subgroups_and_groups_are_named_unless_they_were_removed_again) {
+    struct evd_text children = EVD_TEXT("Children");
+    struct evd_listed_outcome plain = {0}, divided = {.subgroups = {&children, 1}};
+    struct evd_question_option first[] = {{.id = EVD_TEXT("a"), .label = EVD_TEXT("Pain"), .outcome = &plain}};
+    struct evd_question_option second[] = {{.id = EVD_TEXT("a"), .label = EVD_TEXT("Pain"), .outcome = &divided},
+                                           {.id = EVD_TEXT("b"), .label = EVD_TEXT("Death"), .outcome = &plain}};
+    struct evd_question list = {
+        .id = EVD_TEXT("listed"), .measures = evd_name_of(EVD_MEASURE_LISTED_OUTCOME), .options = {first, 1}};
+    struct evd_question questions[] = {list,
+                                       {.id = EVD_TEXT("site"), .label = EVD_TEXT("Site")},
+                                       {.id = EVD_TEXT("town"), .label = EVD_TEXT("Town"), .unit = EVD_TEXT("site")},
+                                       {.id = EVD_TEXT("gone"), .label = EVD_TEXT("Gone")}};
+    questions[0].options.items = second;
+    questions[0].options.count = COUNT(second);
+    const struct evd_form_version before = {.questions = {&list, 1}}, after = {.questions = {questions, 4}},
+                                  newest = {.questions = {questions, 3}};
+    struct evd_arena memory;
+    evd_arena_init(&memory, EVD_MIB);
+    const struct evd_texts labels = evd_late_items_between(&before, &after, &newest, &memory);
+    ck_assert_uint_eq(labels.count, 3);
+    ck_assert_str_eq(labels.items[0].bytes, "Pain: Children");
+    ck_assert_str_eq(labels.items[1].bytes, "Death");
+    ck_assert_str_eq(labels.items[2].bytes, "Site");
+    evd_arena_done(&memory);
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: late items", a_study_counts_under_each_version_that_fewer_people_answered,
+              an_import_holds_nothing_that_was_added_after_it,
+              new_outcomes_subgroups_and_groups_are_named_unless_they_were_removed_again)
