@@ -149,11 +149,13 @@ const struct evd_ctl_verb evd_ctl_verb_member_unlink = {
 
 static enum evd_ctl_exit release(struct evd_ctl *ctl) {
     return evd_ctl_follow(ctl, EVD_CTL_PATH_RELEASE_MEMBER, ctl->operands[0],
-                          json_pack("{s:b}", "dryRun", evd_ctl_has(ctl, EVD_CTL_OPTION_DRY_RUN)));
+                          json_pack("{s:b, s:b}", "dryRun", evd_ctl_has(ctl, EVD_CTL_OPTION_DRY_RUN), "keepRoles",
+                                    evd_ctl_has(ctl, EVD_CTL_OPTION_KEEP_ROLES)));
 }
 
 const struct evd_ctl_verb evd_ctl_verb_member_release = {
-    EVD_CTL_PROJECT_VERB("member release", "INVESTIGATOR", ID, 1, EVD_CTL_CHANGING | EVD_CTL_TAKES(DRY_RUN), 0),
+    EVD_CTL_PROJECT_VERB("member release", "INVESTIGATOR", ID, 1,
+                         EVD_CTL_CHANGING | EVD_CTL_TAKES(DRY_RUN) | EVD_CTL_TAKES(KEEP_ROLES), 0),
     .summary = "Remove a member who leaves. Their finished work stays, and the rest is freed.",
     .example = "evidencectl member release $PERSON --dry-run",
     .run = release,

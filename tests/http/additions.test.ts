@@ -142,6 +142,55 @@ test('additions are not independent once their reviewer has asked to see a colle
   assert.doesNotMatch(await methodsAfter({ asks: true }), /independently/);
 });
 
+const methods = async (review: Review) => (await review.admin.get(`${review.path}/exports/methods.txt`)).text;
+const lateItems = async (review: Review) => (await methods(review)).match(/We added .*? later\. .*?\)\./g) ?? [];
+const funderWas = (how: string) => [
+  `We added “Funder” to the form later. Unlike the rest of the form, this item was ${how} (n = 1).`,
+];
+
+test('the methods say that an addition is not sought yet, until both reviewers have answered it', async () => {
+  const { review, ada, ben } = await finished();
+  await ask(review);
+  assert.deepEqual(await lateItems(review), funderWas('not sought'));
+  for (const person of [ada, ben]) await answer(review, person, { funder: 'None' });
+  await approve(review);
+  assert.deepEqual(await lateItems(review), []);
+});
+
+test('the methods say that one reviewer alone answered an addition, if the other left', async () => {
+  const { review, ada, ben } = await finished();
+  await ask(review);
+  await answer(review, ada, { funder: 'A charity' });
+  const { withdrawal } = await operate(review, `members/${ben.id}/release`, {});
+  assert.equal(withdrawal.additions, 1);
+  await reconcile(review.admin, taskPath(review), choose({ funder: 'A charity' }));
+  assert.deepEqual(await lateItems(review), funderWas('extracted by one reviewer alone'));
+});
+
+test('the methods say so too if nobody was asked, and one reviewer answered by choice', async () => {
+  const { review, ada } = await finished();
+  await republish(review, [...QUESTIONS, FUNDER], { policy: { completed: 'keepCounted' } });
+  await answer(review, ada, { funder: 'A charity' });
+  await reconcile(review.admin, taskPath(review), choose({ funder: 'A charity' }));
+  assert.deepEqual(await lateItems(review), funderWas('extracted by one reviewer alone'));
+});
+
+test('a reviewer who stays in another role is released from the to-do list, and keeps that role', async () => {
+  const { review, ada, ben } = await finished();
+  const todo = async () =>
+    (await read(review, '/overview?complete=true')).todo.map(({ kind }: Schemas['TodoItem']) => kind);
+  await ask(review);
+  await answer(review, ada, { funder: 'A charity' });
+  const early = await review.admin.post(`${review.path}/members/${ben.id}/release`, { keepRoles: true });
+  assert.equal(early.json.outcome, 'Refused');
+  await body(review.admin.post(`${review.path}/members`, { investigatorId: ben.id, roles: ['reconciler'] }));
+  assert.ok((await todo()).includes('leftForms'));
+  await operate(review, `members/${ben.id}/release`, { keepRoles: true });
+  assert.ok(!(await todo()).includes('leftForms'));
+  assert.equal((await body(ben.get(`${taskPath(review)}/task`))).task.state, 'open');
+  await verified(review);
+});
+
 test('owed additions block the completion of the stage', async () => {
   const { review, ada, ben } = await finished();
   const completion = async () => {
@@ -179,6 +228,7 @@ test('if the reviewers have left, a reconciler answers the additions', async () 
   assert.deepEqual([gold.formVersion, gold.state], [2, 'current']);
   assert.equal(await stateOfTask(review), 'reconciled');
   assert.ok(!(await findings(review)).includes('additions'));
+  assert.deepEqual(await lateItems(review), funderWas('left to the person who settled the answers'));
   await verified(review);
 });
 
@@ -208,11 +258,12 @@ test('an imported study is asked for additions, and keeps its numbers', async ()
   assert.equal((await approve(review)).approved, 1);
   assert.deepEqual(await waiting(review, review.admin), []);
   assert.deepEqual(estimatesOf(await results()), [0.5]);
+  assert.deepEqual(await lateItems(review), funderWas('extracted by one reviewer alone'));
   await verified(review);
 });
 
-test('a unit changes only if the request says that its label was wrong', async () => {
-  const { review } = await finished();
+test('a unit changes only if the request says that its label was wrong, and its plot follows', async () => {
+  const { review, estimate } = await finished();
   const outcomes = [{ id: 'pain', label: 'Pain', outcome: { type: 'meanSd', unit: 'NRS', direction: 'lower' } }];
   const publish = async (correctedUnits: string[]) =>
     review.admin.post(`${review.path}/forms/${review.form}/publications`, {
@@ -224,4 +275,6 @@ test('a unit changes only if the request says that its label was wrong', async (
   assert.equal((await publish(['pain'])).status, 200);
   await settled(review);
   assert.match((await review.admin.get(`${review.path}/forms/${review.form}/exports/effects.csv`)).text, /,NRS,/);
+  assert.equal(await estimate(), -10);
+  assert.equal((await read(review, '/analyses')).items[0].definition.unit, 'NRS');
 });

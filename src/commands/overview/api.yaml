@@ -45,7 +45,7 @@ types:
       count: How much of it.
       stageId: The step's stage.
       studyId: For the caller's own forms, the first study. Left out while a review is requested of the caller.
-      investigatorId: For `leftForms`, the former member.
+      investigatorId: For `leftForms`, the former reviewer.
   overview_step:
     description: One step of a review.
     members:

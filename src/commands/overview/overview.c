@@ -81,7 +81,7 @@ static void read_left_members(struct evd_call *call, struct evd_overview_facts *
         EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, holders.items[i]), &members[i]);
     evd_reader_fetch(call);
     for (size_t i = 0; i < holders.count; i++)
-        if (members[i] != NULL && members[i]->roles.count == 0)
+        if (members[i] != NULL && !evd_authority_has(members[i], EVD_CAN_EXTRACT))
             EVD_LIST_PUT(evd_call_arena(call), facts->left, NULL, &holders.items[i]);
 }
 

@@ -14,7 +14,7 @@ operations:
     description: |
       Votes, adjudications, final answers and the completed forms that count all stay. Other forms are withdrawn, drafts
       become conflict copies, and reviews that were requested of the member are cancelled. It also works for a former
-      member. Counts are in the operation's `result.withdrawal`. Callers cannot remove themselves this way.
+      member, and with `keepRoles` for a former reviewer. Counts are in the operation's `result.withdrawal`. Callers cannot remove themselves this way.
     request: {dryRun: true}
     response: *begun
 

@@ -51,6 +51,7 @@ void evd_withdrawal_sessions_read(struct evd_call *call, struct evd_phase_step *
     if (batch->outcome.code != EVD_OK) return;
     const struct evd_study_withdrawal change = {.member = read->author,
                                                 .keeps_finished = state->keeps_finished,
+                                                .keeps_roles = state->keeps_roles,
                                                 .workflow = read->update->workflow,
                                                 .before = read->update->study,
                                                 .after = read->update->study};

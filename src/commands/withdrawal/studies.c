@@ -56,7 +56,8 @@ static bool find_work(const struct evd_study *study, struct item *item, struct e
             EVD_LIST_PUT(arena, item->change.retracted, NULL, &task->form);
         if (task->review != NULL && evd_uuid_equal(task->review->reviewer, item->change.member))
             EVD_LIST_PUT(arena, item->requested, NULL, &task->form);
-        if (evd_task_is_owned_by(task, item->change.member)) EVD_LIST_PUT(arena, item->owned, NULL, &task->form);
+        if (!item->change.keeps_roles && evd_task_is_owned_by(task, item->change.member))
+            EVD_LIST_PUT(arena, item->owned, NULL, &task->form);
     }
     for (size_t i = 0; i < summary->profiles.count; i++)
         if (evd_withdrawal_affects(&summary->profiles.items[i], item->change.member)) return true;
@@ -129,8 +130,10 @@ static void read_batch(struct evd_call *call, struct evd_phase_step *step, bool 
     assert(step->count <= BATCH);
     struct item *items = EVD_NEW_ARRAY(evd_call_arena(call), struct item, step->count);
     for (size_t i = 0; i < step->count; i++) {
-        items[i].change = (struct evd_study_withdrawal){
-            .member = state->member, .keeps_finished = state->keeps_finished, .workflow = workflow};
+        items[i].change = (struct evd_study_withdrawal){.member = state->member,
+                                                        .keeps_finished = state->keeps_finished,
+                                                        .keeps_roles = state->keeps_roles,
+                                                        .workflow = workflow};
         want_sources(call, step->records[i], &items[i]);
     }
     evd_reader_fetch(call);

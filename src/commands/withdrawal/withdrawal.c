@@ -5,6 +5,7 @@
 #include "commands/withdrawal/withdrawal.h"
 
 #include "commands/project/members.h"
+#include "evidenced/domain/people/authority.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/level.h"
 #include "evidenced/workflow/workload.h"
@@ -18,12 +19,17 @@ static struct evd_withdrawal_counts *change_counts(struct evd_call *call, struct
     return result->withdrawal;
 }
 
+static bool is_back(const struct evd_membership *membership, bool keeps_roles) {
+    return membership != NULL &&
+           (keeps_roles ? evd_authority_has(membership, EVD_CAN_EXTRACT) : membership->roles.count > 0);
+}
+
 struct evd_outcome evd_withdrawal_check(struct evd_call *call, struct evd_phase_step *step,
                                         const struct evd_study_withdrawal *change) {
     const struct evd_membership *membership;
     EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, change->member), &membership);
     evd_reader_fetch(call);
-    if (membership != NULL && membership->roles.count > 0) return evd_outcome_of(EVD_CANCELLED);
+    if (is_back(membership, change->keeps_roles)) return evd_outcome_of(EVD_CANCELLED);
     if (evd_workflow_is_fenced(change->workflow)) return evd_outcome_of(EVD_FENCED);
     struct evd_uuids *completed = &change_counts(call, step)->completed_stages;
     evd_withdrawal_list_completed(change, completed, evd_call_arena(call));
@@ -59,15 +65,24 @@ static void remove_read(struct evd_call *call, struct evd_phase_step *step) {
     if (step->operation->dry_run) return;
     if (state->keeps_finished) removal->workflow = evd_workflow_read(call);
     evd_member_change_read(change, call, state->member);
+    if (state->keeps_roles) return;
     change->revocation = evd_revocation_read(call, change->before, (struct evd_texts){0});
+}
+
+static struct evd_outcome remove_refuse(struct evd_call *call, struct evd_phase_step *step) {
+    const struct evd_work_withdrawal *state = step->state;
+    const struct removal *removal = step->reads;
+    (void)call;
+    return evd_outcome_of(state->keeps_roles && is_back(removal->change.before, true) ? EVD_CANCELLED : EVD_OK);
 }
 
 /* An administrator remains: this step runs only while the requester is one. */
 static bool remove_derive(struct evd_call *call, struct evd_phase_step *step) {
+    const struct evd_work_withdrawal *state = step->state;
     const struct removal *removal = step->reads;
     const struct evd_member_change *change = &removal->change;
     if (removal->workflow != NULL) evd_withdrawal_excuse(call, removal->workflow, change->investigator);
-    if (change->before == NULL || change->before->roles.count == 0) return true;
+    if (state->keeps_roles || change->before == NULL || change->before->roles.count == 0) return true;
     assert(!evd_uuid_equal(change->investigator, step->operation->requested_by));
     (void)evd_member_change_write(change, call, (struct evd_texts){0});
     evd_revocation_write(call, change->revocation);
@@ -94,23 +109,26 @@ const struct evd_operation_plan evd_plan_work_withdrawal = {
     .kind = EVD_OPERATION_WORK_WITHDRAWAL,
     .state = &evd_type_work_withdrawal,
     .needs = EVD_CAN_ADMINISTER,
-    .phases =
-        EVD_PHASES({.name = EVD_PHASE_VERIFYING,
-                    .cancellable = true,
-                    .read = evd_withdrawal_studies_read,
-                    .refuse = evd_withdrawal_studies_refuse,
-                    .derive = count_derive},
-                   {.name = EVD_PHASE_APPLYING, .cancellable = true, .read = remove_read, .derive = remove_derive},
-                   EVD_DRAIN(false),
-                   {.name = EVD_PHASE_SWEEPING,
-                    .read = evd_withdrawal_decisions_read,
-                    .refuse = evd_withdrawal_studies_refuse,
-                    .derive = evd_withdrawal_decisions_write},
-                   {.name = EVD_PHASE_SWEEPING,
-                    .read = evd_withdrawal_sessions_read,
-                    .refuse = evd_withdrawal_sessions_refuse,
-                    .derive = evd_withdrawal_sessions_write},
-                   {.name = EVD_PHASE_SWEEPING, .read = mark_read, .derive = mark_derive}),
+    .phases = EVD_PHASES({.name = EVD_PHASE_VERIFYING,
+                          .cancellable = true,
+                          .read = evd_withdrawal_studies_read,
+                          .refuse = evd_withdrawal_studies_refuse,
+                          .derive = count_derive},
+                         {.name = EVD_PHASE_APPLYING,
+                          .cancellable = true,
+                          .read = remove_read,
+                          .refuse = remove_refuse,
+                          .derive = remove_derive},
+                         EVD_DRAIN(false),
+                         {.name = EVD_PHASE_SWEEPING,
+                          .read = evd_withdrawal_decisions_read,
+                          .refuse = evd_withdrawal_studies_refuse,
+                          .derive = evd_withdrawal_decisions_write},
+                         {.name = EVD_PHASE_SWEEPING,
+                          .read = evd_withdrawal_sessions_read,
+                          .refuse = evd_withdrawal_sessions_refuse,
+                          .derive = evd_withdrawal_sessions_write},
+                         {.name = EVD_PHASE_SWEEPING, .read = mark_read, .derive = mark_derive}),
 };
 
 static void begin_read(struct evd_call *call) {
@@ -154,7 +172,10 @@ static struct evd_outcome release_refuse(struct evd_call *call) {
     const struct evd_release_member_request *request = call->request;
     const struct evd_membership *membership = call->state;
     if (membership == NULL) return evd_outcome_of(EVD_NOT_FOUND);
-    if (evd_uuid_equal(membership->investigator, call->caller))
+    if (request->keeps_roles && is_back(membership, true))
+        return evd_refused(EVD_REASON_ADMISSION,
+                           EVD_TEXT("This member is still a reviewer. Take that role away first."));
+    if (!request->keeps_roles && evd_uuid_equal(membership->investigator, call->caller))
         return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("Only another administrator can do this for you."));
     struct evd_outcome stale = evd_member_refuse_stale(call, membership, request->base);
     return stale.code != EVD_OK ? stale : evd_call_require_level(call, EVD_LEVEL_LEAVING);
@@ -162,8 +183,9 @@ static struct evd_outcome release_refuse(struct evd_call *call) {
 
 static void release_derive(struct evd_call *call) {
     const struct evd_release_member_request *request = call->request;
-    begin(call, (struct evd_work_withdrawal){.member = call->ids.investigator, .keeps_finished = true},
-          request->dry_run);
+    const struct evd_work_withdrawal state = {
+        .member = call->ids.investigator, .keeps_finished = true, .keeps_roles = request->keeps_roles};
+    begin(call, state, request->dry_run);
 }
 
 const struct evd_command evd_command_release_member = {

@@ -27,7 +27,7 @@ void evd_withdrawal_excuse(struct evd_call *call, const struct evd_workflow *wor
 
 /**
  * For a read hook: may the study be changed now? Fenced while a definition changes, StageCompleted if a stage was
- * completed since the count, and Cancelled if the member has a role again, as their new work must stay.
+ * completed since the count, and Cancelled if the member has a role back, as their new work must stay.
  */
 struct evd_outcome evd_withdrawal_check(struct evd_call *call, struct evd_phase_step *step,
                                         const struct evd_study_withdrawal *change);

@@ -3,6 +3,7 @@
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/sessions/standing.h"
 #include "evidenced/domain/stages/move.h"
 #include "evidenced/domain/stages/position.h"
@@ -91,6 +92,8 @@ static void count_form(const struct evd_study_withdrawal *change, evd_uuid form,
     bool is_candidate = is_freed && evd_standing_qualifies((enum evd_standing)standing);
     counts->forms += is_freed;
     counts->kept_forms += !is_freed && evd_withdrawal_has_session(study, form, change->member);
+    counts->additions +=
+        change->keeps_finished && evd_member_owes_additions(evd_task_reviewer(study, form, change->member));
     counts->gold += evd_uuids_contain(change->retracted, form) ||
                     (is_candidate && evd_task_state_of(study, form) == EVD_TASK_RECONCILED);
 }

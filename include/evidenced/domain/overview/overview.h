@@ -49,7 +49,7 @@ struct evd_overview_facts {
     bool is_as_imported; /* the review came from a file, and has had no new study and no vote since */
     struct evd_own_forms own_forms;
     /* Only for administrators. */
-    struct evd_uuids left; /* the former members who have unfinished forms */
+    struct evd_uuids left; /* the former reviewers who have unfinished forms */
     int64_t running_imports, running_searches;
     struct evd_texts missing_files;
     int64_t unsearched; /* studies */

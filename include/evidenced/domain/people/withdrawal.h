@@ -29,6 +29,7 @@ void evd_withdrawal_apply(struct evd_study *study, const struct evd_profile *pro
 struct evd_study_withdrawal {
     evd_uuid member;
     bool keeps_finished; /* the member only leaves */
+    bool keeps_roles;    /* and only as a reviewer */
     const struct evd_workflow *workflow;
     const struct evd_study *before, *after; /* evd_withdrawal_apply for each profile */
     struct evd_uuids retracted;             /* the forms whose gold the member reconciled */
