@@ -4,6 +4,7 @@
  */
 #include "commands/publication/publication.h"
 #include "evidenced/domain/people/authority.h"
+#include "evidenced/domain/screening/recheck.h"
 #include "evidenced/domain/sessions/standing.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/bulk_lock.h"
@@ -69,6 +70,14 @@ static int64_t generation_of(const struct evd_head *head) {
     return head->form != NULL ? head->form->policy_generation : head->profile->policy_generation;
 }
 
+/* A recheck selects its votes at publication, so a revision can only keep or end it. */
+static bool adds_no_recheck(const struct evd_profile *profile, const struct evd_revise_policy_request *request) {
+    if (request->policy->recheck == NULL) return true;
+    if (profile == NULL || request->policy->completed.value != EVD_KEEP_COUNTED) return false;
+    const struct evd_version_policy *stored = find(profile->policies.items, profile->policies.count, request->seq);
+    return stored != NULL && evd_rechecks_equal(stored->recheck, request->policy->recheck);
+}
+
 static void revise_read(struct evd_call *call) {
     const struct evd_revise_policy_request *request = call->request;
     struct evd_publication *publication = call->state = evd_publication_read(call, evd_uuid_nil());
@@ -86,7 +95,7 @@ static struct evd_outcome revise_refuse(struct evd_call *call) {
         return evd_stale_number(call, "policy", request->base_generation, generation_of(head));
     struct evd_outcome additions = evd_policy_refuse_additions(call, publication, request->policy);
     if (additions.code != EVD_OK) return additions;
-    if (!evd_recheck_is_revisable(head, request))
+    if (!adds_no_recheck(head->profile, request))
         return evd_invalid(call, "/policy/recheck", EVD_ERROR_RECHECK_NOT_ALLOWED);
     struct evd_outcome locked = evd_bulk_lock_refuse_project(call);
     return locked.code != EVD_OK ? locked : evd_bound_stages_refuse(call, publication->workflow, head->record->id);

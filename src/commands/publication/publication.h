@@ -75,9 +75,6 @@ const struct evd_profile_version *evd_published_criteria_read(struct evd_call *c
 struct evd_outcome evd_recheck_refuse(struct evd_call *call, const struct evd_profile_version *published,
                                       const struct evd_publication_policy *policy);
 
-/** A recheck selects its votes at publication, so a revision can only keep or end it. */
-bool evd_recheck_is_revisable(const struct evd_head *head, const struct evd_revise_policy_request *request);
-
 /** For a preview's step over studies: add them to the result's `rechecks`. */
 void evd_rechecks_count(struct evd_call *call, struct evd_phase_step *step);
 

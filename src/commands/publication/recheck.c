@@ -28,16 +28,6 @@ struct evd_outcome evd_recheck_refuse(struct evd_call *call, const struct evd_pr
                        of_inclusions ? EVD_ERROR_REASON_NOT_ALLOWED : EVD_ERROR_UNKNOWN_REASON);
 }
 
-bool evd_recheck_is_revisable(const struct evd_head *head, const struct evd_revise_policy_request *request) {
-    if (request->policy->recheck == NULL) return true;
-    if (head->profile == NULL || request->policy->completed.value != EVD_KEEP_COUNTED) return false;
-    for (size_t i = 0; i < head->profile->policies.count; i++) {
-        const struct evd_version_policy *policy = &head->profile->policies.items[i];
-        if (policy->seq == request->seq) return evd_rechecks_equal(policy->recheck, request->policy->recheck);
-    }
-    return false;
-}
-
 void evd_rechecks_count(struct evd_call *call, struct evd_phase_step *step) {
     const struct evd_definition_change *change = step->state;
     struct evd_operation_result *result = step->operation->result;
