@@ -31,7 +31,8 @@ enum treatment { KEEP, NEEDS_UPDATING, NOT_COUNTED, TREATMENTS };
 /* What a published version does to the work on earlier ones. */
 struct policy {
     enum treatment completed, incomplete;
-    bool overrides_earlier, rechecks;
+    bool overrides_earlier, rechecks, asks_additions;
+    bool is_excused[MEMBERS]; /* from those */
 };
 
 struct chain_stage {
@@ -70,11 +71,13 @@ struct chain {
     unsigned first_reviewer, team; /* who reviews: so many people from this one */
     bool has_left[MEMBERS], is_archived;
     evd_uuid imports[MAX_STUDIES];
-    study_set uncited, undone;           /* its import was undone; and that removed it */
-    evd_uuid spare_stage, spare_profile; /* unused; the stage binds the form and requires nothing */
-    unsigned target, cap, option;        /* of the form; each mapping replaces its only option by the next */
-    evd_uuid queries[MAX_STUDIES];       /* open */
-    study_set was_split;                 /* such a primary's gold may describe two papers, and is then not exported */
+    study_set uncited, undone;                  /* its import was undone; and that removed it */
+    evd_uuid spare_stage, spare_profile;        /* unused; the stage binds the form and requires nothing */
+    unsigned target, cap, option;               /* of the form; each mapping replaces its only option by the next */
+    unsigned unit;                              /* of its listed outcome, which a correction replaces likewise */
+    unsigned reconciled_additions[MAX_STUDIES]; /* its `left_to_reconciler` when the gold was published */
+    evd_uuid queries[MAX_STUDIES];              /* open */
+    study_set was_split; /* such a primary's gold may describe two papers, and is then not exported */
     study_set has_old_option, has_accepted_query, has_newer_resolution; /* each since its gold was published */
     study_set linked, was_linked;                                       /* to a main report; at any time */
     unsigned main_report[MAX_STUDIES];                                  /* of a linked one */
@@ -184,8 +187,10 @@ struct expected {
     study_set automated[PROFILES]; /* set aside in every stage of the profile */
     study_set gold, retracted, outdated, queried, open_query, open_task, blocking_task;
     study_set unfinished[MEMBERS], incomplete[MEMBERS], drafted[MEMBERS], completed[MEMBERS];
-    study_set discounted[MEMBERS]; /* completed, but it no longer counts */
-    study_set awaited[MEMBERS];    /* meets its target when this person's session counts */
+    study_set discounted[MEMBERS];            /* completed, but it no longer counts */
+    study_set owed[MEMBERS];                  /* it counts, but lacks additions that this person is asked for */
+    unsigned left_to_reconciler[MAX_STUDIES]; /* the version whose additions all who count are excused from, or 0 */
+    study_set awaited[MEMBERS];               /* meets its target when this person's session counts */
     struct expected_stage stages[STAGES];
 };
 

@@ -64,6 +64,8 @@ size_t chain_check_findings(struct chain *chain, const struct expected *expected
     study_set announced = unusable | main_reports(chain, named_by(chain, findings, "flowMismatch"));
     expect_set(chain, "unannounced differences between PRISMA and the results", (flow ^ results) & ~announced, 0);
     expect_set(chain, "findings about unusable gold", unusable, expected->in_form & ~results);
+    expect_set(chain, "owed additions without a finding",
+               expected->in_form & by_anybody(expected->owed) & ~named_by(chain, findings, "additions"), 0);
     long in_methods = studies_in_methods(chain);
     CHAIN_EXPECT(chain, in_methods == __builtin_popcount(results), "the methods count %ld extracted studies",
                  in_methods);

@@ -175,14 +175,14 @@ static void run_seed(unsigned seed, unsigned succeeded[ACTIONS]) {
 }
 
 /* Study 0 is included, and has its completed session. */
-static struct target open_with_extracted_study(struct chain *chain) {
+static struct target open_with_extracted_study(struct chain *chain, unsigned extractor) {
     open_chain(chain, 0, NULL);
     for (unsigned stage = 0; stage < PROFILES; stage++) {
         chain_select(chain, stage, 0);
         for (unsigned who = 1; (chain_expected(chain).stages[stage].done & 1) == 0; who++)
             ck_assert(chain_decide(chain, (struct target){.stage = stage, .who = who}, "include"));
     }
-    const struct target at = {.stage = EXTRACTION, .who = 1};
+    const struct target at = {.stage = EXTRACTION, .who = extractor};
     chain_select(chain, EXTRACTION, 0);
     while (chain_expected(chain).ready == 0)
         ck_assert(step_extract(chain, at));
@@ -194,7 +194,7 @@ START_TEST(a_link_outlives_a_publication_a_completed_stage_and_a_restore) {
                                                                              step_republish_form,   step_complete_stage,
                                                                              step_restore_backup,   step_unlink_report};
     struct chain chain;
-    const struct target at = open_with_extracted_study(&chain);
+    const struct target at = open_with_extracted_study(&chain, 1);
     for (size_t i = 0; i < sizeof script / sizeof *script; i++) {
         chain_select(&chain, EXTRACTION, 0);
         ck_assert(script[i](&chain, at));
@@ -205,9 +205,25 @@ START_TEST(a_link_outlives_a_publication_a_completed_stage_and_a_restore) {
 }
 END_TEST
 
+START_TEST(additions_are_answered_or_fall_to_the_reconciler_and_a_unit_is_corrected) {
+    static bool (*const script[])(struct chain * chain, struct target at) = {
+        step_reconcile, step_correct_unit,  step_correct_unit,   step_ask_additions, step_answer_additions,
+        step_reconcile, step_ask_additions, step_release_member, step_reconcile};
+    struct chain chain;
+    const struct target at = open_with_extracted_study(&chain, REVIEWERS);
+    for (size_t i = 0; i < sizeof script / sizeof *script; i++) {
+        chain_select(&chain, EXTRACTION, 0);
+        ck_assert_msg(script[i](&chain, at), "step %zu of the script was refused", i);
+        end_step(&chain);
+    }
+    ck_assert_uint_eq(chain.reconciled_additions[0], chain.stages[EXTRACTION].published);
+    complete_and_close(&chain);
+}
+END_TEST
+
 START_TEST(a_saved_resolution_blocks_completion_only_while_it_has_candidates) {
     struct chain chain;
-    const struct target at = open_with_extracted_study(&chain);
+    const struct target at = open_with_extracted_study(&chain, 1);
     ck_assert(step_save_resolution(&chain, at));
     ck_assert(!step_complete_stage(&chain, at));
     ck_assert(step_withdraw_session(&chain, at));
@@ -217,7 +233,7 @@ END_TEST
 
 START_TEST(a_finished_review_has_no_findings_until_prisma_and_the_results_differ) {
     struct chain chain;
-    const struct target at = open_with_extracted_study(&chain);
+    const struct target at = open_with_extracted_study(&chain, 1);
     ck_assert(step_reconcile(&chain, at));
     for (unsigned study = 1; study < chain.study_count; study++) {
         chain_select(&chain, ABSTRACTS, study);
@@ -268,6 +284,7 @@ START_TEST(every_mark_and_the_methods_follow_what_members_could_read) {
 END_TEST
 
 EVD_TEST_MAIN("chain", a_link_outlives_a_publication_a_completed_stage_and_a_restore,
+              additions_are_answered_or_fall_to_the_reconciler_and_a_unit_is_corrected,
               a_saved_resolution_blocks_completion_only_while_it_has_candidates,
               a_finished_review_has_no_findings_until_prisma_and_the_results_differ,
               every_reader_agrees_about_every_study_and_every_stage_can_be_completed,

@@ -17,6 +17,15 @@ static struct policy policy_for(const struct chain_stage *stage, int64_t version
     return strictest;
 }
 
+/* The newest later version that asks for additions, unless one after it overrides that. 0: none. */
+static unsigned asking_version(const struct chain_stage *stage, int64_t version) {
+    for (unsigned later = stage->published; later > version; later--) {
+        if (stage->policies[later].asks_additions) return later;
+        if (stage->policies[later].overrides_earlier) break;
+    }
+    return 0;
+}
+
 /* step_recheck checks which votes are selected. */
 static bool is_rechecked(const struct chain_stage *stage, const struct evd_vote *vote) {
     if (vote->recheck_seq == 0) return false;
@@ -142,14 +151,31 @@ static struct evd_uuids add_sessions(struct expected *expected, struct chain *ch
     return candidates;
 }
 
-static void add_gold(struct expected *expected, struct chain *chain, const struct evd_study *study, study_set bit,
-                     struct evd_uuids candidates) {
-    const struct evd_canonical_summary *summary = evd_summary_of(study);
+static void add_additions(struct expected *expected, struct chain *chain, unsigned study) {
+    const struct chain_stage *stage = &chain->stages[EXTRACTION];
+    const study_set bit = 1U << study;
+    bool are_all_excused = true;
+    for (unsigned who = 0; who < MEMBERS; who++) {
+        if ((expected->completed[who] & ~expected->discounted[who] & bit) == 0) continue;
+        unsigned asking =
+            asking_version(stage, chain_session(chain, chain_study(chain, study), who)->pinned_form_version);
+        bool is_excused = asking > 0 && stage->policies[asking].is_excused[who];
+        if (asking > 0 && !is_excused) expected->owed[who] |= bit;
+        expected->unfinished[who] |= expected->owed[who];
+        expected->left_to_reconciler[study] = asking;
+        are_all_excused &= is_excused;
+    }
+    if (!are_all_excused) expected->left_to_reconciler[study] = 0;
+}
+
+static void add_gold(struct expected *expected, struct chain *chain, unsigned study, struct evd_uuids candidates) {
+    const struct evd_canonical_summary *summary = evd_summary_of(chain_study(chain, study));
+    const study_set bit = 1U << study, due = bit & expected->ready & ~by_anybody(expected->owed);
     const struct evd_gold_task task = summary->tasks.count == 0 ? ((struct evd_gold_task){0}) : summary->tasks.items[0];
     if (!evd_uuid_is_nil(task.retraction)) expected->retracted |= bit;
     if (evd_uuid_is_nil(task.gold)) {
-        expected->open_task |= bit & expected->ready;
-        if (candidates.count > 1 || !evd_uuid_is_nil(task.saved)) expected->blocking_task |= bit & expected->ready;
+        expected->open_task |= due;
+        if (candidates.count > 1 || !evd_uuid_is_nil(task.saved)) expected->blocking_task |= due;
         return;
     }
     const struct evd_gold_snapshot *gold = BEHIND_READ(&chain->house, gold_snapshot, task.gold, &chain->arena);
@@ -162,7 +188,8 @@ static void add_gold(struct expected *expected, struct chain *chain, const struc
     else
         expected->queried |= bit & (expected->open_query | chain->has_accepted_query);
     study_set unsettled = bit & (expected->outdated | chain->has_accepted_query | chain->has_newer_resolution);
-    expected->open_task |= unsettled & expected->ready;
+    if (expected->left_to_reconciler[study] != chain->reconciled_additions[study]) unsettled = bit;
+    expected->open_task |= unsettled & due;
     expected->blocking_task |= unsettled | (bit & expected->open_query);
 }
 
@@ -199,7 +226,9 @@ struct expected chain_expected(struct chain *chain) {
             if (!chain->stages[at].is_batched || evd_uuids_contain(study->open_in, chain->stages[at].id))
                 expected.stages[at].open |= bit;
         add_screening(&expected, chain, study, bit);
-        add_gold(&expected, chain, study, bit, add_sessions(&expected, chain, study, bit));
+        const struct evd_uuids candidates = add_sessions(&expected, chain, study, bit);
+        add_additions(&expected, chain, i);
+        add_gold(&expected, chain, i, candidates);
     }
     expected.stages[EXTRACTION].below_target = ~expected.ready;
     expected.stages[EXTRACTION].done = expected.ready;

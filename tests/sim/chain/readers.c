@@ -199,8 +199,8 @@ static void check_lists(struct chain *chain, const struct expected *expected) {
         for (unsigned at = 0; at < STAGES; at++)
             claimed |= expected->stages[at].claimed[who];
         expect_set(chain, "the work list", listed(chain, &evd_command_list_work, who, "studyId"),
-                   expected->in_form &
-                       (expected->incomplete[who] | expected->discounted[who] | expected->drafted[who]));
+                   expected->in_form & (expected->incomplete[who] | expected->discounted[who] | expected->drafted[who] |
+                                        expected->owed[who]));
         expect_set(chain, "the claims in the work list",
                    studies_in(chain, json_object_get(chain->last.body, "claims"), "studyId", NULL), claimed);
         if (who == chain->first_reviewer + chain->step % chain->team) check_study_list(chain, expected, who);

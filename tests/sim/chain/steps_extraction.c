@@ -34,6 +34,15 @@ bool step_extract(struct chain *chain, struct target at) {
                              draft_base(chain, session)));
 }
 
+bool step_answer_additions(struct chain *chain, struct target at) {
+    const struct evd_form_session *session = session_of(chain, at);
+    return (chain_expected(chain).owed[at.who] >> at.study & 1) != 0 &&
+           chain_try(chain, &evd_command_complete, at.who,
+                     json_of("{'stage':%s,'formVersion':%u,'baseVersion':%s,'draft':%s,'answers':[]}",
+                             ID(chain->ids.stage), chain->stages[EXTRACTION].published, ID(version_of(session)),
+                             draft_base(chain, session)));
+}
+
 bool step_upgrade_session(struct chain *chain, struct target at) {
     const struct evd_form_session *session = session_of(chain, at);
     return !evd_uuid_is_nil(version_of(session)) &&
@@ -76,6 +85,7 @@ static void note_publication(struct chain *chain, unsigned study, bool is_retrac
     chain->has_old_option &= ~bit;
     chain->has_accepted_query &= ~bit;
     chain->has_newer_resolution &= ~bit;
+    chain->reconciled_additions[study] = chain_expected(chain).left_to_reconciler[study];
 }
 
 static bool write_resolution(struct chain *chain, const struct evd_command *command) {

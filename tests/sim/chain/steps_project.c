@@ -22,9 +22,21 @@ static unsigned draw_mode(struct chain *chain) {
     return chain->team == 1 ? SINGLE : below(chain, MODES);
 }
 
-#define QUESTIONS                                                                                                      \
-    "'questions':[{'id':'q','label':'Step "                                                                            \
-    "%u','kind':'choice','required':true,'options':[{'id':'o%u','label':'O'},{'id':'other','label':'Other'}]}]"
+/* Nobody answers the list of outcomes. It is there from the first correction on, as release 0.2.0 has no such list. */
+static const char *questions(struct chain *chain, unsigned option, unsigned unit) {
+    const struct evd_text outcomes =
+        evd_text_print(&chain->arena,
+                       ",{\"id\":\"outcome\",\"label\":\"Outcome\",\"kind\":\"unit\",\"measures\":\"outcome\"},"
+                       "{\"id\":\"listed\",\"unit\":\"outcome\",\"label\":\"Which\",\"kind\":\"choice\",\"measures\":"
+                       "\"listedOutcome\",\"options\":"
+                       "[{\"id\":\"pain\",\"label\":\"Pain\",\"outcome\":{\"type\":\"meanSd\",\"unit\":\"u%u\"}}]}",
+                       unit);
+    return evd_text_print(&chain->arena,
+                          "[{\"id\":\"q\",\"label\":\"Step %u\",\"kind\":\"choice\",\"required\":true,\"options\":"
+                          "[{\"id\":\"o%u\",\"label\":\"O\"},{\"id\":\"other\",\"label\":\"Other\"}]}%s]",
+                          chain->step, option, unit > 0 ? outcomes.bytes : "")
+        .bytes;
+}
 
 /* Mostly a mild one, so that work survives. */
 static struct policy draw_policy(struct chain *chain) {
@@ -34,11 +46,18 @@ static struct policy draw_policy(struct chain *chain) {
     return policy;
 }
 
+static struct policy asking_policy(struct chain *chain) {
+    struct policy policy = {.asks_additions = true, .overrides_earlier = below(chain, 3) == 0};
+    memcpy(policy.is_excused, chain->has_left, sizeof policy.is_excused);
+    return policy;
+}
+
 static const char *policy_json(struct chain *chain, struct policy policy) {
     static const char *const completed[TREATMENTS] = {"keepCounted", "needsUpdating", "notCounted"};
-    return evd_text_print(&chain->arena, "{\"completed\":\"%s\",\"incomplete\":\"%s\",\"overridesEarlier\":%s}",
+    return evd_text_print(&chain->arena, "{\"completed\":\"%s\",\"incomplete\":\"%s\",\"overridesEarlier\":%s%s}",
                           completed[policy.completed], policy.incomplete == KEEP ? "keep" : "needsUpdating",
-                          policy.overrides_earlier ? "true" : "false")
+                          policy.overrides_earlier ? "true" : "false",
+                          policy.asks_additions ? ",\"askAdditions\":true" : "")
         .bytes;
 }
 
@@ -95,16 +114,19 @@ bool step_recheck(struct chain *chain, struct target at) {
     return true;
 }
 
-static bool publish_form(struct chain *chain, unsigned option, const char *mappings) {
+static bool edit_form(struct chain *chain, unsigned option, unsigned unit) {
+    return chain->stages[EXTRACTION].published < MAX_VERSIONS &&
+           chain_try(chain, &evd_command_edit_form, ADMIN,
+                     json_of("{'baseVersion':%lld,'questions':%s}", head_version(chain, &evd_command_get_form),
+                             questions(chain, option, unit)));
+}
+
+/* more: further members of the request, each after a comma. */
+static bool publish_form(struct chain *chain, struct policy policy, const char *more) {
     struct chain_stage *stage = &chain->stages[EXTRACTION];
-    struct policy policy = draw_policy(chain);
-    if (stage->published == MAX_VERSIONS ||
-        !chain_try(chain, &evd_command_edit_form, ADMIN,
-                   json_of("{'baseVersion':%lld," QUESTIONS "}", head_version(chain, &evd_command_get_form),
-                           chain->step, option)) ||
-        !chain_try(chain, &evd_command_publish_form, ADMIN,
-                   json_of("{'baseVersion':%lld,'policy':%s,'optionMappings':[%s]}",
-                           head_version(chain, &evd_command_get_form), policy_json(chain, policy), mappings)))
+    if (!chain_try(chain, &evd_command_publish_form, ADMIN,
+                   json_of("{'baseVersion':%lld,'policy':%s%s}", head_version(chain, &evd_command_get_form),
+                           policy_json(chain, policy), more)))
         return false;
     stage->policies[++stage->published] = policy;
     return true;
@@ -112,15 +134,32 @@ static bool publish_form(struct chain *chain, unsigned option, const char *mappi
 
 bool step_republish_form(struct chain *chain, struct target at) {
     (void)at;
-    return publish_form(chain, chain->option, "");
+    return edit_form(chain, chain->option, chain->unit) && publish_form(chain, draw_policy(chain), "");
+}
+
+bool step_ask_additions(struct chain *chain, struct target at) {
+    (void)at;
+    return edit_form(chain, chain->option, chain->unit) && publish_form(chain, asking_policy(chain), "");
+}
+
+bool step_correct_unit(struct chain *chain, struct target at) {
+    const struct policy keep = {.completed = KEEP, .incomplete = KEEP};
+    (void)at;
+    if (!edit_form(chain, chain->option, chain->unit + 1)) return false;
+    CHAIN_EXPECT(chain, chain->unit == 0 || !publish_form(chain, keep, ""), "unit %u changed unasked", chain->unit);
+    if (!publish_form(chain, keep, ",\"correctedUnits\":[\"pain\"]")) return false;
+    chain->unit++;
+    return true;
 }
 
 bool step_map_option(struct chain *chain, struct target at) {
-    const char *mapping = evd_text_print(&chain->arena, "{\"questionId\":\"q\",\"from\":\"o%u\",\"to\":\"o%u\"}",
-                                         chain->option, chain->option + 1)
-                              .bytes;
+    const char *mapping =
+        evd_text_print(&chain->arena, ",\"optionMappings\":[{\"questionId\":\"q\",\"from\":\"o%u\",\"to\":\"o%u\"}]",
+                       chain->option, chain->option + 1)
+            .bytes;
     (void)at;
-    if (!publish_form(chain, chain->option + 1, mapping)) return false;
+    if (!edit_form(chain, chain->option + 1, chain->unit) || !publish_form(chain, draw_policy(chain), mapping))
+        return false;
     chain->option++;
     chain->has_old_option |= chain_expected(chain).gold;
     return true;
@@ -134,7 +173,8 @@ bool step_revise_policy(struct chain *chain, struct target at) {
                                ? BEHIND_READ(&chain->house, form, chain->ids.form, &chain->arena)->policy_generation
                                : BEHIND_READ(&chain->house, profile, stage->profile, &chain->arena)->policy_generation;
     unsigned version = 2 + below(chain, stage->published - 1);
-    struct policy policy = draw_policy(chain);
+    struct policy policy =
+        is_form && chain->release == NULL && below(chain, 3) == 0 ? asking_policy(chain) : draw_policy(chain);
     if (!chain_try(chain, is_form ? &evd_command_revise_form_policy : &evd_command_revise_profile_policy, ADMIN,
                    json_of("{'publishedVersion':%u,'baseGeneration':%lld,'policy':%s}", version, generation,
                            policy_json(chain, policy))))
@@ -220,6 +260,8 @@ bool step_release_member(struct chain *chain, struct target at) {
     chain->ids.investigator = person(at.who);
     if (!chain_try(chain, &evd_command_release_member, ADMIN, json_of("{}"))) return false;
     chain->has_left[at.who] = true;
+    for (unsigned version = 2; version <= chain->stages[EXTRACTION].published; version++)
+        chain->stages[EXTRACTION].policies[version].is_excused[at.who] = true;
     const struct expected after = chain_expected(chain);
     expect_set(chain, "forms that a leaving member still holds",
                after.incomplete[at.who] | after.discounted[at.who] | after.drafted[at.who], 0);
@@ -304,8 +346,8 @@ void chain_set_up(struct chain *chain) {
     chain->target = chain->team == 1 || chain->seed % 3 == 0 ? 1 : 2;
     chain->cap = chain->target + below(chain, 2);
     chain_must(chain, &evd_command_create_form, ADMIN,
-               json_of("{'name':'F'%s,'capacity':{'target':%u,'cap':%u}," QUESTIONS "}", consensus(chain),
-                       chain->target, chain->cap, 0U, 0U));
+               json_of("{'name':'F'%s,'capacity':{'target':%u,'cap':%u},'questions':%s}", consensus(chain),
+                       chain->target, chain->cap, questions(chain, 0, 0)));
     chain->ids.form = imports_id(&chain->last, "id");
     for (unsigned at = 0; at < STAGES; at++) {
         stages[at] = (struct chain_stage){.published = 1, .mode = draw_mode(chain)};
