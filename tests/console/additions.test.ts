@@ -111,6 +111,8 @@ async function nextStudy(page: Page, review: Review, place: string, done: number
 async function answerAdditions(page: Page, review: Review, funder: string) {
   for (const done: number[] = []; done.length < TRIALS.length; ) {
     const { deaths } = TRIALS[await nextStudy(page, review, 'extract', done)]!;
+    await sees(page, 'Not handed in');
+    assert.equal(await page.getByText('Completed', { exact: true }).count(), 0);
     await page.getByRole('checkbox', { name: 'Death' }).check();
     for (const [at, arm] of ['Drug', 'Placebo'].entries()) {
       await cell(page, `Death, 1 year, ${arm}: Events`).fill(String(deaths[at]));
@@ -159,6 +161,21 @@ story('after late changes, the to-do list leads to the numbers of a review that 
   const { review: direct } = await finishedReview(questions, { withDeaths: true });
   assert.deepEqual(await effects(review), await effects(direct));
   assert.deepEqual(await plots(await analyseAll(review)), await plots(direct));
+});
+
+story('the lead stops waiting for a reviewer who stays in another role, and is told what that means', async () => {
+  const questions = listing({ Pain: pain('mm') });
+  const { review, ada, ben } = await finishedReview(questions);
+  await republish(review, [...questions, FUNDER], { policy: { completed: 'keepCounted', askAdditions: true } });
+  await body(ada.post(`${review.path}/members`, { investigatorId: ben.id, roles: ['reconciler'] }));
+  const page = await show(review, ada, 'overview');
+  await page.getByRole('link', { name: 'Free their forms' }).click();
+  await sees(page.getByRole('dialog'), 'what was added to 2 completed forms');
+  await audit(page, 'additions-leaving');
+  await click(page, 'Free the forms');
+  await sees(page, 'Their finished work stays');
+  const members: Schemas['MemberView'][] = (await read(review, '/members')).items;
+  assert.deepEqual(members.find(({ investigatorId }) => investigatorId === ben.id)!.roles, ['reconciler']);
 });
 
 story('declining the question about a unit changes nothing', async () => {

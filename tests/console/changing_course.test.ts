@@ -75,6 +75,12 @@ async function changeCriteria(lead: Page, review: Review, criteria: string, rech
   await lead.getByLabel('Eligibility criteria').fill(criteria);
   await click(lead, 'Preview the change');
   await lead.getByLabel(recheck).check();
+  for (const height of [500, 768]) {
+    await lead.setViewportSize({ width: 1366, height });
+    await lead.getByRole('dialog').evaluate((dialog) => dialog.scrollTo(0, 0));
+    const box = (await lead.getByRole('dialog').getByRole('button', { name: 'Publish' }).boundingBox())!;
+    assert.ok(box.y + box.height < height, `Publish ends at ${box.y + box.height} of ${height} pixels`);
+  }
   await audit(lead, 'recheck');
   await click(lead.getByRole('dialog'), 'Publish');
   await lead.getByRole('dialog').waitFor({ state: 'detached' });

@@ -23,7 +23,6 @@ export const POST_LABELS = {
   '/forms': 'Create a form',
   '/forms/{form}/consensus': 'Change who may compare extractions',
   '/forms/{form}/draft': 'Save a form’s questions',
-  '/forms/{form}/policy': 'Stop waiting for former reviewers',
   '/forms/{form}/previews': null,
   '/forms/{form}/publications': 'Publish a form',
   '/forms/{form}/tasks/approve': 'Finalise all extractions that agree',

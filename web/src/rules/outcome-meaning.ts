@@ -96,3 +96,7 @@ export function meaningOf(
     ? { text: `“${DIRECTIONS[direction]}” does not say which event a ratio counts`, isConfirmed: isOptional }
     : { text: `${DIRECTIONS[direction]}. A hazard ratio needs its event`, isConfirmed: true };
 }
+
+/** Would results that are already extracted favour the same side under both? */
+export const haveSameMeaning = (a?: Details, b?: Details): boolean =>
+  a?.direction === b?.direction && a?.event?.is === b?.event?.is;

@@ -30,7 +30,7 @@ export const WORK: Record<Kind, (n: number, step: Pick<Step, 'kind' | 'partial'>
   frozen: (n, { kind }) => `${studies(n)} ${kind === 'screening' ? 'undecided' : 'unfinished'} in a completed stage`,
   unopened: (n) => `${studies(n)} in no batch yet`,
   findings: (n) => `${count(n, 'problem')} to fix`,
-  leftForms: (n) => `${count(n, 'form')} left unfinished by a former member`,
+  leftForms: (n) => `${count(n, 'form')} left unfinished by a former reviewer`,
   ratings: (n) => `${count(n, 'rating is', 'ratings are')} outdated`,
 };
 

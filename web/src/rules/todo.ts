@@ -31,7 +31,7 @@ export function remedyOf({ kind, step, stageId, studyId, investigatorId }: Todo)
     case 'fullTexts':
       return onTab('Add full texts', 'full-texts');
     case 'leftForms':
-      return onTab('Free their forms', 'team', `team?leaving=${investigatorId}`);
+      return onTab('Free their forms', 'team', `team?leaving=${investigatorId}&stays=true`);
     case 'unfinished':
       return onTab('Finish your form', 'extraction', studyId && `extract/${stageId}/${studyId}`);
     case 'additions':

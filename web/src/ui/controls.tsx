@@ -49,7 +49,13 @@ export function Field({ label, hint, children }: Children & { label: string; hin
   );
 }
 
-type ChoiceProps = Children & { type?: 'radio' | 'checkbox'; name?: string; checked: boolean; onChange: () => void };
+type ChoiceProps = Children & {
+  type?: 'radio' | 'checkbox';
+  name?: string;
+  value?: string;
+  checked: boolean;
+  onChange: () => void;
+};
 
 export function Choice({ type = 'checkbox', children, ...input }: ChoiceProps) {
   return (
@@ -57,6 +63,37 @@ export function Choice({ type = 'checkbox', children, ...input }: ChoiceProps) {
       <input type={type} {...input} />
       <span>{children}</span>
     </label>
+  );
+}
+
+type RadioListProps = Children & {
+  legend: string;
+  name: string;
+  /** Each is a value and its text. */
+  choices: [string, string][];
+  chosen: string;
+  onChange: (value: string) => void;
+};
+
+/** The children follow the choices. */
+export function RadioList({ legend, name, choices, chosen, onChange, children }: RadioListProps) {
+  return (
+    <fieldset class="stack tight">
+      <legend>{legend}</legend>
+      {choices.map(([value, text]) => (
+        <Choice
+          key={value}
+          type="radio"
+          name={name}
+          value={value}
+          checked={value === chosen}
+          onChange={() => onChange(value)}
+        >
+          {text}
+        </Choice>
+      ))}
+      {children}
+    </fieldset>
   );
 }
 
@@ -70,9 +107,11 @@ type FormProps = Children & {
   danger?: boolean;
   /** The owner stores the input as it is typed, so leaving needs no question. */
   keepsInput?: boolean;
+  /** In a dialog that may be taller than the window, the button and its failure stay in view. */
+  pinsSubmit?: boolean;
 };
 
-export function Form({ submit, onSubmit, onInput, inline, danger, keepsInput, children }: FormProps) {
+export function Form({ submit, onSubmit, onInput, inline, danger, keepsInput, pinsSubmit, children }: FormProps) {
   const { busy, error, run } = useAction();
   return (
     <form
@@ -91,12 +130,13 @@ export function Form({ submit, onSubmit, onInput, inline, danger, keepsInput, ch
     >
       <fieldset class={inline ? 'row inline' : 'stack'} disabled={busy}>
         {children}
-        <div>
+        <div class={pinsSubmit ? 'pinned' : undefined}>
+          {pinsSubmit && <ErrorNote error={error} />}
           <button class={danger ? 'danger' : 'primary'} aria-disabled={busy || undefined}>
             {submit}
           </button>
         </div>
-        <ErrorNote error={error} />
+        {!pinsSubmit && <ErrorNote error={error} />}
       </fieldset>
     </form>
   );

@@ -1,25 +1,11 @@
 // Leads to the reviewer's next study that lacks what was added to the form.
 import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../api/context';
-import type { ProjectApi } from '../../api/project-api';
-import { Button } from '../../ui/controls';
 import { useLoad, useNavigate } from '../../ui/hooks';
 import { Card, Loaded, Page } from '../../ui/layout';
 
-/** Setting a policy again excuses those who can no longer extract. */
-async function excuseLeavers(api: ProjectApi, form: string) {
-  const { policies = [] } = await api.get('/forms/{form}', { form });
-  for (const { seq, completed, incomplete, overridesEarlier, askAdditions } of policies) {
-    if (!askAdditions) continue;
-    const { policyGeneration } = await api.get('/forms/{form}', { form });
-    const policy = { completed, incomplete, overridesEarlier, askAdditions };
-    const request = { publishedVersion: seq, baseGeneration: policyGeneration!, policy };
-    await api.succeeded((await api.post('/forms/{form}/policy', { form }, request)).id);
-  }
-}
-
 export function AdditionsPage({ stage }: { stage: Schemas['StageView'] }) {
-  const { api, link, hasRole, archived } = useProject();
+  const { api, link, hasRole } = useProject();
   const navigate = useNavigate();
   const form = stage.formId!;
   const page = useLoad(async (signal) => {
@@ -28,7 +14,6 @@ export function AdditionsPage({ stage }: { stage: Schemas['StageView'] }) {
     if (next && !signal.aborted) navigate(link('extract', stage.id, next.studyId), 'replace');
     return { next };
   });
-  const stopWaiting = () => excuseLeavers(api, form).then(() => navigate(link('overview')));
   return (
     <Page title={stage.name}>
       <Loaded from={page}>
@@ -44,15 +29,6 @@ export function AdditionsPage({ stage }: { stage: Schemas['StageView'] }) {
                   <a class="button" href={link('comparisons')}>
                     Open the comparisons
                   </a>
-                )}
-                {hasRole('admin') && !archived && (
-                  <Button
-                    confirm="Stop waiting for those who are no longer reviewers?"
-                    consequences={['Whoever compares their studies enters what is missing.']}
-                    onClick={stopWaiting}
-                  >
-                    Stop waiting for former reviewers
-                  </Button>
                 )}
               </div>
             </Card>

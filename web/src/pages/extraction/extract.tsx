@@ -175,8 +175,10 @@ function Editor({
         <SubmitError error={action.error} tree={tree} />
         <ChangedElsewhere {...shared} shown={form.lastRead} />
         <span class="status" role="status">
-          <SaveStatus state={draft.state} idle={savedAs(draft.state)} />{' '}
-          {sessionState === 'completed' && changed > 0 && <Badge tone="warn">Not handed in</Badge>}
+          <SaveStatus state={draft.state} idle={opened.additions ? undefined : savedAs(draft.state)} />{' '}
+          {sessionState === 'completed' && (changed > 0 || opened.additions) && (
+            <Badge tone="warn">Not handed in</Badge>
+          )}
         </span>
         {!versionId && changed === 0 && !mainReport && (
           <Button

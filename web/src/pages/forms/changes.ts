@@ -1,6 +1,7 @@
 // The differences between two versions of a form, in plain words. Pure.
 import type { Schemas } from '@evidenced/client';
 import { additionsBetween, hasAdditions } from '../../rules/additions';
+import { haveSameMeaning } from '../../rules/outcome-meaning';
 import type { Option, Question } from '../../rules/tree';
 import { hasOptions, KINDS } from './edit';
 import type { Policy } from './policy-field';
@@ -14,9 +15,7 @@ const optionsOnlyIn = (one: Question, other: Question): Option[] =>
 
 function describeOutcome({ label, outcome }: Option, before?: Option['outcome']): string[] {
   if (!outcome || !before || JSON.stringify(outcome) === JSON.stringify(before)) return [];
-  return outcome.unit === before.unit &&
-    outcome.direction === before.direction &&
-    outcome.event?.is === before.event?.is
+  return outcome.unit === before.unit && haveSameMeaning(outcome, before)
     ? [`“${label}” has another table, rank, time points, subgroups or name of its event from now on.`]
     : [
         `“${label}” has another unit, event or direction of benefit, also in earlier results and their plots. No number is converted.`,
@@ -107,8 +106,7 @@ export function mappableOptions(changes: Change[], shared: string[]): { question
 export function touchesResults({ before, after, members = [] }: Change): boolean {
   if (!before || !(before.measures || after?.measures)) return false;
   if (!after || members.some((member) => ['kind', 'measures', 'unit', 'target'].includes(member))) return true;
-  const meaningOf = ({ outcome }: Option) => JSON.stringify([outcome?.direction, outcome?.event?.is]);
   return (before.options ?? []).some(
-    (old) => !after.options?.some((option) => option.id === old.id && meaningOf(option) === meaningOf(old)),
+    (old) => !after.options?.some((option) => option.id === old.id && haveSameMeaning(option.outcome, old.outcome)),
   );
 }

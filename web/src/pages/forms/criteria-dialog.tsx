@@ -14,7 +14,7 @@ const hasDecisions = ({ votes, rechecks }: Preview) => votes > 0 || rechecks.som
 export function CriteriaDialog({ previews, onPublish, onClose }: Props) {
   return (
     <Dialog title={`Publish the criteria of ${namesOf(previews)}`} onClose={onClose}>
-      <Form submit="Publish" onSubmit={onPublish}>
+      <Form submit="Publish" pinsSubmit onSubmit={onPublish}>
         {previews.map((preview) => (
           <div key={preview.view.id} class="stack tight" role="group" aria-label={preview.view.name}>
             <p>

@@ -2,6 +2,7 @@
 import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { PlotWarning } from '../../components/plots/plot-warning';
+import { RadioList } from '../../ui/controls';
 
 export type Policy = Schemas['CompletedPolicy'] | 'askAdditions';
 
@@ -28,25 +29,18 @@ export function PolicyField({ suggested = 'keepCounted', form }: Props) {
   const choices = Object.entries(CHOICES).filter(([policy]) => policy !== 'askAdditions' || form?.hasAdditions);
   const stopsCounting = chosen === 'needsUpdating' || chosen === 'notCounted';
   return (
-    <fieldset class="stack tight">
-      <legend>What happens to the forms that are completed?</legend>
-      {choices.map(([policy, text]) => (
-        <label key={policy} class="choice">
-          <input
-            type="radio"
-            name="policy"
-            value={policy}
-            checked={policy === chosen}
-            onChange={() => setChosen(policy)}
-          />
-          <span>{text}</span>
-        </label>
-      ))}
+    <RadioList
+      legend="What happens to the forms that are completed?"
+      name="policy"
+      choices={choices}
+      chosen={chosen}
+      onChange={setChosen}
+    >
       {stopsCounting && form && (
         <PlotWarning of={{ form: form.id }}>
           Each leaves all plots and the effect table, until it is updated and compared again.
         </PlotWarning>
       )}
-    </fieldset>
+    </RadioList>
   );
 }

@@ -63,8 +63,7 @@ export function PublishDialog({ draft, onClose, onPublished }: Props) {
   }
 
   async function publish(preview: Preview, data: FormData) {
-    const relabelAnalyses = await confirmUnits(api, form, preview.corrections);
-    if (!relabelAnalyses) return;
+    if (!(await confirmUnits(api, form, preview.corrections))) return;
     const correctedUnits = preview.corrections.map(({ id }) => id);
     const base = needsStage
       ? await createStage(data)
@@ -80,7 +79,6 @@ export function PublishDialog({ draft, onClose, onPublished }: Props) {
         throw new Error('Somebody has worked on this form meanwhile. Check the summary above, then publish again.');
       });
     if (operationId) await api.succeeded(operationId, setOperation);
-    await relabelAnalyses();
     await onPublished();
   }
 
@@ -119,7 +117,7 @@ export function PublishDialog({ draft, onClose, onPublished }: Props) {
   );
 
   const choices = (preview: Preview) => (
-    <Form submit="Publish" onSubmit={(data) => publish(preview, data)}>
+    <Form submit="Publish" pinsSubmit onSubmit={(data) => publish(preview, data)}>
       {needsStage && (
         <Field label="Fill it in for">
           <select name="after">

@@ -3,6 +3,7 @@ import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useAll } from '../../api/query';
 import { count } from '../../rules/format';
+import { RadioList } from '../../ui/controls';
 import { Note } from '../../ui/layout';
 import type { Preview } from './criteria-publication';
 
@@ -38,20 +39,13 @@ export function VotesPolicyField({ preview }: { preview: Preview }) {
   const reviewers = useAll('/members', {}).value?.filter(({ roles }) => roles.includes('reviewer')).length;
   const lacksReviewers = reviewers !== undefined && reviewers < preview.votesNeeded;
   return (
-    <fieldset class="stack tight">
-      <legend>What happens to the votes that were cast?</legend>
-      {choicesOf(preview).map(({ text }, at) => (
-        <label key={text} class="choice">
-          <input
-            type="radio"
-            name={preview.view.id}
-            value={at}
-            checked={at === chosen}
-            onChange={() => setChosen(at)}
-          />
-          <span>{text}</span>
-        </label>
-      ))}
+    <RadioList
+      legend="What happens to the votes that were cast?"
+      name={preview.view.id}
+      choices={choicesOf(preview).map(({ text }, at) => [String(at), text])}
+      chosen={String(chosen)}
+      onChange={(value) => setChosen(Number(value))}
+    >
       <small>
         An included study that is screened again leaves the plots and the results, until it is included again. A study
         that still waits for a vote is screened again too, unless all votes still count.
@@ -62,6 +56,6 @@ export function VotesPolicyField({ preview }: { preview: Preview }) {
           reviewer under Team, or the studies stay undecided.
         </Note>
       )}
-    </fieldset>
+    </RadioList>
   );
 }

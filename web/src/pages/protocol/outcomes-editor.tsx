@@ -12,7 +12,7 @@ import { OutcomeTable } from '../../components/outcome-list/outcome-table';
 import { confirmUnits, unitCorrections } from '../../components/outcome-list/unit-corrections';
 import { PlotWarning } from '../../components/plots/plot-warning';
 import { addedOutcomes } from '../../rules/additions';
-import type { Scope } from '../../rules/outcome-meaning';
+import { haveSameMeaning, type Scope } from '../../rules/outcome-meaning';
 import { Button, Choice } from '../../ui/controls';
 import { useAction } from '../../ui/hooks';
 import { ErrorNote, Note } from '../../ui/layout';
@@ -20,8 +20,6 @@ import { ErrorNote, Note } from '../../ui/layout';
 /** `base` is the list that the edits started from, and `sent` what the last Save sent. */
 export type OutcomesDraft = { base: ListedOutcome[]; rows: ListedOutcome[]; sent?: ListedOutcome[] };
 type Props = { list: FormOutcomes; scope: Scope; draft: OutcomesDraft; onChange: (draft?: OutcomesDraft) => void };
-
-const meaningOf = ({ outcome }: ListedOutcome) => JSON.stringify([outcome.direction, outcome.event?.is]);
 
 export function OutcomesEditor({ list, scope, draft: { base, rows }, onChange }: Props) {
   const { api } = useProject();
@@ -31,21 +29,21 @@ export function OutcomesEditor({ list, scope, draft: { base, rows }, onChange }:
   const removed = base.filter(({ id }) => !rows.some((row) => row.id === id)).map(({ label }) => `“${label}”`);
   const hasAdded = addedOutcomes(base, rows).length > 0;
   const [asks, setAsks] = useState(true);
-  const isRestated = base.some((old) => rows.some((row) => row.id === old.id && meaningOf(row) !== meaningOf(old)));
+  const isRestated = base.some((old) =>
+    rows.some((row) => row.id === old.id && !haveSameMeaning(row.outcome, old.outcome)),
+  );
   const combine = () => onChange({ base: list.outcomes, rows: combinedOutcomes(base, rows, list.outcomes) });
 
   async function save() {
     const seen = { ...list, outcomes: base };
     const sent = await storedOutcomes(api, seen, checkedOutcomes(rows, base));
     const corrections = unitCorrections(base, sent);
-    const relabelAnalyses = await confirmUnits(api, list.form, corrections);
-    if (!relabelAnalyses) return;
+    if (!(await confirmUnits(api, list.form, corrections))) return;
     onChange({ base, rows, sent });
     await publishOutcomes(api, seen, sent, {
       askAdditions: (asks && addedOutcomes(base, sent).length > 0) || undefined,
       correctedUnits: corrections.map(({ id }) => id),
     });
-    await relabelAnalyses();
     onChange(undefined);
   }
 

@@ -3,15 +3,26 @@ import type { OperationView, Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { count } from '../../rules/format';
-import { Button, Form } from '../../ui/controls';
+import { Button, Choice, Form } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
 import { useLoad } from '../../ui/hooks';
 import { Loaded, Note } from '../../ui/layout';
 import { OperationProgress } from '../../ui/operation';
 
-type Props = { member: Schemas['MemberView']; name: string; onClose: () => void; onDone: () => void };
+type Props = {
+  member: Schemas['MemberView'];
+  name: string;
+  /** Only their forms are to be freed, if they are no longer a reviewer. */
+  suggestsStaying: boolean;
+  onClose: () => void;
+  onDone: () => void;
+};
 
-export function LeavingDialog({ member: { investigatorId, version, roles }, name, onClose, onDone }: Props) {
+export function LeavingDialog({ member, name, suggestsStaying, onClose, onDone }: Props) {
+  const { investigatorId, version, roles } = member;
+  const mayStay = roles.length > 0 && !roles.includes('reviewer');
+  const [keepRoles, setKeepRoles] = useState(mayStay && suggestsStaying);
+  const removes = roles.length > 0 && !keepRoles;
   const { api, stages, link } = useProject();
   const [operation, setOperation] = useState<OperationView>();
   async function run(request: Schemas['ReleaseMemberRequest']): Promise<Schemas['WithdrawalCounts']> {
@@ -19,12 +30,12 @@ export function LeavingDialog({ member: { investigatorId, version, roles }, name
     const { result } = await api.succeeded(id, setOperation).finally(() => setOperation(undefined));
     return result!.withdrawal!;
   }
-  const preview = useLoad(() => run({ dryRun: true }));
+  const preview = useLoad(() => run({ dryRun: true, keepRoles }));
   const stageName = (id: string) => `“${stages.find((stage) => stage.id === id)?.name ?? 'A new stage'}”`;
   return (
-    <Dialog title={roles.length > 0 ? `${name} leaves the review` : `Free the forms of ${name}`} onClose={onClose}>
+    <Dialog title={removes ? `${name} leaves the review` : `Free the forms of ${name}`} onClose={onClose}>
       <Loaded from={preview}>
-        {({ keptVotes = 0, keptForms = 0, forms, completedStages = [] }) => (
+        {({ keptVotes = 0, keptForms = 0, additions = 0, forms, completedStages = [] }) => (
           <>
             <p>
               <b>Stays:</b> {count(keptVotes, 'vote')}, {count(keptForms, 'completed form')}, and the decisions and
@@ -34,6 +45,12 @@ export function LeavingDialog({ member: { investigatorId, version, roles }, name
               <b>Goes to the other reviewers:</b> {count(forms, 'unfinished form')}, and the studies that they have
               open. Their drafts are set aside.
             </p>
+            {additions > 0 && (
+              <p>
+                <b>No longer asked of them:</b> what was added to {count(additions, 'completed form')}. The other
+                reviewer’s answers are used alone, or whoever compares the study enters them. The methods say so.
+              </p>
+            )}
             {completedStages.length > 0 ? (
               <Note tone="warn">
                 <span class="grow">First reopen {completedStages.map(stageName).join(', ')}.</span>
@@ -41,10 +58,15 @@ export function LeavingDialog({ member: { investigatorId, version, roles }, name
               </Note>
             ) : (
               <Form
-                submit={roles.length > 0 ? 'Remove and free the rest' : 'Free the forms'}
-                onSubmit={() => run({ base: { version } }).then(onDone)}
+                submit={removes ? 'Remove and free the rest' : 'Free the forms'}
+                onSubmit={() => run({ base: { version }, keepRoles }).then(onDone)}
               >
-                {roles.length > 0 && <p>They can no longer open this project. You can give them a role again later.</p>}
+                {mayStay && (
+                  <Choice checked={keepRoles} onChange={() => setKeepRoles(!keepRoles)}>
+                    They stay in their other roles
+                  </Choice>
+                )}
+                {removes && <p>They can no longer open this project. You can give them a role again later.</p>}
               </Form>
             )}
           </>

@@ -130,7 +130,7 @@ export function TeamPage() {
   const [query, setQuery] = useQueryState();
   const leaving = members.find(({ investigatorId }) => investigatorId === query['leaving']);
   function endLeaving(message = '') {
-    setQuery({ leaving: undefined });
+    setQuery({ leaving: undefined, stays: undefined });
     setDone(message);
   }
   function endWithdrawal(message = '') {
@@ -163,6 +163,7 @@ export function TeamPage() {
         <LeavingDialog
           key={leaving.investigatorId}
           member={leaving}
+          suggestsStaying={query['stays'] === 'true'}
           name={nameOf(leaving.investigatorId, members)}
           onClose={() => endLeaving()}
           onDone={() => endLeaving('Their finished work stays, and the rest is free for the other reviewers.')}
