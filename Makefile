@@ -145,15 +145,17 @@ $(O)/flags.stamp: FORCE
 $(O)/%.o: %.c $(O)/flags.stamp
 	@mkdir -p $(@D) && echo '  CC $(PROFILE) $<' && $(CCACHE) $(CC) $(CPPFLAGS) $(ALL_CFLAGS) -MMD -MP -c -o $@ $<
 
-# The daemon serves analysis.R, the form templates and the style of the reader's page from its own binary.
+# The daemon serves analysis.R, the form templates, the appraisal tools and the style of the reader's page from its own binary.
 $(O)/gen/analysis_script.inc: src/export/results/analysis.R
 $(O)/gen/form_templates.inc: src/commands/project/templates.json
+$(O)/gen/appraisal_tools.inc: src/domain/appraisal/tools.json
 $(O)/gen/reader_page_style.inc: src/formats/reader/page.css
-$(O)/gen/analysis_script.inc $(O)/gen/form_templates.inc $(O)/gen/reader_page_style.inc:
+$(O)/gen/analysis_script.inc $(O)/gen/form_templates.inc $(O)/gen/appraisal_tools.inc $(O)/gen/reader_page_style.inc:
 	@mkdir -p $(@D)
 	@od -An -v -tu1 $< | sed 's/[0-9][0-9]*/&,/g' > $@
 $(O)/src/export/results/script.o $(patsubst %,$(LINT)/%/src/export/results/script.ok,tidy clang-analyzer): $(O)/gen/analysis_script.inc
 $(O)/src/commands/project/templates.o $(patsubst %,$(LINT)/%/src/commands/project/templates.ok,tidy clang-analyzer): $(O)/gen/form_templates.inc
+$(O)/src/domain/appraisal/catalogue.o $(patsubst %,$(LINT)/%/src/domain/appraisal/catalogue.ok,tidy clang-analyzer): $(O)/gen/appraisal_tools.inc
 $(O)/src/formats/reader/page.o $(patsubst %,$(LINT)/%/src/formats/reader/page.ok,tidy clang-analyzer): $(O)/gen/reader_page_style.inc
 
 # Every target that compiles or analyses the sources $1, which are given without .c.

@@ -38471,6 +38471,87 @@ components:
           format: int64
           minimum: 0
           description: Answers and ids that were added or removed.
+    CatalogueItem:
+      type: object
+      description: An item of an appraisal tool, which becomes a choice question.
+      required:
+        - id
+        - label
+      properties:
+        id:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The question's id.
+        label:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its label.
+        options:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/QuestionOption"
+          description: Its own options.
+        overall:
+          type: boolean
+          description: It is the overall judgement.
+    CatalogueTool:
+      type: object
+      description: An appraisal tool that the service ships. It has the tool's structure, with our own short labels and no cut-offs.
+      required:
+        - id
+        - tool
+        - serves
+        - guidance
+        - options
+        - items
+      properties:
+        id:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The `toolId` of its questions in a form.
+        tool:
+          $ref: "#/components/schemas/AppraisalTool"
+          description: The `tool` of one of them.
+        serves:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The studies that it is made for, in words.
+        designs:
+          type: array
+          maxItems: 20
+          items:
+            type: string
+            maxLength: 100
+            x-max-bytes: 100
+          description: The same as options of a question that measures `design`. Absent if none of those describes them.
+        guidance:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Where its guidance is published.
+        judgesResults:
+          type: boolean
+          description: It is meant for each result, rather than for the whole study.
+        asksReasons:
+          type: boolean
+          description: A text question for the reasons follows each item.
+        options:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/QuestionOption"
+          description: The options of the items that have none of their own.
+        items:
+          type: array
+          maxItems: 100
+          items:
+            $ref: "#/components/schemas/CatalogueItem"
+          description: Its items, in order.
     ChangeDirection:
       type: object
       description: The direction of changes from baseline, as they were entered.
@@ -44690,6 +44771,11 @@ components:
           items:
             $ref: "#/components/schemas/Question"
           description: Its questions.
+        toolId:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The appraisal tool whose items are among them.
     FormTemplates:
       type: object
       description: What new forms and projects start from.
@@ -44716,6 +44802,12 @@ components:
           items:
             $ref: "#/components/schemas/ExclusionReason"
           description: The reasons of a new project's screening stages.
+        tools:
+          type: array
+          maxItems: 100
+          items:
+            $ref: "#/components/schemas/CatalogueTool"
+          description: The appraisal tools that a form can take. Absent until an upgrade is activated.
     FormVersionNotRenderable:
       type: object
       description: This form version cannot be shown. The form version has questions that this service does not support.
@@ -55048,6 +55140,15 @@ components:
           items:
             $ref: "#/components/schemas/SynthesisChange"
           description: Likewise, the syntheses that pool nothing.
+        appraisals:
+          type: array
+          maxItems: 201
+          items:
+            type: string
+            maxLength: 2147483647
+            x-max-bytes: 2147483647
+          description: A sentence for each appraisal tool that was added, removed or changed, and for each study of both times
+            that is rated differently. After 200, one more counts the rest.
         notes:
           type: array
           maxItems: 4
@@ -59319,6 +59420,16 @@ components:
             maxLength: 100
             x-max-bytes: 100
           description: The ids of the template's questions that it leaves out.
+        toolId:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The appraisal tool whose items are its questions.
+        unit:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: The question under which those repeat.
     Theme:
       type: object
       description: What several studies found.

@@ -1,7 +1,6 @@
 // Writes the example's files into the directory given as the argument. evidenced-local sends them to the API, without Node.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { TEAM_SIZES } from '../../web/src/rules/team-size';
-import templates from '../../src/commands/project/templates.json';
 import { newReview, type Templates } from '../../web/src/rules/templates';
 import { OUTCOMES } from './answers';
 import { ineligiblePaper, trialPaper } from './papers';
@@ -15,10 +14,10 @@ import {
   UNSCREENED,
   type Reference,
 } from './studies';
+import { SERVED } from './templates';
 import type { Paper } from './typesetter';
 import { commands, FINDINGS, type Command } from './work';
 
-const SERVED = templates as Templates;
 const OBSERVATIONAL = ['cohort', 'caseControl', 'crossSectional'];
 
 /** Trials need neither covariates nor these designs. Without them, the example loads before an upgrade is activated. */
@@ -29,10 +28,24 @@ const forTrials = (template: Templates['items'][number]) => ({
     .map((question) => ({ ...question, options: question.options?.filter(({ id }) => !OBSERVATIONAL.includes(id)) })),
 });
 
+/** For the same reason, RoB 2's questions come without the description of their tool. */
+const withoutTools = (kind: Templates['reviewKinds'][number]) => ({
+  ...kind,
+  sections: kind.sections.map((section) => ({
+    ...section,
+    questions: section.questions?.map((question) => ({
+      ...question,
+      toolId: undefined,
+      tool: undefined,
+      options: question.options?.map((option) => ({ ...option, rating: undefined })),
+    })),
+  })),
+});
+
 const PROJECT = newReview({
   name: 'Self-management for adults with asthma (fictional example)',
   roles: ['admin', 'reviewer'],
-  templates: { ...SERVED, items: SERVED.items.map(forTrials) },
+  templates: { ...SERVED, items: SERVED.items.map(forTrials), reviewKinds: SERVED.reviewKinds.map(withoutTools) },
   kind: 'trials',
   team: TEAM_SIZES.pair,
   criteria: 'Randomised trials in adults with asthma that compare a self-management programme with usual care.',

@@ -284,6 +284,12 @@ static void print_changes(struct evd_ctl *ctl, json_t *view) {
                {"REASON", "reason"});
     PRINT_PART(ctl, "Certainty", json_object_get(view, "ratings"), {"OUTCOME", "outcome"}, {"BEFORE", "before"},
                {"AFTER", "after"}, {"TABLE", "comparison"});
+    const json_t *appraisals = json_object_get(view, "appraisals");
+    for (size_t i = 0; i < json_array_size(appraisals); i++) {
+        if (i == 0) evd_ctl_print_line("");
+        const char *sentence = json_string_value(json_array_get(appraisals, i));
+        if (sentence != NULL) evd_ctl_print_line(sentence);
+    }
     for (size_t i = 0; i < json_array_size(analyses); i++)
         print_analysis(ctl, json_array_get(analyses, i));
     for (size_t i = 0; i < json_array_size(notes); i++) {

@@ -6,6 +6,7 @@ import { counts, hazardRatio, Meanings, sidesOf, type Listed } from '../http/sup
 import { edit, read, republish } from '../http/support/publishing.js';
 import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
+import { addTool } from './appraisal.js';
 import { audit, card, click, question, reloadDuring, sees, textbox, visit } from './browser.js';
 import { daemon, open, story } from './stories.js';
 import { LAPTOP, listing } from './tables.js';
@@ -112,7 +113,7 @@ story('saving outcomes neither publishes nor loses a draft, on the server or in 
   await edit(review, [...(await published(review)).questions, { id: 'funder', label: 'Funder', kind: 'text' }]);
   await visit(page, 'Forms and criteria');
   await click(page, 'Edit the form');
-  await click(page, 'Add RoB 2');
+  await addTool(page, 'RoB 2');
   await audit(page, 'outcomes-builder');
   await click(page, 'Edit them in the Protocol');
   await click(page, 'Edit the outcomes');

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { judgementOf } from '../../web/src/rules/bias-warning.js';
+import { countsAs } from '../../web/src/rules/appraisal.js';
 import { likelyControls, namesControl, suggestsControl } from '../../web/src/rules/control-name.js';
 import { EFFECT_MEASURES } from '../../web/src/rules/effect-measures.js';
 import { effectFormat, effectValueText } from '../../web/src/rules/effect-text.js';
@@ -81,5 +81,5 @@ test('texts are read as in the daemon', () => {
   // The daemon strips only titles, which are one line.
   for (const [text, expected] of markup) assert.equal(withoutMarkup(text).replaceAll('\n', ' '), expected);
   for (const [label, expected] of judgements)
-    assert.equal(judgementOf({ label }), expected.replace(' ', '').toLowerCase());
+    assert.equal(countsAs({ label })?.toLowerCase() ?? '', expected.replace(' ', '').toLowerCase());
 });

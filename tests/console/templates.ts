@@ -1,8 +1,8 @@
-// The form templates, from the file that the daemon serves.
-import data from '../../src/commands/project/templates.json';
+// The form templates, from the files that the daemon serves.
+import { SERVED } from '../../examples/review/templates.js';
 import { templateOf, type Templates } from '../../web/src/rules/templates.js';
 
-export const SERVED = data as Templates;
+export { SERVED };
 
 const asForm = ({ name, description, questions }: Templates['items'][number]) => ({
   name,

@@ -151,16 +151,31 @@ types:
     names: {roles: role}
   form_templates:
     description: What new forms and projects start from.
-    members: {items: The templates. Their question ids let them be combined., reviewKinds: The forms of new projects., exclusionReasons: The reasons of a new project's screening stages.}
+    members: {items: The templates. Their question ids let them be combined., reviewKinds: The forms of new projects., tools: The appraisal tools that a form can take. Absent until an upgrade is activated., exclusionReasons: The reasons of a new project's screening stages.}
   form_template:
     description: A template for a form.
-    members: {id: The template's id., name: Its name., description: What it is for., guidance: "Of a risk-of-bias tool: where its guidance is published.", questions: Its questions.}
+    members: {id: The template's id., name: Its name., description: What it is for., guidance: "Of a risk-of-bias tool: where its guidance is published.", questions: Its questions., toolId: The appraisal tool whose items are among them.}
   review_kind:
     description: A kind of review, and the form that it starts with.
     members: {id: The kind's id., name: Its name., description: What its form asks., kind: Its kind of question. Absent if it suits several., subjects: Who was studied. Absent if it suits any., usualFormat: Of a newly listed outcome. Absent if the form has no outcome tables., sections: The parts of its form.}
   template_section:
     description: A part of a form, which has its own questions or those of a template.
-    members: {title: Its heading., templateId: The template whose questions it has., questions: Its own questions., replacements: Questions that take the place of the template's with the same id., omitted: The ids of the template's questions that it leaves out.}
+    members: {title: Its heading., templateId: The template whose questions it has., questions: Its own questions., replacements: Questions that take the place of the template's with the same id., omitted: The ids of the template's questions that it leaves out., toolId: The appraisal tool whose items are its questions., unit: The question under which those repeat.}
+  catalogue_tool:
+    description: An appraisal tool that the service ships. It has the tool's structure, with our own short labels and no cut-offs.
+    members:
+      id: The `toolId` of its questions in a form.
+      tool: The `tool` of one of them.
+      serves: The studies that it is made for, in words.
+      designs: The same as options of a question that measures `design`. Absent if none of those describes them.
+      guidance: Where its guidance is published.
+      judgesResults: It is meant for each result, rather than for the whole study.
+      asksReasons: A text question for the reasons follows each item.
+      options: The options of the items that have none of their own.
+      items: Its items, in order.
+  catalogue_item:
+    description: An item of an appraisal tool, which becomes a choice question.
+    members: {id: The question's id., label: Its label., options: Its own options., overall: It is the overall judgement.}
   project_view:
     description: A project.
     members: {origin: Only of a project that was imported from a file., roles: The caller's roles., blinding: "`strict`, or absent while blinding follows roles.", archived: True while the project is read-only., memberId: "The caller's id in this project, if it is not the account's."}

@@ -1,5 +1,6 @@
 #include "commands/project/templates.h"
 
+#include "evidenced/domain/appraisal/catalogue.h"
 #include "evidenced/domain/results/form_level.h"
 #include "evidenced/records/json.h"
 #include "evidenced/runtime/level.h"
@@ -10,6 +11,46 @@
 static const unsigned char data[] = {
 #include "form_templates.inc"
 };
+
+/* A template's own questions come first. If it has any, the last is the list of the results that the tool judges. */
+static void add_to_template(struct evd_form_template *form, const struct evd_catalogue_tool *tool,
+                            struct evd_arena *arena) {
+    assert(tool != NULL);
+    const size_t count = form->questions.count;
+    struct evd_question *questions = EVD_NEW_ARRAY(arena, struct evd_question, count + 2 * tool->items.count);
+    for (size_t i = 0; i < count; i++)
+        questions[i] = form->questions.items[i];
+    const struct evd_text unit = count > 0 ? questions[count - 1].id : ((struct evd_text){0});
+    form->questions.items = questions;
+    form->questions.count += evd_catalogue_tool_questions(tool, unit, arena, questions + count);
+    form->guidance = tool->guidance;
+}
+
+static void add_to_section(struct evd_template_section *section, const struct evd_catalogue_tool *tool,
+                           struct evd_arena *arena) {
+    assert(tool != NULL && section->questions.count == 0);
+    section->questions.items = EVD_NEW_ARRAY(arena, struct evd_question, 2 * tool->items.count);
+    section->questions.count = evd_catalogue_tool_questions(tool, section->unit, arena, section->questions.items);
+}
+
+static void add_tools(struct evd_form_templates *templates, int level, struct evd_arena *arena) {
+    const struct evd_tool_catalogue catalogue = evd_tool_catalogue_load(arena);
+    for (size_t i = 0; i < templates->items.count; i++) {
+        struct evd_form_template *each = &templates->items.items[i];
+        if (each->tool_id.size_bytes > 0)
+            add_to_template(each, evd_tool_catalogue_find(&catalogue, each->tool_id), arena);
+    }
+    for (size_t i = 0; i < templates->review_kinds.count; i++) {
+        const struct evd_review_kind *kind = &templates->review_kinds.items[i];
+        for (struct evd_template_section *each = kind->sections.items;
+             each < kind->sections.items + kind->sections.count; each++)
+            if (each->tool_id.size_bytes > 0)
+                add_to_section(each, evd_tool_catalogue_find(&catalogue, each->tool_id), arena);
+    }
+    if (level < EVD_LEVEL_APPRAISAL) return;
+    templates->tools.items = catalogue.tools.items;
+    templates->tools.count = catalogue.tools.count;
+}
 
 static void keep_usable(struct evd_form_templates *templates, int level) {
     for (size_t i = 0; i < templates->items.count; i++) {
@@ -33,6 +74,7 @@ const struct evd_form_templates *evd_form_templates_load(int level, struct evd_a
     const struct json_t *json = evd_json_parse((struct evd_text){(const char *)data, sizeof data}, arena, &fault);
     bool is_read = json != NULL && evd_json_read(&evd_type_form_templates, json, arena, templates, &fault);
     assert(is_read);
+    add_tools(templates, level, arena);
     keep_usable(templates, level);
     return templates;
 }

@@ -146,6 +146,8 @@ members:
   sharedQuestions: The questions whose answers are shared with another form. Left out when there are none.
 
 enums:
+  judgement: A risk of bias, on the scales of several tools. `noInformation` ranks like `unclear`, and `notApplicable` is no risk.
+  appraisal_aspect: "What an appraisal tool rates: the risk of `bias`, the `quality`, or the `applicability` to the review."
   completed_policy: "`keepCounted`: it still counts towards the target. `needsUpdating`: it does not count, and its reviewer is asked to update it. `notCounted`: it does not count."
   incomplete_policy: "`keep`: nothing changes. `needsUpdating`: its reviewer is asked to move to the new version."
   question_change_kind: How a question differs between two versions.
@@ -186,11 +188,32 @@ types:
       One question. Its kind decides what an answer is: text, choice and date are strings, integer a number, decimal a
       string of digits, boolean true or false, multichoice a list of option ids, or true for each chosen option when it is
       split; unit an instance's name, reference a list of instances' ids, series a list of points.
-    members: {target: "For a reference, the target unit question.", shared: "Share the answer with another form's question of the same id, kind and option ids even if the labels differ. Read at the question's first publication only."}
+    members: {toolId: "The appraisal tool that it belongs to, as an item, as the overall judgement or as their reasons.", tool: "The description of that tool. Exactly one question of each `toolId` has it.", target: "For a reference, the target unit question.", shared: "Share the answer with another form's question of the same id, kind and option ids even if the labels differ. Read at the question's first publication only."}
   question_option:
     description: The selectable options.
     members:
       outcome: "Makes the option one of the review's outcomes. Read only where the question measures `listedOutcome`."
+      rating: "What it means. Read only where the question measures `biasDomain` or `biasOverall`. Without it, the label must name a risk of bias."
+  option_rating:
+    description: "What an option of an appraisal item means."
+    members:
+      countsAs: "Its symbol in the figures. For an overall judgement, also the risk of bias in analyses."
+      points: "What it adds to the total. Absent: 0."
+  appraisal_tool:
+    description: "An appraisal tool of a form. Its items are the questions with its `toolId`, and their conditions select the designs that it serves."
+    members:
+      name: "Its name in tables, figures and the methods."
+      rates: "What it rates. Applicability gives no risk of bias to analyses."
+      citation: "The reference that the methods cite."
+      doi: "Its DOI."
+      cutOffs: "Turn the total of the points into an overall rating. They descend, and the last is at 0. The tool then has no overall question."
+      cutOffsInPercent: "The cut-offs are percentages of the points that the study could get, without the items that do not apply."
+  appraisal_cut_off:
+    description: "The overall rating of the totals from `atLeast` up to the cut-off before it."
+    members:
+      atLeast: "The lowest total."
+      label: "The rating, such as \"Good\"."
+      countsAs: "The risk of bias that it gives to analyses."
   listed_outcome:
     description: "One of the review's outcomes. Its name is the label of its option."
     members:

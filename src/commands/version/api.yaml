@@ -266,6 +266,7 @@ types:
       corrections: Numbers of analysed outcomes that differ in the studies that stayed.
       amendments: The protocol's amendments in between.
       ratings: Changes of certainty. Empty if the earlier version has no summary of findings, as after an import.
+      appraisals: A sentence for each appraisal tool that was added, removed or changed, and for each study of both times that is rated differently. After 200, one more counts the rest.
       analyses: Those of the later time in their order, then the deleted ones.
       syntheses: Likewise, the syntheses that pool nothing.
       notes: Sentences to show with the results.

@@ -2,6 +2,7 @@
 
 #include "domain/analysis/form_questions.h"
 #include "domain/analysis/namesakes.h"
+#include "domain/analysis/risk.h"
 #include "domain/results/arm_results.h"
 #include "domain/results/reported.h"
 #include "evidenced/domain/analysis/sorted_names.h"
@@ -351,21 +352,22 @@ static void copy_results(const struct copying *copying, const struct evd_effect_
 static void copy_bias(const struct copying *copying, const struct evd_result_study *from,
                       const struct evd_bias_form *form) {
     struct evd_study_data *study = copying->study;
-    const bool is_typed =
-        from->gold != NULL && form->within != NULL && evd_question_measure(form->within) == EVD_NONE_OF_measure;
-    const struct evd_naming naming = {.history = &copying->data->history,
-                                      .written_ms = is_typed ? from->gold->published_at : EVD_TODAY,
-                                      .read_ms = EVD_TODAY};
-    study->bias_rows = EVD_NEW_ARRAY(copying->arena, struct evd_bias_row, from->bias_count);
+    study->bias_rows = EVD_NEW_ARRAY(copying->arena, struct evd_appraised_result, from->bias_count);
     for (size_t i = 0; i < from->bias_count; i++) {
-        struct evd_bias_row row = from->bias_rows[i];
-        row.name.size_bytes -= row.number_bytes; /* every judgement of a repeated result applies */
+        const struct evd_bias_row *row = &from->bias_rows[i];
+        const struct evd_bias_tool *tool = &form->tools[row->tool];
         study->has_waiting_bias |= from->waiting != NULL && from->waiting->bias_rows[i];
-        if (!row.is_complete) continue;
-        row.name = copy_name(copying, evd_outcome_title(naming, row.name, copying->scratch)).name;
-        row.own_name = (struct evd_text){0}; /* no analysis reads it */
-        row.judgements = evd_arena_copy(copying->arena, row.judgements, form->count * sizeof *row.judgements);
-        study->bias_rows[study->bias_count++] = row;
+        if (!row->is_complete) continue;
+        const bool is_typed =
+            from->gold != NULL && tool->within != NULL && evd_question_measure(tool->within) == EVD_NONE_OF_measure;
+        const struct evd_naming naming = {.history = &copying->data->history,
+                                          .written_ms = is_typed ? from->gold->published_at : EVD_TODAY,
+                                          .read_ms = EVD_TODAY};
+        /* Every judgement of a repeated result applies. */
+        const struct evd_text name = {row->name.bytes, row->name.size_bytes - row->number_bytes};
+        struct evd_appraised_result *kept = &study->bias_rows[study->bias_count++];
+        *kept = evd_appraised_result_of(tool, row, copying->data->keeps_sources, copying->arena);
+        kept->name = copy_name(copying, evd_outcome_title(naming, name, copying->scratch)).name;
     }
 }
 
@@ -375,13 +377,10 @@ static struct evd_form_data *add_form(struct evd_review_data *data, const struct
     *form = (struct evd_form_data){.next = data->forms,
                                    .id = from->id,
                                    .name = evd_text_copy(arena, from->name),
-                                   .bias_columns = EVD_NEW_ARRAY(arena, struct evd_text, from->bias.count),
-                                   .bias_column_count = from->bias.count,
-                                   .has_results = from->effects.has_results,
-                                   .has_overall_bias = from->bias.has_overall};
+                                   .tools = evd_analysed_tools_of(&from->bias, arena),
+                                   .tool_count = from->bias.count,
+                                   .has_results = from->effects.has_results};
     evd_uuid_map_init(&form->by_study, arena, EXPECTED_STUDIES);
-    for (size_t i = 0; i < from->bias.count; i++)
-        form->bias_columns[i] = evd_text_copy(arena, from->bias.columns[i]->label);
     if (form->has_results) evd_form_data_add_questions(form, from->definition, arena);
     data->forms = form;
     return form;

@@ -101,14 +101,22 @@ static void transfer_study(struct transfer *transfer, const struct evd_form_data
     TRANSFER(transfer, study->bias_rows, study->bias_count);
     for (size_t i = 0; i < study->bias_count; i++) {
         transfer_texts(transfer, &study->bias_rows[i].name, 1);
-        TRANSFER(transfer, study->bias_rows[i].judgements, form->bias_column_count);
+        transfer_texts(transfer, &study->bias_rows[i].summary, 1);
+        TRANSFER(transfer, study->bias_rows[i].judgements, form->tools[study->bias_rows[i].tool].column_count);
     }
 }
 
 static void transfer_form(struct transfer *transfer, struct evd_form_data *form) {
     transfer_texts(transfer, &form->name, 1);
-    TRANSFER(transfer, form->bias_columns, form->bias_column_count);
-    transfer_texts(transfer, form->bias_columns, form->bias_column_count);
+    TRANSFER(transfer, form->tools, form->tool_count);
+    for (size_t i = 0; i < form->tool_count; i++) {
+        struct evd_analysed_tool *tool = &form->tools[i];
+        transfer_texts(transfer, &tool->id, 1);
+        transfer_texts(transfer, &tool->name, 1);
+        transfer_texts(transfer, &tool->cut_offs, 1);
+        TRANSFER(transfer, tool->columns, tool->column_count);
+        transfer_texts(transfer, tool->columns, tool->column_count);
+    }
     TRANSFER(transfer, form->events, form->event_count);
     for (size_t i = 0; i < form->event_count; i++)
         transfer_texts(transfer, &form->events[i].meaning.name, 1);

@@ -233,11 +233,10 @@ static void take_rows(const struct run *run) {
     pooling->outcome = rows->outcome;
     for (size_t i = 0; rows->count == 0 && i < definition->outcomes.count; i++)
         pooling->outcome = evd_names_join(pooling->outcome, " or ", definition->outcomes.items[i], run->rules.arena);
-    for (size_t i = 0; i < rows->count; i++) {
-        if (rows->items[i].judgements == NULL) continue;
-        pooling->bias_columns = run->bias_form->bias_columns;
-        pooling->bias_column_count = run->bias_form->bias_column_count;
-    }
+    const struct evd_texts columns =
+        evd_risk_columns(run->bias_form, rows->items, rows->count, rows->total_items, rows->total_count);
+    pooling->bias_columns = columns.items;
+    pooling->bias_column_count = columns.count;
 }
 
 /* The settings of the statistics. */

@@ -153,7 +153,7 @@ static struct evd_analysed_form survey_form(struct survey *survey, const struct 
         .name = form->name,
         .study_count = (int64_t)form->study_count,
         .has_results = form->has_results,
-        .judges_bias = form->bias_column_count > 0,
+        .judges_bias = form->tool_count > 0,
         .outcomes = {EVD_NEW_ARRAY(arena, struct evd_reported_outcome, outcomes.count), outcomes.count},
         .bias_results = {evd_name_tally_show(&judged, arena), judged.count}};
     show_questions(form, &view, arena);
@@ -173,9 +173,9 @@ static struct evd_analysed_form survey_form(struct survey *survey, const struct 
 /* The form itself, or else the only one that judges bias. */
 static evd_uuid bias_form_for(const struct evd_form_data *form, const struct evd_review_data *data) {
     evd_uuid found = evd_uuid_nil();
-    if (form->bias_column_count > 0) return form->id;
+    if (form->tool_count > 0) return form->id;
     for (const struct evd_form_data *each = data->forms; each != NULL; each = each->next) {
-        if (each->bias_column_count == 0) continue;
+        if (each->tool_count == 0) continue;
         if (!evd_uuid_is_nil(found)) return evd_uuid_nil();
         found = each->id;
     }
@@ -323,7 +323,7 @@ struct evd_analysis_proposals evd_analyses_propose(const struct evd_analysis_pla
         form_count++;
     view.forms.items = EVD_NEW_ARRAY(arena, struct evd_analysed_form, form_count);
     for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next)
-        if (form->has_results || form->bias_column_count > 0)
+        if (form->has_results || form->tool_count > 0)
             view.forms.items[view.forms.count++] = survey_form(&survey, form);
     evd_sortable_names_show(&survey.names, data, &view, arena);
     drop_stored(&survey, plan);

@@ -1,8 +1,6 @@
 #include "domain/analysis/risk.h"
 
-static int severity(enum evd_judgement judgement) {
-    return (int)(judgement == EVD_JUDGEMENT_NO_INFORMATION ? EVD_JUDGEMENT_UNCLEAR : judgement);
-}
+#include <assert.h>
 
 /* Is the assessed outcome, at this time or at any (NULL), that of a pooled result? */
 static bool is_pooled(const struct evd_analysis_rules *rules, evd_uuid study, struct evd_term outcome,
@@ -43,20 +41,89 @@ struct evd_risk evd_risk_of(const struct evd_analysis_rules *rules, const struct
     const struct evd_study_data *judged = bias_form == NULL ? NULL : evd_uuid_map_get(&bias_form->by_study, study);
     struct evd_risk worst = {0};
     for (size_t i = 0; judged != NULL && i < judged->bias_count; i++) {
-        const struct evd_bias_row *row = &judged->bias_rows[i];
-        size_t count = bias_form->bias_column_count;
-        if (!applies(rules, study, row->name, pooled)) continue;
-        for (size_t at = bias_form->has_overall_bias ? count - 1 : 0; at < count; at++)
-            worst =
-                evd_risk_worse(worst, (struct evd_risk){.judgements = row->judgements, .overall = row->judgements[at]});
+        const struct evd_appraised_result *row = &judged->bias_rows[i];
+        if (applies(rules, study, row->name, pooled))
+            worst = evd_risk_worse(worst, (struct evd_risk){.judgements = row->judgements, .overall = row->risk});
     }
     return worst;
 }
 
 struct evd_risk evd_risk_worse(struct evd_risk a, struct evd_risk b) {
-    return severity(b.overall) > severity(a.overall) ? b : a;
+    return evd_judgement_severity(b.overall) > evd_judgement_severity(a.overall) ? b : a;
 }
 
 bool evd_risk_is_high(struct evd_risk risk) {
-    return severity(risk.overall) >= EVD_JUDGEMENT_HIGH;
+    return evd_judgement_severity(risk.overall) >= EVD_JUDGEMENT_HIGH;
+}
+
+/* The assessment whose judgements a row has. NULL if it has none. */
+static const struct evd_appraised_result *assessment_of(const struct evd_form_data *form,
+                                                        const struct evd_meta_row *row) {
+    if (row->judgements == NULL) return NULL;
+    const struct evd_study_data *study = evd_uuid_map_get(&form->by_study, row->study_id);
+    assert(study != NULL); /* evd_risk_of found the judgements there */
+    for (size_t i = 0; i < study->bias_count; i++)
+        if (study->bias_rows[i].judgements == row->judgements) return &study->bias_rows[i];
+    return NULL;
+}
+
+static void show_overall(const struct evd_form_data *form, struct evd_meta_row *rows, size_t count) {
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_appraised_result *assessment = assessment_of(form, &rows[i]);
+        rows[i].judgements = assessment == NULL ? NULL : &assessment->risk;
+    }
+}
+
+struct evd_texts evd_risk_columns(const struct evd_form_data *bias_form, struct evd_meta_row *rows, size_t count,
+                                  struct evd_meta_row *total_rows, size_t total_count) {
+    static struct evd_text overall = EVD_TEXT_INIT("Overall");
+    const struct evd_analysed_tool *tool = NULL;
+    bool has_several = false;
+    for (size_t i = 0; i < count + total_count; i++) {
+        const struct evd_appraised_result *assessment =
+            assessment_of(bias_form, i < count ? &rows[i] : &total_rows[i - count]);
+        if (assessment == NULL) continue;
+        has_several |= tool != NULL && tool != &bias_form->tools[assessment->tool];
+        tool = &bias_form->tools[assessment->tool];
+    }
+    if (tool == NULL) return (struct evd_texts){0};
+    if (!has_several && tool->has_domains)
+        return (struct evd_texts){.items = tool->columns, .count = tool->column_count};
+    show_overall(bias_form, rows, count);
+    show_overall(bias_form, total_rows, total_count);
+    return (struct evd_texts){.items = &overall, .count = 1};
+}
+
+struct evd_analysed_tool *evd_analysed_tools_of(const struct evd_bias_form *form, struct evd_arena *arena) {
+    struct evd_analysed_tool *tools = EVD_NEW_ARRAY(arena, struct evd_analysed_tool, form->count);
+    for (size_t at = 0; at < form->count; at++) {
+        const struct evd_bias_tool *tool = &form->tools[at];
+        tools[at] = (struct evd_analysed_tool){
+            .id = evd_text_copy(arena, tool->about == NULL ? EVD_TEXT("") : tool->id),
+            .name = evd_text_copy(arena, tool->about == NULL ? EVD_TEXT("Risk of bias") : tool->about->name),
+            .cut_offs = evd_bias_cut_offs_text(tool, arena),
+            .columns = EVD_NEW_ARRAY(arena, struct evd_text, tool->count),
+            .column_count = tool->count,
+            .has_overall = tool->has_overall,
+            .has_domains = evd_bias_has_domains(tool)};
+        for (size_t i = 0; i < tool->count; i++)
+            tools[at].columns[i] = evd_text_copy(arena, tool->columns[i]->label);
+    }
+    return tools;
+}
+
+struct evd_appraised_result evd_appraised_result_of(const struct evd_bias_tool *tool, const struct evd_bias_row *row,
+                                                    bool has_summary, struct evd_arena *arena) {
+    struct evd_appraised_result result = {
+        .tool = row->tool,
+        .judgements = evd_arena_copy(arena, row->judgements, tool->count * sizeof *row->judgements),
+        .risk = row->risk};
+    if (!has_summary) return result;
+    result.summary = evd_text_copy(arena, tool->has_overall ? evd_bias_cell(row, tool->count - 1)
+                                                            : evd_text_from(evd_judgement_name(row->risk)));
+    if (tool->has_points)
+        result.summary =
+            evd_text_print(arena, EVD_TEXT_FMT "%s%lld of %lld points", EVD_TEXT_ARG(result.summary),
+                           tool->has_overall ? ", " : "", (long long)row->points, (long long)row->most_points);
+    return result;
 }

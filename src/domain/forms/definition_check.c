@@ -238,4 +238,5 @@ void evd_definition_check(const struct evd_question *questions, size_t count, st
         check_way_up(&check, at);
     }
     evd_measures_check(&check.index, &check.frames, errors);
+    evd_tools_check(&check.index, &check.frames, errors);
 }

@@ -109,4 +109,8 @@ struct evd_definition {
     bool renderable;
 };
 
+/** The errors of appraisal tools: their descriptions, their frames and their cut-offs. */
+void evd_tools_check(const struct evd_question_index *index, const struct evd_question_frames *frames,
+                     struct evd_errors *errors);
+
 #endif

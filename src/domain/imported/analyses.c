@@ -333,7 +333,7 @@ static void add_given(struct evd_imported_project *project, const struct evd_imp
         return;
     }
     struct evd_analysis_definition *definition =
-        definition_of(project, given, form != NULL && form->bias_column_count > 0, sorter);
+        definition_of(project, given, form != NULL && form->tool_count > 0, sorter);
     evd_errors_init(&errors, scratch);
     evd_analysis_definition_check(definition, sorter->sorting, &errors);
     if (errors.count == 0) {

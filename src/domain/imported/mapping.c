@@ -52,17 +52,20 @@ static void map_characteristic(struct evd_imported_mapping *mapping, size_t at) 
     }
 }
 
+/* "Overall" and "D1" do not say which tool they mean, so with several tools only a question's name counts. */
 static const struct evd_question *domain_question(const struct evd_bias_form *bias,
                                                   const struct evd_imported_bias_domain *domain) {
-    const size_t domain_count = bias->count - bias->has_overall;
+    const struct evd_bias_tool *only = bias->count == 1 ? bias->tools : NULL;
     const struct evd_text name = evd_text_trim(domain->name);
     uint64_t position;
-    if (domain->is_overall && bias->has_overall) return bias->columns[domain_count];
-    for (size_t i = 0; i < domain_count; i++)
-        if (is_named(bias->columns[i], name)) return bias->columns[i];
-    bool is_numbered = name.size_bytes > 1 && (name.bytes[0] == 'D' || name.bytes[0] == 'd') &&
+    if (only != NULL && domain->is_overall && only->has_overall && !only->has_cut_offs)
+        return only->columns[only->count - 1];
+    for (const struct evd_bias_tool *tool = bias->tools; tool < bias->tools + bias->count; tool++)
+        for (size_t i = 0; i < tool->count - (only != NULL ? tool->has_overall : tool->has_cut_offs); i++)
+            if (is_named(tool->columns[i], name)) return tool->columns[i];
+    bool is_numbered = only != NULL && name.size_bytes > 1 && (name.bytes[0] == 'D' || name.bytes[0] == 'd') &&
                        evd_text_to_u64((struct evd_text){name.bytes + 1, name.size_bytes - 1}, &position);
-    return is_numbered && position >= 1 && position <= domain_count ? bias->columns[position - 1] : NULL;
+    return is_numbered && position >= 1 && position <= evd_bias_item_count(only) ? only->columns[position - 1] : NULL;
 }
 
 /* The text question that follows a judgement, as in the templates. */

@@ -5,36 +5,95 @@
 
 #include <assert.h>
 
-struct evd_bias_form evd_bias_form_of(const struct evd_definition *newest, struct evd_arena *arena) {
-    const struct evd_form_version *version = evd_definition_version(newest);
-    struct evd_bias_form form = {.columns =
-                                     EVD_NEW_ARRAY(arena, const struct evd_question *, version->questions.count)};
-    const struct evd_question *overall = NULL;
-    for (size_t i = 0; i < version->questions.count; i++) {
-        const struct evd_question *question = &version->questions.items[i];
-        if (evd_question_measure(question) == EVD_MEASURE_BIAS_DOMAIN) form.columns[form.count++] = question;
-        if (evd_question_measure(question) == EVD_MEASURE_BIAS_OVERALL) overall = question;
-    }
-    form.has_overall = overall != NULL;
-    if (form.has_overall) form.columns[form.count++] = overall;
-    if (form.count > 0) form.within = evd_question_within(newest, form.columns[0]);
-    return form;
+static const struct evd_answer_value *answer_in(const struct evd_element *element, struct evd_text question) {
+    for (size_t i = 0; i < element->answer_count; i++)
+        if (evd_text_equal(element->answers[i].revision->question, question))
+            return &element->answers[i].revision->value;
+    return NULL;
 }
 
-const char *evd_bias_subject(const struct evd_bias_form *form) {
-    if (form->within == NULL) return "study";
-    return evd_question_measure(form->within) == EVD_MEASURE_OUTCOME ? "outcome" : "result";
+static bool is_or_has(const struct evd_answer_value *value, struct evd_text id) {
+    if (value->kind == EVD_ANSWER_BOOLEAN) return evd_text_equal(id, evd_text_from(value->boolean ? "true" : "false"));
+    for (size_t i = 0; value->kind == EVD_ANSWER_TEXTS && i < value->texts.count; i++)
+        if (evd_text_equal(value->texts.items[i], id)) return true;
+    return value->kind == EVD_ANSWER_TEXT && evd_text_equal(value->text, id);
 }
 
-static enum evd_judgement judgement_in(const struct evd_element *element, const struct evd_question *question) {
-    for (size_t i = 0; i < element->answer_count; i++) {
-        const struct evd_annotation_revision *answer = element->answers[i].revision;
-        if (answer->value.kind != EVD_ANSWER_TEXT || !evd_text_equal(answer->question, question->id)) continue;
-        for (size_t at = 0; at < question->options.count; at++)
-            if (evd_text_equal(question->options.items[at].id, answer->value.text))
-                return evd_judgement_of(&question->options.items[at]);
+/* An unanswered condition rules nothing out: nobody knows yet whether the judgement is needed. */
+static bool breaks_condition(const struct evd_question_parent *condition, const struct evd_element *element) {
+    const struct evd_answer_value *value = NULL;
+    for (; element != NULL && value == NULL; element = element->parent)
+        value = answer_in(element, condition->question);
+    for (size_t i = 0; value != NULL && i < condition->any_of.count; i++)
+        if (is_or_has(value, condition->any_of.items[i])) return false;
+    return value != NULL && condition->any_of.count > 0;
+}
+
+static bool is_ruled_out(const struct evd_definition *definition, const struct evd_question *question,
+                         const struct evd_element *element) {
+    for (size_t depth = 0; question->parent != NULL && depth < EVD_LIMIT_QUESTION_DEPTH; depth++) {
+        const struct evd_question *parent = evd_definition_question(definition, question->parent->question);
+        if (parent == NULL) return false;
+        if (!evd_question_makes_elements(parent) && breaks_condition(question->parent, element)) return true;
+        question = parent;
     }
-    return EVD_JUDGEMENT_NONE;
+    return false;
+}
+
+static bool applies(const struct evd_bias_form *form, const struct evd_bias_tool *tool,
+                    const struct evd_element *element) {
+    if (tool->about == NULL && form->count == 1) return true;
+    for (size_t i = 0; i < tool->count - tool->has_cut_offs; i++)
+        if (!is_ruled_out(form->definition, tool->columns[i], element)) return true;
+    return false;
+}
+
+static void apply_cut_offs(const struct evd_bias_tool *tool, struct evd_bias_row *row) {
+    const struct evd_appraisal_tool *about = tool->about;
+    const size_t last = tool->count - 1;
+    size_t at = 0;
+    while (at + 1 < about->cut_offs.count &&
+           (about->is_percent ? row->points * 100 < about->cut_offs.items[at].at_least * row->most_points
+                              : row->points < about->cut_offs.items[at].at_least))
+        at++;
+    row->options[last] = row->most_points == 0 ? NULL : &tool->columns[last]->options.items[at];
+    row->judgements[last] = row->most_points == 0 ? EVD_JUDGEMENT_NOT_APPLICABLE : evd_judgement_of(row->options[last]);
+}
+
+static enum evd_judgement risk_of(const struct evd_bias_tool *tool, const struct evd_bias_row *row) {
+    enum evd_judgement worst = EVD_JUDGEMENT_NONE;
+    if (evd_bias_aspect(tool) != EVD_RATES_BIAS && evd_bias_aspect(tool) != EVD_RATES_QUALITY) return worst;
+    if (tool->has_overall && evd_judgement_severity(row->judgements[tool->count - 1]) > 0)
+        return row->judgements[tool->count - 1];
+    for (size_t i = 0; evd_bias_has_domains(tool) && i < tool->count; i++)
+        if (evd_judgement_severity(row->judgements[i]) > evd_judgement_severity(worst)) worst = row->judgements[i];
+    return worst;
+}
+
+static void judge(const struct evd_bias_form *form, const struct evd_element *element, struct evd_bias_row *row) {
+    const struct evd_bias_tool *tool = &form->tools[row->tool];
+    bool is_asked = false;
+    row->is_complete = true;
+    for (size_t i = 0; i < tool->count - tool->has_cut_offs; i++) {
+        const struct evd_question *question = tool->columns[i];
+        const struct evd_answer_value *value = answer_in(element, question->id);
+        const struct evd_question_option *option = row->options[i] =
+            value != NULL && value->kind == EVD_ANSWER_TEXT ? evd_question_find_option(question, value->text) : NULL;
+        if (option == NULL && is_ruled_out(form->definition, question, element)) {
+            row->judgements[i] = EVD_JUDGEMENT_NOT_APPLICABLE;
+            continue;
+        }
+        is_asked = true;
+        row->judgements[i] = option == NULL ? EVD_JUDGEMENT_NONE : evd_judgement_of(option);
+        row->is_complete &= row->judgements[i] != EVD_JUDGEMENT_NONE;
+        if (i >= evd_bias_item_count(tool) || row->judgements[i] == EVD_JUDGEMENT_NOT_APPLICABLE) continue;
+        row->points += option == NULL || option->rating == NULL ? 0 : option->rating->points;
+        row->most_points += evd_question_most_points(question);
+    }
+    if (!is_asked) memset(row->judgements, 0, tool->count * sizeof *row->judgements);
+    row->is_complete &= is_asked;
+    if (row->is_complete && tool->has_cut_offs) apply_cut_offs(tool, row);
+    if (row->is_complete) row->risk = risk_of(tool, row);
 }
 
 /* As in the effect table, so that an analysis finds the judgements of an outcome that was renamed or assigned later. */
@@ -52,44 +111,107 @@ static struct evd_text full_name(const struct evd_element *element, struct evd_a
     return name;
 }
 
+/* Rows of one name stay in the order of their elements, which `number_bytes` holds until they are sorted. */
 static int compare_rows(const void *left, const void *right) {
     const struct evd_bias_row *a = left, *b = right;
     int order = evd_text_compare(a->name, b->name);
-    return order != 0 ? order : (a->judgements > b->judgements) - (a->judgements < b->judgements);
+    return order != 0 ? order : (a->number_bytes > b->number_bytes) - (a->number_bytes < b->number_bytes);
 }
 
-static bool is_judged(const struct evd_bias_form *form, const struct evd_element *element) {
-    if (form->within == NULL || element->question == NULL) return form->within == NULL && element->question == NULL;
-    return evd_text_equal(element->question->id, form->within->id);
+static void sort_and_number(struct evd_bias_row *rows, size_t count, struct evd_arena *arena) {
+    for (size_t i = 0; i < count; i++)
+        rows[i].number_bytes = i;
+    qsort(rows, count, sizeof *rows, compare_rows);
+    for (size_t first = 0, i = 0; i < count; i++) {
+        if (!evd_text_equal(rows[i].name, rows[first].name))
+            first = i;
+        else if (i > first)
+            rows[i].name = evd_text_print(arena, EVD_TEXT_FMT " #%zu", EVD_TEXT_ARG(rows[i].name), i - first + 1);
+        rows[i].number_bytes = rows[i].name.size_bytes - rows[first].name.size_bytes;
+    }
+}
+
+static bool is_judged(const struct evd_bias_tool *tool, const struct evd_element *element) {
+    if (tool->within == NULL || element->question == NULL) return tool->within == NULL && element->question == NULL;
+    return evd_text_equal(element->question->id, tool->within->id);
+}
+
+static struct evd_bias_row empty_row(const struct evd_bias_form *form, size_t tool, struct evd_arena *arena) {
+    const size_t count = form->tools[tool].count;
+    return (struct evd_bias_row){.tool = tool,
+                                 .judgements = EVD_NEW_ARRAY(arena, enum evd_judgement, count),
+                                 .options = EVD_NEW_ARRAY(arena, const struct evd_question_option *, count)};
+}
+
+/* A study without any result to judge gets one empty row. */
+static size_t add_rows(const struct evd_bias_form *form, size_t at, const struct evd_elements *elements,
+                       struct evd_arena *arena, struct evd_bias_row *rows) {
+    const struct evd_bias_tool *tool = &form->tools[at];
+    size_t count = 0;
+    bool has_results = false;
+    for (const struct evd_element *element = elements->items; element < elements->items + elements->count; element++) {
+        if (!is_judged(tool, element)) continue;
+        has_results = true;
+        if (!applies(form, tool, element)) continue;
+        struct evd_bias_row *row = &rows[count++];
+        *row = empty_row(form, at, arena);
+        row->name = full_name(element, arena);
+        if (element->parent != NULL && !evd_text_equal(name_of(element), element->name)) row->own_name = element->name;
+        judge(form, element, row);
+    }
+    if (!has_results && applies(form, tool, elements->items)) rows[count++] = empty_row(form, at, arena);
+    sort_and_number(rows, count, arena);
+    return count;
 }
 
 size_t evd_bias_rows(const struct evd_bias_form *form, const struct evd_elements *elements, struct evd_arena *arena,
                      struct evd_bias_row **ret_rows) {
-    assert(form->count > 0);
-    size_t count = 0;
-    for (size_t i = 0; i < elements->count; i++)
-        count += is_judged(form, &elements->items[i]);
-    struct evd_bias_row *rows = *ret_rows = EVD_NEW_ARRAY(arena, struct evd_bias_row, count + 1), *row = rows;
-    enum evd_judgement *judgements = EVD_NEW_ARRAY(arena, enum evd_judgement, (count + 1) * form->count);
-    row->judgements = judgements; /* a study without any result to judge gets one empty row */
-    for (const struct evd_element *element = elements->items; element < elements->items + elements->count; element++) {
-        if (!is_judged(form, element)) continue;
-        *row = (struct evd_bias_row){.name = full_name(element, arena), .judgements = judgements, .is_complete = true};
-        if (element->parent != NULL && !evd_text_equal(name_of(element), element->name)) row->own_name = element->name;
-        for (size_t i = 0; i < form->count; i++, judgements++) {
-            *judgements = judgement_in(element, form->columns[i]);
-            row->is_complete &= *judgements != EVD_JUDGEMENT_NONE;
-        }
-        row++;
-    }
-    if (count == 0) return 1;
-    qsort(rows, count, sizeof *rows, compare_rows);
-    for (size_t first = 0, i = 1; i < count; i++) {
-        if (!evd_text_equal(rows[i].name, rows[first].name))
-            first = i;
-        else
-            rows[i].name = evd_text_print(arena, EVD_TEXT_FMT " #%zu", EVD_TEXT_ARG(rows[i].name), i - first + 1);
-        rows[i].number_bytes = rows[i].name.size_bytes - rows[first].name.size_bytes;
-    }
+    assert(form->count > 0 && elements->count > 0);
+    size_t most = form->count, count = 0;
+    for (size_t at = 0; at < form->count; at++)
+        for (size_t i = 0; i < elements->count; i++)
+            most += is_judged(&form->tools[at], &elements->items[i]);
+    struct evd_bias_row *rows = *ret_rows = EVD_NEW_ARRAY(arena, struct evd_bias_row, most);
+    for (size_t at = 0; at < form->count; at++)
+        count += add_rows(form, at, elements, arena, rows + count);
+    if (count == 0) rows[count++] = empty_row(form, 0, arena); /* no tool serves its design */
     return count;
+}
+
+struct evd_bias_row evd_bias_row_copy(const struct evd_bias_tool *tool, const struct evd_bias_row *row,
+                                      struct evd_text name, struct evd_arena *arena) {
+    struct evd_bias_row copy = *row;
+    copy.name = name;
+    copy.own_name = (struct evd_text){0};
+    copy.judgements = evd_arena_copy(arena, row->judgements, tool->count * sizeof *row->judgements);
+    copy.options = evd_arena_copy(arena, row->options, tool->count * sizeof(const struct evd_question_option *));
+    return copy;
+}
+
+struct evd_text evd_bias_option_text(const struct evd_question_option *option) {
+    return option->rating != NULL ? option->label : evd_text_from(evd_judgement_name(evd_judgement_of(option)));
+}
+
+struct evd_text evd_bias_cell(const struct evd_bias_row *row, size_t column) {
+    return row->options[column] != NULL ? evd_bias_option_text(row->options[column])
+                                        : evd_text_from(evd_judgement_name(row->judgements[column]));
+}
+
+struct evd_bias_tally evd_bias_tally_overall(const struct evd_bias_tool *tool, const struct evd_bias_row *rows,
+                                             size_t count, struct evd_arena *arena) {
+    struct evd_bias_tally tally = {0};
+    if (!tool->has_overall) return tally;
+    const size_t last = tool->count - 1;
+    tally.items = EVD_NEW_ARRAY(arena, struct evd_bias_share, tool->columns[last]->options.count + EVD_JUDGEMENTS);
+    for (enum evd_judgement judgement = EVD_JUDGEMENT_LOW; (int)judgement < EVD_JUDGEMENTS; judgement++)
+        for (size_t i = 0, first = tally.count; i < count; i++) {
+            if (rows[i].judgements[last] != judgement) continue;
+            const struct evd_text name = evd_bias_cell(&rows[i], last);
+            size_t at = first;
+            while (at < tally.count && !evd_text_equal(tally.items[at].name, name))
+                at++;
+            if (at == tally.count) tally.items[tally.count++].name = name;
+            tally.items[at].count++;
+        }
+    return tally;
 }

@@ -29,16 +29,22 @@ const struct evd_question *evd_characteristic_arms(const struct evd_result_form 
     return evd_question_measure(list) == EVD_MEASURE_ARM || may_be_arms ? list : NULL;
 }
 
-bool evd_characteristic_is_about_bias(const struct evd_result_form *form, const struct evd_question *question) {
-    if (question == form->bias.within) return evd_question_measure(question) == EVD_NONE_OF_measure;
-    /* The templates give a judgement's reason its id and a suffix. */
-    for (size_t i = 0; i < form->bias.count; i++) {
-        const struct evd_text id = form->bias.columns[i]->id;
+static bool is_about_tool(const struct evd_bias_tool *tool, const struct evd_question *question) {
+    if (question == tool->within) return evd_question_measure(question) == EVD_NONE_OF_measure;
+    /* Without a `toolId`, the templates give a judgement's reason its id and a suffix. */
+    for (size_t i = 0; i < tool->count - tool->has_cut_offs; i++) {
+        const struct evd_text id = tool->columns[i]->id;
         if (evd_text_starts_with(question->id, id) &&
             (question->id.size_bytes == id.size_bytes || question->id.bytes[id.size_bytes] == '.'))
             return true;
     }
     return false;
+}
+
+bool evd_characteristic_is_about_bias(const struct evd_result_form *form, const struct evd_question *question) {
+    for (size_t i = 0; i < form->bias.count; i++)
+        if (is_about_tool(&form->bias.tools[i], question)) return true;
+    return question->tool_id.size_bytes > 0;
 }
 
 static struct evd_text instance_names(const struct evd_elements *elements, const struct evd_dataset_question *unit,

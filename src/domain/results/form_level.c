@@ -11,7 +11,21 @@ static int option_level(const struct evd_question *question, const struct evd_qu
     return question->measures.value == EVD_MEASURE_DESIGN && is_observational ? EVD_LEVEL_MEANINGS : EVD_RECORDS_FLOOR;
 }
 
+static bool describes_tool(const struct evd_question *question) {
+    for (size_t i = 0; i < question->options.count; i++)
+        if (question->options.items[i].rating != NULL) return true;
+    return question->tool != NULL || question->tool_id.bytes != NULL;
+}
+
+static void forget_tool(struct evd_question *question) {
+    question->tool = NULL;
+    question->tool_id = (struct evd_text){0};
+    for (size_t i = 0; i < question->options.count; i++)
+        question->options.items[i].rating = NULL;
+}
+
 static int question_level(const struct evd_question *question) {
+    if (describes_tool(question)) return EVD_LEVEL_APPRAISAL;
     int level = question->measures.value == EVD_MEASURE_ADJUSTED_FOR ? EVD_LEVEL_MEANINGS : EVD_RECORDS_FLOOR;
     if (question->measures.value == EVD_MEASURE_P_VALUE || question->measures.value == EVD_MEASURE_T_VALUE)
         level = EVD_LEVEL_CONVERSIONS;
@@ -42,6 +56,7 @@ static void keep_options(struct evd_question *question, int level) {
 size_t evd_questions_keep_usable(struct evd_question *questions, size_t count, int level) {
     size_t kept = 0;
     for (size_t i = 0; i < count; i++) {
+        if (level < EVD_LEVEL_APPRAISAL) forget_tool(&questions[i]);
         if (question_level(&questions[i]) > level) {
             keep_options(&questions[i], level);
             if (questions[i].options.count < 2) continue;

@@ -32,8 +32,11 @@ size_t evd_result_study_omissions(const struct evd_result_study *study, const st
         omissions[count++].reason = study->reason;
     for (size_t i = 0; i < study->effects.omission_count; i++)
         omissions[count++] = study->effects.omissions[i];
+    bool is_study_listed = false; /* several tools may lack their judgement of the whole study */
     for (size_t i = 0; i < study->bias_count; i++) {
-        if (study->bias_rows[i].is_complete) continue;
+        const bool is_of_study = study->bias_rows[i].name.size_bytes == 0;
+        if (study->bias_rows[i].is_complete || (is_of_study && is_study_listed)) continue;
+        is_study_listed |= is_of_study;
         bool waits = study->waiting != NULL && study->waiting->bias_rows[i];
         omissions[count++] = (struct evd_omission){.reason = waits ? EVD_OMITTED_OUTDATED : EVD_OMITTED_NO_JUDGEMENT,
                                                    .subject.outcome = study->bias_rows[i].name};

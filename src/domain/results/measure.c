@@ -8,8 +8,9 @@
 #include <assert.h>
 
 const char *evd_judgement_name(enum evd_judgement judgement) {
-    static const char *const names[EVD_JUDGEMENTS] = {"",     "Low",     "Some concerns", "Unclear",       "Moderate",
-                                                      "High", "Serious", "Critical",      "No information"};
+    static const char *const names[EVD_JUDGEMENTS] = {
+        "",     "Low",     "Some concerns", "Unclear",        "Moderate",
+        "High", "Serious", "Critical",      "No information", "Not applicable"};
     assert((size_t)judgement < EVD_JUDGEMENTS);
     return names[judgement];
 }
@@ -30,7 +31,7 @@ static enum evd_judgement judgement_named(struct evd_text text) {
     char given_bytes[LETTERS_BYTES], name_bytes[LETTERS_BYTES];
     struct evd_text given = letters_of(text, given_bytes);
     const bool is_very_high = evd_text_starts_with(given, EVD_TEXT("veryhigh")); /* ROBINS-E's worst */
-    for (enum evd_judgement judgement = EVD_JUDGEMENT_LOW; (size_t)judgement < EVD_JUDGEMENTS; judgement++) {
+    for (enum evd_judgement judgement = EVD_JUDGEMENT_LOW; judgement <= EVD_JUDGEMENT_NO_INFORMATION; judgement++) {
         const char *spelled =
             is_very_high && judgement == EVD_JUDGEMENT_CRITICAL ? "Very high" : evd_judgement_name(judgement);
         struct evd_text name = letters_of(evd_text_from(spelled), name_bytes);
@@ -44,8 +45,19 @@ static enum evd_judgement judgement_named(struct evd_text text) {
 }
 
 enum evd_judgement evd_judgement_of(const struct evd_question_option *option) {
+    if (option->rating != NULL) return (enum evd_judgement)option->rating->judgement.value;
     enum evd_judgement by_label = judgement_named(option->label);
     return by_label != EVD_JUDGEMENT_NONE ? by_label : judgement_named(option->id);
+}
+
+int64_t evd_question_most_points(const struct evd_question *question) {
+    int64_t most = 0;
+    for (size_t i = 0; i < question->options.count; i++) {
+        const struct evd_option_rating *rating = question->options.items[i].rating;
+        if (rating != NULL && rating->judgement.value != EVD_JUDGEMENT_NOT_APPLICABLE && rating->points > most)
+            most = rating->points;
+    }
+    return most;
 }
 
 #define KIND(name) (1U << EVD_QUESTION_##name)
@@ -131,7 +143,6 @@ struct check {
     const struct evd_question_frames *frames;
     struct frame_measures *by_frame; /* by its innermost question; the last is the study's own */
     uint64_t all;
-    uint32_t first_judgement;
 };
 
 static struct frame_measures *frame_of(const struct check *check, uint32_t at) {
@@ -155,7 +166,7 @@ static bool is_single(const struct evd_question *question) {
     enum evd_measure measure = evd_question_measure(question);
     if (question->kind.value == EVD_QUESTION_SERIES || evd_question_makes_elements(question)) return false;
     return measure != EVD_MEASURE_OUTCOME && measure != EVD_MEASURE_TIME && measure != EVD_MEASURE_EVENTS &&
-           measure != EVD_MEASURE_SUBGROUP && measure != EVD_MEASURE_BIAS_DOMAIN;
+           measure != EVD_MEASURE_SUBGROUP && !evd_question_judges_bias(question);
 }
 
 static bool needs_arm(const struct check *check, uint32_t at) {
@@ -190,11 +201,9 @@ static enum evd_error_code error_of(const struct check *check, uint32_t at) {
         return EVD_ERROR_MEASURE_OUTSIDE_OUTCOME;
     if (rules[measure].beside != 0 && kind != EVD_QUESTION_SERIES && (frame->all & rules[measure].beside) == 0)
         return is_spread ? EVD_ERROR_MEASURE_WITHOUT_MEAN : EVD_ERROR_MEASURE_ALONE;
-    if (evd_question_judges_bias(question) && frame != frame_of(check, check->first_judgement))
-        return EVD_ERROR_BIAS_APART;
     /* Questions with conditions may exclude one another. The export checks that only one is answered. */
     bool is_conditional = question->parent != NULL && question->parent->any_of.count > 0;
-    if (!is_single(question) || (is_conditional && measure != EVD_MEASURE_BIAS_OVERALL)) return EVD_ERROR_CODE_COUNT;
+    if (!is_single(question) || is_conditional) return EVD_ERROR_CODE_COUNT;
     /* An arm may both say whether it is a control and name its own. */
     uint64_t bit = EVD_MEASURE_BIT(measure == EVD_MEASURE_CONTROL && refers_to_arm ? EVD_END_OF_measure : measure);
     if ((frame->unconditional & bit) != 0) return EVD_ERROR_MEASURE_REPEATED;
@@ -229,7 +238,7 @@ static void check_question(const struct check *check, uint32_t at, struct evd_er
 
 void evd_measures_check(const struct evd_question_index *index, const struct evd_question_frames *frames,
                         struct evd_errors *errors) {
-    struct check check = {.index = index, .frames = frames, .first_judgement = EVD_NOT_THERE};
+    struct check check = {.index = index, .frames = frames};
     check.by_frame = EVD_NEW_ARRAY(errors->arena, struct frame_measures, (size_t)index->count + 1);
     for (uint32_t at = 0; at < index->count; at++) {
         const struct evd_question *question = &index->questions[at];
@@ -238,7 +247,6 @@ void evd_measures_check(const struct evd_question_index *index, const struct evd
         check.all |= frame_of(&check, at)->all;
         frame_of(&check, at)->refers_to_arm |=
             question->measures.value == EVD_MEASURE_ARM && question->kind.value == EVD_QUESTION_REFERENCE;
-        if (evd_question_judges_bias(question) && check.first_judgement == EVD_NOT_THERE) check.first_judgement = at;
     }
     for (uint32_t at = 0; at < index->count; at++)
         if (index->questions[at].measures.value != EVD_NONE_OF_measure && frames->reach[at] == EVD_REACHED)

@@ -125,12 +125,13 @@ static void mark_results(struct evd_waiting *waiting, const struct evd_elements 
 
 /* Risk of bias, and single questions. */
 
-static evd_uuid judged(const struct evd_bias_row *row, size_t column_count) {
-    const struct evd_text parts[] = {
-        or_empty(row->name), row->judgements == NULL ? EVD_TEXT("")
-                                                     : ((struct evd_text){(const char *)row->judgements,
-                                                                          column_count * sizeof *row->judgements})};
-    return evd_uuid_derive("judged", parts, 2);
+static evd_uuid judged(const struct evd_bias_row *row, const struct evd_bias_form *form) {
+    const struct evd_bias_tool *tool = &form->tools[row->tool];
+    const struct evd_text parts[] = {or_empty(row->name),
+                                     or_empty(tool->id),
+                                     {(const char *)row->judgements, tool->count * sizeof *row->judgements},
+                                     {(const char *)&row->points, sizeof row->points}};
+    return evd_uuid_derive("judged", parts, sizeof parts / sizeof *parts);
 }
 
 static void mark_bias_rows(struct evd_waiting *waiting, const struct evd_elements *amended, struct evd_arena *scratch) {
@@ -140,9 +141,9 @@ static void mark_bias_rows(struct evd_waiting *waiting, const struct evd_element
     struct evd_uuid_map present;
     evd_uuid_map_init(&present, scratch, after_count);
     for (size_t i = 0; i < after_count; i++)
-        evd_uuid_map_put(&present, judged(&after[i], waiting->bias->count), &after[i]);
+        evd_uuid_map_put(&present, judged(&after[i], waiting->bias), &after[i]);
     for (size_t i = 0; i < before_count; i++)
-        waiting->bias_rows[i] |= evd_uuid_map_get(&present, judged(&before[i], waiting->bias->count)) == NULL;
+        waiting->bias_rows[i] |= evd_uuid_map_get(&present, judged(&before[i], waiting->bias)) == NULL;
 }
 
 static const evd_uuid *answers_by_question(const struct evd_elements *elements, struct evd_arena *scratch) {
@@ -176,7 +177,8 @@ struct evd_waiting *evd_waiting_new(const struct evd_effect_form *effects, const
                                     .bias = bias,
                                     .gold = gold,
                                     .results = EVD_NEW_ARRAY(arena, bool, result_count + 1),
-                                    .bias_rows = EVD_NEW_ARRAY(arena, bool, gold->count), /* a row is an element */
+                                    .bias_rows =
+                                        EVD_NEW_ARRAY(arena, bool, gold->count *(bias->count + 1)), /* for each tool */
                                     .questions = EVD_NEW_ARRAY(arena, bool, gold->dataset->question_count + 1)};
     return waiting;
 }

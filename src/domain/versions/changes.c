@@ -1,6 +1,7 @@
 #include "evidenced/domain/versions/changes.h"
 #include "evidenced/domain/synthesis/changes.h"
 
+#include "evidenced/domain/appraisal/changes.h"
 #include "evidenced/domain/versions/conclusions.h"
 #include "evidenced/domain/versions/steps.h"
 
@@ -166,6 +167,7 @@ struct evd_review_changes evd_review_changes_of(const struct evd_change_inputs *
         (struct evd_synthesis_summaries){inputs->after->syntheses.items, inputs->after->syntheses.count}, arena,
         &changes.syntheses.count);
     evd_corrections_find(&inputs->pair, &changes, arena, scratch);
+    changes.appraisals = evd_appraisal_changes(&inputs->pair, arena, scratch);
     add_notes(&changes, arena);
     return changes;
 }

@@ -23,7 +23,7 @@ struct evd_outcome evd_results_begin(struct evd_results *results, struct evd_are
 }
 
 struct evd_outcome evd_results_refuse_size(const struct evd_results *results, struct evd_arena *scratch) {
-    if (results->figure_count * results->form->bias.count <= MOST_FIGURE_JUDGEMENTS) return evd_ok();
+    if (results->figure_judgements <= MOST_FIGURE_JUDGEMENTS) return evd_ok();
     return evd_size_exceeded(scratch, MOST_FIGURE_JUDGEMENTS, "judgements in a figure");
 }
 

@@ -85,6 +85,7 @@ static struct evd_outcome read_side(const struct comparison *comparison, struct 
                                                  .also = other->state.plan,
                                                  .arena = comparison->arena,
                                                  .keeps_sources = true,
+                                                 .keeps_appraisals = true,
                                                  .has_syntheses = stored == NULL};
     struct evd_uuids included = {0};
     struct evd_report *report = NULL;

@@ -25,7 +25,8 @@ static struct evd_outcome visit_forms(struct evd_call *call, struct evd_report *
     for (size_t i = 0; outcome.code == EVD_OK && i < report->form_count; i++) {
         const evd_uuid form = report->forms[i].results.id;
         bool is_used = uses_form(analyses->plan, form), is_also_used = also != NULL && uses_form(also, form);
-        if (!is_used && !is_also_used && !evd_report_syntheses_need(report, form)) continue;
+        bool is_appraised = analyses->data.keeps_appraisals && report->forms[i].results.bias.count > 0;
+        if (!is_used && !is_also_used && !is_appraised && !evd_report_syntheses_need(report, form)) continue;
         const struct evd_analysis_plan *user = is_used || !is_also_used ? analyses->plan : also;
         analyses->items = user->analyses.items;
         analyses->count = user->analyses.count;
@@ -54,6 +55,7 @@ struct evd_outcome evd_analysed_report_read(struct evd_call *call, struct evd_an
     if (request.arena != NULL) data->arena = request.arena;
     if (request.also != NULL) evd_review_data_widen(data, request.also);
     data->keeps_sources = request.keeps_sources;
+    data->keeps_appraisals = request.keeps_appraisals;
     outcome = visit_forms(call, report, request.also);
     if (outcome.code == EVD_OK) outcome = evd_review_data_refuse(data, evd_call_arena(call));
     if (outcome.code == EVD_OK) *ret_report = report;

@@ -16,7 +16,7 @@ struct evd_analysed_request {
     evd_stamp stamp;
     const struct evd_analysis_plan *also; /* whose forms and outcomes are read too; may be NULL */
     struct evd_arena *arena;              /* for the data; NULL: report->totals */
-    bool keeps_sources, has_syntheses;
+    bool keeps_sources, keeps_appraisals, has_syntheses;
 };
 
 /** A report with the data of its analyses. It lasts until the next report is read. SizeLimitExceeded; StoreCorrupt. */

@@ -7,6 +7,7 @@ import { questionsOf } from '../../../web/src/rules/templates.js';
 import { SERVED } from '../templates.js';
 import { cells, complete, exported, outcomeTables, type Tree } from '../../http/support/results.js';
 import { pooled } from '../analyses.js';
+import { addTool } from '../appraisal.js';
 import { audit, click, question, sees, textbox, visit } from '../browser.js';
 import { analysisRows, biasFigure, judgeAll, ROB_LOW, startedReview } from '../new_review.js';
 import { open, story } from '../stories.js';
@@ -181,7 +182,7 @@ story('a review without a meta-analysis gives a bias figure', async () => {
 story('an existing form with outcome tables gains judgements for them', async () => {
   const { review, ada, show } = await trial(listing({ Death: { type: 'events' } }));
   const lead = await open(review.admin, `/projects/${review.project}/forms/${review.form}`);
-  await click(lead, 'Add ROBINS-I');
+  await addTool(lead, 'ROBINS-I');
   await publishForm(lead);
   const page = await show(ada, 'extract');
   await page.getByRole('checkbox', { name: 'Death' }).check();

@@ -64,7 +64,8 @@ export function numberWarnings(questions: Question[], answers: Answer[]): Number
   function problem({ question, answer }: Measured, path: Path): string | undefined {
     const measure = question.measures!;
     if (measure === 'design') return answer.value === 'crossover' ? crossoverWarning() : undefined;
-    if (measure === 'biasOverall') return biasWarning({ question, answer }, byFrame.get(frameKey(path)) ?? []);
+    if (measure === 'biasOverall')
+      return biasWarning({ question, answer }, byFrame.get(frameKey(path)) ?? [], questions);
     if ([find(path, 'notReported')?.answer.value].flat().includes(measure))
       return 'This is also marked as not reported.';
     const estimated = measureWithId(nearest(path, 'estimateType')?.answer.value);

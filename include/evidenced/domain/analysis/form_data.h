@@ -74,6 +74,22 @@ static inline bool evd_study_result_lacks_spread(const struct evd_study_result *
 /** Does it have a p or t value in place of its spread? */
 bool evd_study_result_has_test(const struct evd_study_result *result);
 
+/* A complete row of evd_bias_rows. */
+struct evd_appraised_result {
+    struct evd_text name;
+    struct evd_text summary; /* with `keeps_sources`: its overall rating and points in words; may be empty */
+    size_t tool;
+    enum evd_judgement *judgements;
+    enum evd_judgement risk;
+};
+
+struct evd_analysed_tool {
+    struct evd_text id, name, cut_offs; /* the last in words */
+    struct evd_text *columns;           /* the items, then the overall judgement if there is one */
+    size_t column_count;
+    bool has_overall, has_domains;
+};
+
 struct evd_study_data {
     struct evd_study_data *next;
     evd_uuid id;
@@ -82,7 +98,7 @@ struct evd_study_data {
     enum evd_omission_reason reason; /* why it has no gold to analyse */
     struct evd_study_arm *arms;
     struct evd_study_result *results;
-    struct evd_bias_row *bias_rows;
+    struct evd_appraised_result *bias_rows;
     size_t arm_count, result_count, bias_count;
     struct evd_text *traits;         /* its answers to the form's `moderators`; NULL with a reason */
     bool *waiting_traits;            /* by moderator: a reviewer has changed an answer since; may be NULL */
@@ -114,9 +130,9 @@ struct evd_form_data {
     struct evd_listed_event *events;
     size_t event_count;
     struct evd_uuid_map offered_outcomes; /* only while studies are added */
-    struct evd_text *bias_columns;        /* the domains, then the overall judgement if there is one */
-    size_t study_count, moderator_count, bias_column_count;
-    bool has_results, has_overall_bias, has_arm_moderators;
+    struct evd_analysed_tool *tools;
+    size_t study_count, moderator_count, tool_count;
+    bool has_results, has_arm_moderators;
 };
 
 struct evd_review_data {
@@ -129,7 +145,8 @@ struct evd_review_data {
     struct evd_review_scope scope;
     struct evd_outcome_history history; /* of the forms, up to the time of the data */
     bool keeps_sources;
-    size_t item_count; /* past EVD_MOST_ANALYSED_ITEMS nothing more is added, and the data must not be used */
+    bool keeps_appraisals; /* also of the forms that no analysis names */
+    size_t item_count;     /* past EVD_MOST_ANALYSED_ITEMS nothing more is added, and the data must not be used */
 };
 
 /** Keep the results of these analyses' outcomes only. Call it before adding studies. */

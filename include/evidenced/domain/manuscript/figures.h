@@ -16,11 +16,13 @@ struct evd_figure_pages {
     struct evd_text description; /* plain text, for a reader who cannot see the figure */
 };
 
-/* Complete rows only, each under the name to print. */
+/* One tool's complete rows, each under the name to print. */
 struct evd_bias_figure {
-    const struct evd_bias_form *form;
+    const struct evd_bias_tool *tool;
     const struct evd_bias_row *rows;
     size_t count;
+    bool is_named;                      /* the tool's name is its heading */
+    const struct evd_bias_figure *next; /* another tool, which is drawn below; may be NULL */
 };
 
 /* A plot that the analysis does not have has no pages. */

@@ -38,16 +38,25 @@ bool evd_measure_allows(enum evd_measure measure, enum evd_question_kind kind);
 bool evd_measure_knows_option(enum evd_measure measure, struct evd_text id);
 
 #define EVD_JUDGEMENT_NONE EVD_NONE_OF_judgement
-enum { EVD_JUDGEMENTS = EVD_JUDGEMENT_NO_INFORMATION + 1 };
+enum { EVD_JUDGEMENTS = EVD_END_OF_judgement, EVD_MOST_TOOLS = 20 };
+
+/** For comparing judgements: higher is worse. 0 for none and for "not applicable". */
+static inline int evd_judgement_severity(enum evd_judgement judgement) {
+    if (judgement == EVD_JUDGEMENT_NOT_APPLICABLE) return 0;
+    return (int)(judgement == EVD_JUDGEMENT_NO_INFORMATION ? EVD_JUDGEMENT_UNCLEAR : judgement);
+}
 
 /** As robvis spells it: `Low`, `Some concerns`, … Empty for none. */
 const char *evd_judgement_name(enum evd_judgement judgement);
 
 /**
- * The judgement that an option's label names, or else its id. Case, spaces and a closing "risk" or "risk of bias" are
- * ignored. The label comes first because it is what the reviewer chose by.
+ * The judgement in an option's rating. Without a rating, the risk that its label names, or else its id. Case, spaces
+ * and a closing "risk" or "risk of bias" are ignored. The label comes first because it is what the reviewer chose by.
  */
 enum evd_judgement evd_judgement_of(const struct evd_question_option *option);
+
+/** The points of its best option that applies. */
+int64_t evd_question_most_points(const struct evd_question *question);
 
 static inline enum evd_measure evd_question_measure(const struct evd_question *question) {
     return (enum evd_measure)question->measures.value;

@@ -253,6 +253,16 @@ static void write_conclusions(const struct evd_review_changes *changes, struct e
     evd_builder_paragraph(builder);
 }
 
+static void write_appraisals(const struct evd_review_changes *changes, struct evd_builder *builder) {
+    if (changes->appraisals.count == 0) return;
+    evd_builder_paragraph(builder);
+    evd_builder_print(builder, "The appraisal of the studies differs from the previous version:");
+    for (size_t i = 0; i < changes->appraisals.count; i++) {
+        evd_builder_list_item(builder);
+        evd_builder_text(builder, changes->appraisals.items[i]);
+    }
+}
+
 void evd_changes_write_section(const struct evd_review_changes *changes, struct evd_builder *builder) {
     evd_prose_section(builder, 2, "changes", "Changes since the previous version");
     write_conclusions(changes, builder);
@@ -260,4 +270,5 @@ void evd_changes_write_section(const struct evd_review_changes *changes, struct 
     write_analyses(changes, builder);
     evd_changes_write_syntheses(changes, builder);
     write_corrections(changes, builder);
+    write_appraisals(changes, builder);
 }

@@ -1,4 +1,4 @@
-/* Who extracted what, and how bias was judged. */
+/* Who extracted what. */
 #include "domain/manuscript/methods/parts.h"
 
 #include "evidenced/domain/results/characteristics.h"
@@ -208,88 +208,4 @@ void evd_methods_write_collection(const struct evd_methods *methods, struct evd_
     if (evd_prose_is_blank(contact))
         evd_builder_gap(builder, EVD_PLACE_PROTOCOL, "Say whether and how the authors of the studies were contacted.");
     if (methods->form_count > 0) write_items(methods, builder);
-}
-
-/* Risk of bias. */
-
-/* A form uses a tool if its domains are exactly those of the tool's template. */
-static const struct tool {
-    const char *name, *prefix, *domains;
-    struct evd_manuscript_reference paper;
-} tools[] = {
-    {.name = "RoB 2",
-     .prefix = "rob.",
-     .domains = "randomisation deviations missing measurement reporting",
-     .paper = {.text = EVD_TEXT_INIT("Sterne JAC, Savović J, Page MJ, et al. RoB 2: a revised tool for assessing risk "
-                                     "of bias in randomised trials. BMJ. 2019;366:l4898."),
-               .doi = EVD_TEXT_INIT("10.1136/bmj.l4898")}},
-    {.name = "ROBINS-I",
-     .prefix = "robins.",
-     .domains = "confounding selection classification deviations missing measurement reporting",
-     .paper = {.text = EVD_TEXT_INIT("Sterne JAC, Hernán MA, Reeves BC, et al. ROBINS-I: a tool for assessing risk of "
-                                     "bias in non-randomised studies of interventions. BMJ. 2016;355:i4919."),
-               .doi = EVD_TEXT_INIT("10.1136/bmj.i4919")}},
-    {.name = "SYRCLE's tool",
-     .prefix = "syrcle.",
-     .domains = "sequence baseline concealment housing carers sampling assessors missing reporting other",
-     .paper = {.text = EVD_TEXT_INIT("Hooijmans CR, Rovers MM, de Vries RBM, et al. SYRCLE's risk of bias tool for "
-                                     "animal studies. BMC Med Res Methodol. 2014;14:43."),
-               .doi = EVD_TEXT_INIT("10.1186/1471-2288-14-43")}},
-};
-
-static bool has_domains(const struct evd_bias_form *bias, const struct tool *tool, struct evd_arena *arena) {
-    size_t at = 0, domain_count = bias->count - bias->has_overall;
-    for (const char *word = tool->domains; *word != '\0'; at++) {
-        size_t word_bytes = strcspn(word, " ");
-        const struct evd_text id = evd_text_print(arena, "%s%.*s", tool->prefix, (int)word_bytes, word);
-        if (at == domain_count || !evd_text_equal(bias->columns[at]->id, id)) return false;
-        word += word_bytes + (word[word_bytes] == ' ');
-    }
-    return at == domain_count;
-}
-
-static void add_domains(const struct evd_bias_form *bias, struct evd_builder *builder) {
-    const struct tool *tool = NULL;
-    size_t domain_count = bias->count - bias->has_overall;
-    for (size_t i = 0; i < COUNT(tools); i++)
-        if (has_domains(bias, &tools[i], evd_builder_arena(builder))) tool = &tools[i];
-    evd_builder_print(builder, "The risk of bias was judged for each %s", evd_bias_subject(bias));
-    if (bias->within != NULL && evd_question_measure(bias->within) == EVD_MEASURE_OUTCOME)
-        evd_builder_print(builder, " of a study (once for all its times and arms)");
-    if (tool != NULL) {
-        evd_builder_print(builder, " in the domains of %s", tool->name);
-        evd_builder_cite(builder, tool->paper);
-    } else if (domain_count > 0)
-        evd_builder_print(builder, " in %s", domain_count == 1 ? "this domain" : "these domains");
-    for (size_t i = 0; i < domain_count; i++)
-        evd_builder_print(builder, "%s" EVD_TEXT_FMT, i == 0 ? ": " : "; ", EVD_TEXT_ARG(bias->columns[i]->label));
-    evd_builder_print(builder, ". ");
-    if (bias->has_overall && domain_count > 0) evd_builder_print(builder, "Each also had an overall judgement. ");
-    if (!bias->has_overall && domain_count > 1)
-        evd_builder_print(builder,
-                          "No overall judgement was recorded. Where a result is given one risk of bias, that is "
-                          "the worst judgement in any domain. ");
-    if (tool == NULL) evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Name the tool, or say that none was used. ");
-}
-
-void evd_methods_write_bias(const struct evd_methods *methods, struct evd_builder *builder) {
-    bool has_section = false;
-    for (const struct evd_methods_form *form = methods->forms; form < methods->forms + methods->form_count; form++) {
-        if (form->results->bias.count == 0) continue;
-        if (!has_section) evd_prose_section(builder, 2, "bias-methods", "Assessment of the risk of bias");
-        has_section = true;
-        if (!form->has_judgements) {
-            evd_builder_gap(builder, EVD_PLACE_OVERVIEW,
-                            "The form “" EVD_TEXT_FMT "” has no complete, final judgement of the risk of bias yet.",
-                            EVD_TEXT_ARG(form->results->name));
-        } else {
-            add_domains(&form->results->bias, builder);
-            evd_builder_print(builder, "The judgements were part of the form “" EVD_TEXT_FMT "”, and were %s as “",
-                              EVD_TEXT_ARG(form->results->name),
-                              form->imported + form->imported_and_extracted > 0 ? "obtained" : "made and settled");
-            evd_builder_refer(builder, "collection");
-            evd_builder_print(builder, "” describes. ");
-        }
-        evd_builder_paragraph(builder);
-    }
 }

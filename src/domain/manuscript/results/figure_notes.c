@@ -10,9 +10,9 @@ const char *evd_bubble_key(struct evd_review_scope scope, size_t moderator_count
                           moderator_count > 1 ? " with the other moderators at their means" : "");
 }
 
-struct evd_text evd_bias_lights_note(size_t count, bool is_by_result, struct evd_arena *arena) {
+struct evd_text evd_bias_lights_note(const char *topic, size_t count, bool is_by_result, struct evd_arena *arena) {
     const char *one = is_by_result ? "result" : "study", *several = is_by_result ? "results" : "studies";
-    return evd_text_print(arena, "The risk of bias in each domain, for %zu %s.", count, count == 1 ? one : several);
+    return evd_text_print(arena, "The %s in each domain, for %zu %s.", topic, count, count == 1 ? one : several);
 }
 
 struct evd_text evd_bias_summary_note(size_t count, bool is_by_result, struct evd_arena *arena) {

@@ -145,31 +145,28 @@ static struct evd_text judged_name(const struct evd_result_study *study, size_t 
 }
 
 /* Judgements that wait for a new comparison are not final. */
-static bool is_partly_judged(const struct evd_result_study *study, size_t at, size_t column_count) {
+static bool is_partly_judged(const struct evd_result_study *study, size_t at, const struct evd_bias_form *form) {
     const struct evd_bias_row *row = &study->bias_rows[at];
     if (row->is_complete || (study->waiting != NULL && study->waiting->bias_rows[at])) return false;
-    for (size_t i = 0; i < column_count; i++)
-        if (row->judgements[i] != EVD_JUDGEMENT_NONE) return true;
+    for (size_t i = 0; i < form->tools[row->tool].count; i++)
+        if (row->options[i] != NULL) return true;
     return false;
 }
 
-static struct evd_judged_result keep_judged(struct evd_described_form *described, const struct evd_result_study *study,
-                                            size_t at) {
-    const size_t column_count = described->form->bias.count;
-    const enum evd_judgement *judgements = study->bias_rows[at].judgements;
-    described->size_bytes += column_count * sizeof(struct evd_manuscript_run);
-    return (struct evd_judged_result){
-        .name = keep(described, judged_name(study, at)),
-        .judgements = evd_arena_copy(described->arena, judgements, column_count * sizeof *judgements)};
+static struct evd_bias_row keep_judged(struct evd_described_form *described, const struct evd_result_study *study,
+                                       size_t at) {
+    const struct evd_bias_tool *tool = &described->form->bias.tools[study->bias_rows[at].tool];
+    described->size_bytes += tool->count * sizeof(struct evd_manuscript_run);
+    return evd_bias_row_copy(tool, &study->bias_rows[at], keep(described, judged_name(study, at)), described->arena);
 }
 
 static void add_judgements(struct evd_described_form *described, const struct evd_result_study *study) {
     struct evd_described_study *kept = described->last;
-    kept->judged = EVD_NEW_ARRAY(described->arena, struct evd_judged_result, study->bias_count);
+    kept->judged = EVD_NEW_ARRAY(described->arena, struct evd_bias_row, study->bias_count);
     for (size_t i = 0; i < study->bias_count; i++)
         if (study->bias_rows[i].is_complete) kept->judged[kept->judged_count++] = keep_judged(described, study, i);
     for (size_t i = 0; i < study->bias_count; i++)
-        if (is_partly_judged(study, i, described->form->bias.count))
+        if (is_partly_judged(study, i, &described->form->bias))
             kept->judged[kept->judged_count + kept->partial_count++] = keep_judged(described, study, i);
     described->judged_count += kept->judged_count;
     described->partial_count += kept->partial_count;

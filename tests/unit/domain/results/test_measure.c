@@ -6,6 +6,11 @@
 #define LOW     "'kind':'choice','options':[{'id':'low'}]"
 #define WHEN(x) "'parent':{'questionId':'b','anyOf':['" x "']}"
 
+#define SCORED     "'kind':'choice','measures':'biasDomain','options':[{'id':'yes','rating':{'countsAs':'low','points':2}}]"
+#define TOOL(more) "'toolId':'t','tool':{'name':'T','rates':'quality'" more "}"
+#define CUT_OFFS(a, b)                                                                                                 \
+    ",'cutOffs':[{'atLeast':" #a ",'label':'A','countsAs':'low'},{'atLeast':" #b ",'label':'B','countsAs':'high'}]"
+
 START_TEST(a_measure_needs_the_right_kind_and_frame) {
     static const struct {
         const char *questions, *errors;
@@ -41,6 +46,22 @@ START_TEST(a_measure_needs_the_right_kind_and_frame) {
         {"[{'id':'a','kind':'choice','options':[{'id':'low'},{'id':'x','label':'High quality'}],"
          "'measures':'biasDomain'}]",
          "/questions/0/options/1/label unknownJudgement"},
+        {"[{'id':'u','kind':'unit'},{'id':'a'," LOW ",'measures':'biasOverall'},{'id':'b','unit':'u'," LOW
+         ",'measures':'biasOverall'," TOOL("") "}]",
+         ""},
+        {"[{'id':'a'," LOW ",'measures':'biasOverall'},{'id':'b'," LOW ",'measures':'biasOverall'}]",
+         "/questions/1/measures measureRepeated"},
+        {"[{'id':'a'," SCORED ",'toolId':'t'}]", "/questions/0/toolId toolUndescribed"},
+        {"[{'id':'a','kind':'text'," TOOL("") "}]", "/questions/0/toolId toolUndescribed"},
+        {"[{'id':'a'," SCORED "," TOOL("") "},{'id':'b'," SCORED "," TOOL("") "}]",
+         "/questions/1/tool toolUndescribed"},
+        {"[{'id':'a'," SCORED "," TOOL(CUT_OFFS(2, 0)) "}]", ""},
+        {"[{'id':'a'," SCORED "," TOOL(CUT_OFFS(3, 0)) "}]", "/questions/0/tool cutOffsUnordered"},
+        {"[{'id':'a'," SCORED "," TOOL(CUT_OFFS(2, 1)) "}]", "/questions/0/tool cutOffsUnordered"},
+        {"[{'id':'a'," SCORED "," TOOL(CUT_OFFS(0, 0)) "}]", "/questions/0/tool cutOffsUnordered"},
+        {"[{'id':'a'," LOW ",'measures':'biasDomain'," TOOL(CUT_OFFS(1, 0)) "}]", "/questions/0/tool cutOffsUnusable"},
+        {"[{'id':'a'," SCORED "," TOOL(CUT_OFFS(2, 0)) "},{'id':'b'," LOW ",'measures':'biasOverall','toolId':'t'}]",
+         "/questions/0/tool cutOffsUnusable"},
     };
     begin();
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {

@@ -220,11 +220,12 @@ START_TEST(funnel_and_bubble_plots_fit_one_page) {
 END_TEST
 
 static struct evd_bias_figure judge(size_t domain_count) {
-    struct evd_bias_form *form = EVD_NEW(&arena, struct evd_bias_form);
+    static const struct evd_question_option *options[DOMAINS];
+    struct evd_bias_tool *form = EVD_NEW(&arena, struct evd_bias_tool);
     struct evd_question *questions = EVD_NEW_ARRAY(&arena, struct evd_question, domain_count);
     struct evd_bias_row *rows = EVD_NEW_ARRAY(&arena, struct evd_bias_row, STUDIES);
     analyse((struct evd_meta_settings){.measure = EVD_META_RR}, 0, 0, 0);
-    *form = (struct evd_bias_form){.columns = EVD_NEW_ARRAY(&arena, const struct evd_question *, domain_count),
+    *form = (struct evd_bias_tool){.columns = EVD_NEW_ARRAY(&arena, const struct evd_question *, domain_count),
                                    .count = domain_count,
                                    .has_overall = true};
     for (size_t i = 0; i < domain_count; i++) {
@@ -232,8 +233,9 @@ static struct evd_bias_figure judge(size_t domain_count) {
         form->columns[i] = &questions[i];
     }
     for (size_t i = 0; i < STUDIES; i++)
-        rows[i] = (struct evd_bias_row){.name = label_of(i), .judgements = judgements, .is_complete = true};
-    return (struct evd_bias_figure){.form = form, .rows = rows, .count = STUDIES};
+        rows[i] = (struct evd_bias_row){
+            .name = label_of(i), .judgements = judgements, .options = options, .is_complete = true};
+    return (struct evd_bias_figure){.tool = form, .rows = rows, .count = STUDIES};
 }
 
 START_TEST(each_page_of_traffic_lights_has_its_headings_and_key) {
@@ -249,7 +251,9 @@ END_TEST
 
 START_TEST(the_year_stays_right_of_a_right_to_left_name) {
     struct evd_bias_figure figure = judge(2);
-    figure.rows = &(struct evd_bias_row){.name = EVD_TEXT("כהן 2020a"), .judgements = judgements, .is_complete = true};
+    struct evd_bias_row row = figure.rows[0];
+    row.name = EVD_TEXT("כהן 2020a");
+    figure.rows = &row;
     figure.count = 1;
     HAS(read_all(evd_bias_traffic_light_pages(&figure, &arena)), "כהן \u200E2020a");
 }

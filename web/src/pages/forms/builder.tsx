@@ -10,13 +10,11 @@ import { inOrder } from './edit';
 import type { FormDraft } from './form-draft';
 import { ListedOutcomes } from './listed-outcomes';
 import { useTemplates } from '../../api/templates';
-import { judgesBias } from '../../rules/outcome-table';
-import { templateOf } from '../../rules/templates';
+import { ToolList } from './appraisal/tool-list';
 import {
   outcomeListOf,
   replacedByTables,
   withArmSubgroups,
-  withOutcomeBias,
   withOutcomeTables,
   withOwnDirections,
   withTests,
@@ -143,25 +141,9 @@ export function Builder({ draft, reopen }: { draft: FormDraft; reopen: () => Pro
               <Button onClick={() => draft.edit(withDirections)}>Ask for the direction</Button>
             </div>
           )}
-          {templates && !draft.questions.some(judgesBias) && (
-            <div class="row">
-              <span>Judge the risk of bias of each outcome:</span>
-              <Button
-                onClick={() => draft.edit(withOutcomeBias(draft.questions, outcomeList, templateOf(templates, 'rob2')))}
-              >
-                Add RoB 2
-              </Button>
-              <Button
-                onClick={() =>
-                  draft.edit(withOutcomeBias(draft.questions, outcomeList, templateOf(templates, 'robinsI')))
-                }
-              >
-                Add ROBINS-I
-              </Button>
-            </div>
-          )}
         </fieldset>
       )}
+      {templates?.tools && <ToolList draft={draft} catalogue={templates.tools} disabled={archived || action.busy} />}
       <div class="columns">
         <fieldset class="card" disabled={archived || action.busy}>
           <Outline

@@ -2,6 +2,7 @@
 import type { Schemas } from '@evidenced/client';
 import { additionsBetween, hasAdditions } from '../../rules/additions';
 import { haveSameMeaning } from '../../rules/outcome-meaning';
+import { countsAs } from '../../rules/appraisal';
 import type { Option, Question } from '../../rules/tree';
 import { hasOptions, KINDS } from './edit';
 import type { Policy } from './policy-field';
@@ -22,6 +23,13 @@ function describeOutcome({ label, outcome }: Option, before?: Option['outcome'])
       ];
 }
 
+function isRatedAnew(old: Option, after: Question): boolean {
+  const now = after.options?.find(({ id }) => id === old.id) ?? old;
+  return (
+    Boolean(old.rating ?? now.rating) && (countsAs(old) !== countsAs(now) || old.rating?.points !== now.rating?.points)
+  );
+}
+
 function describeOptions(before: Question, after: Question): string {
   const added = optionsOnlyIn(after, before);
   const removed = optionsOnlyIn(before, after);
@@ -37,6 +45,8 @@ function describeOptions(before: Question, after: Question): string {
     removed[0] && `Removed ${quoted(removed)}.`,
     ...reworded,
     ...outcomes,
+    before.options?.some((old) => isRatedAnew(old, after)) &&
+      'What an option counts as, or its points, have changed, also in earlier answers.',
   ];
   return sentences.filter(Boolean).join(' ') || 'The options are in a new order.';
 }
@@ -58,6 +68,8 @@ function describeMember(member: string, before: Question, after: Question): stri
     split: `It ${after.split ? 'now repeats' : 'no longer repeats'} questions for each option. ${again}`,
     target: `It links to another group. ${again}`,
     measures: 'What it measures has changed.',
+    toolId: 'It belongs to another appraisal tool.',
+    tool: 'The description or the cut-offs of its appraisal tool have changed, also for earlier answers.',
   };
   return sentences[member] ?? 'Another setting has changed.';
 }

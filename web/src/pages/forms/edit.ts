@@ -1,4 +1,5 @@
 // Edits of a form's questions. Each keeps the members that it does not know. Pure.
+import { judgesBias } from '../../rules/outcome-table';
 import { FormTree, hasElements, type Question } from '../../rules/tree';
 
 export type Kind = Question['kind'];
@@ -119,11 +120,23 @@ export function setCondition(questions: Question[], id: string, parent: Question
 /** Removes a question with what is nested in it. Questions that were shown because of it are then always shown. */
 export function remove(questions: Question[], id: string): Question[] {
   const gone = new Set([id, ...inOrder(treeOf(questions), id).map((inner) => inner.id)]);
-  return questions
+  const rest = questions
     .filter((other) => !gone.has(other.id) && gone.has(other.parent?.questionId ?? ''))
     .reduce((all, other) => setCondition(all, other.id, undefined), leaveSection(questions, id))
     .filter((other) => !gone.has(other.id))
     .map((other) => (gone.has(other.target ?? '') ? { ...other, target: undefined } : other));
+  return withToolsOf(questions, rest);
+}
+
+/** A tool's description moves to its first judgement that remains. Without any, its other questions leave the tool. */
+function withToolsOf(before: Question[], rest: Question[]): Question[] {
+  return rest.map((question) => {
+    const own = rest.filter(({ toolId }) => toolId && toolId === question.toolId);
+    const first = own.find(judgesBias);
+    if (own.length > 0 && !first) return { ...question, toolId: undefined, tool: undefined };
+    if (question !== first || own.some(({ tool }) => tool)) return question;
+    return { ...question, tool: before.find(({ toolId, tool }) => toolId === question.toolId && tool)?.tool };
+  });
 }
 
 /** Changes the kind, or the splitting. What a former group contained moves out of it. */

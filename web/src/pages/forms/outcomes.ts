@@ -1,6 +1,6 @@
 // The review's list of outcomes: the options of the question that measures `listedOutcome`. Pure.
 import { FormTree, type Question } from '../../rules/tree';
-import { templateOf, withFirst, withIds, type Templates } from '../../rules/templates';
+import { templateOf, withIds, type Templates } from '../../rules/templates';
 import { containerOf, inOrder, provisionalId, remove, update } from './edit';
 
 export const outcomeListOf = (questions: Question[]): Question | undefined =>
@@ -84,21 +84,6 @@ export function withOwnDirections(questions: Question[]): Question[] | undefined
   const direction = questions.find(({ measures }) => measures === 'direction');
   if (!list || direction?.parent?.questionId !== list.id) return undefined;
   return update(questions, direction.id, { parent: undefined, unit: containerOf(new FormTree(questions, []), list) });
-}
-
-/** Asks a tool's judgements for each reported outcome, in place of the template's own list of results. */
-export function withOutcomeBias(questions: Question[], list: Question, tool: Templates['items'][number]): Question[] {
-  const unit = containerOf(new FormTree(questions, []), list);
-  const prefix = provisionalId();
-  const judgements = withIds(
-    tool.questions.filter((question) => question.unit),
-    (id) => id.replace(/^[^.]*/, prefix),
-  );
-  const added = withFirst<Question>(
-    { section: 'Risk of bias', help: tool.guidance },
-    judgements.map((question) => ({ ...question, unit })),
-  );
-  return inOrder(new FormTree([...questions, ...added], []));
 }
 
 /** The tables use the sample form's arms, and go where those are. In another form they come last. */

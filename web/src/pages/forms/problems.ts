@@ -16,6 +16,7 @@ const BY_CODE: Record<string, string> = {
   measureNotAllowed: 'this type cannot measure that; change the type, or what it measures',
   measureOutsideArm: 'ask it for each entry of the group that measures the arm',
   measureTargetNotArm: 'link it to the group that measures the arm',
+  unknownJudgement: 'say what each option counts as',
   cycle: 'it depends on itself',
   tooDeep: 'it is nested more than 10 levels deep',
 };

@@ -1,7 +1,9 @@
 // The settings that only some kinds of question have.
 import { NumberInput } from '../../components/answers/number-input';
+import { judgesBias } from '../../rules/outcome-table';
 import type { Question } from '../../rules/tree';
 import { Choice, Field } from '../../ui/controls';
+import { RatedOptions } from './appraisal/rated-options';
 import { hasOptions, nameOf, provisionalId, setKind, update } from './edit';
 import type { FormDraft } from './form-draft';
 import { LabelList } from './label-list';
@@ -18,6 +20,16 @@ export function QuestionSettings({ draft, question }: { draft: FormDraft; questi
 
   if (question.measures === 'listedOutcome')
     return <small>Its options are the review’s outcomes, which you edit in the Protocol.</small>;
+
+  if (kind === 'choice' && judgesBias(question))
+    return (
+      <RatedOptions
+        title="Options"
+        options={question.options ?? []}
+        hasPoints={question.measures === 'biasDomain' && Boolean(question.toolId)}
+        onChange={(options) => set({ options }, `options ${options.map((option) => option.id).join()}`)}
+      />
+    );
 
   if (hasOptions(kind))
     return (

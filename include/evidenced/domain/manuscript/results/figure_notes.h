@@ -20,7 +20,7 @@
 const char *evd_bubble_key(struct evd_review_scope scope, size_t moderator_count, struct evd_arena *arena);
 
 /* For `count` judged studies, or results. The first starts the description of the traffic lights. */
-struct evd_text evd_bias_lights_note(size_t count, bool is_by_result, struct evd_arena *arena);
+struct evd_text evd_bias_lights_note(const char *topic, size_t count, bool is_by_result, struct evd_arena *arena);
 struct evd_text evd_bias_summary_note(size_t count, bool is_by_result, struct evd_arena *arena);
 
 #endif

@@ -28,17 +28,12 @@ struct evd_characteristic {
     struct evd_text text;
 };
 
-struct evd_judged_result {
-    struct evd_text name; /* empty: the study as a whole */
-    const enum evd_judgement *judgements;
-};
-
 struct evd_described_study {
     struct evd_described_study *next;
     const struct evd_labelled_study *labelled;
     enum evd_omission_reason reason;
     struct evd_characteristic *answers; /* those that are not empty, in the order of the columns */
-    struct evd_judged_result *judged;   /* the complete ones, then those that have only some judgements */
+    struct evd_bias_row *judged;        /* the complete ones, then those that have only some judgements */
     size_t answer_count, judged_count, partial_count;
 };
 

@@ -42,6 +42,15 @@ export function ChangesView({ version }: { version: string }) {
           <StudyChanges title="Added" studies={changes.added} />
           <StudyChanges title="Merged into another record" studies={changes.merged} />
           {changes.corrections.length > 0 && <Corrections changes={changes} />}
+          {!!changes.appraisals?.length && (
+            <Card title="Appraisal">
+              <ul>
+                {changes.appraisals.map((sentence) => (
+                  <li>{sentence}</li>
+                ))}
+              </ul>
+            </Card>
+          )}
           {changes.amendments.length > 0 && (
             <Card title="Amendments" actions={<a href={link('protocol?section=amendments')}>See the protocol</a>}>
               <Table

@@ -1,0 +1,26 @@
+/* The appraisal tools that the service ships, which are the data in src/domain/appraisal/tools.json. Pure. */
+#ifndef EVIDENCED_DOMAIN_APPRAISAL_CATALOGUE_H
+#define EVIDENCED_DOMAIN_APPRAISAL_CATALOGUE_H
+
+#include "evidenced/domain/appraisal/views.h"
+#include "evidenced/domain/results/bias_table.h"
+
+/** In the arena. */
+struct evd_tool_catalogue evd_tool_catalogue_load(struct evd_arena *arena);
+
+/** NULL if it has none of this id. */
+const struct evd_catalogue_tool *evd_tool_catalogue_find(const struct evd_tool_catalogue *catalogue,
+                                                         struct evd_text id);
+
+/** Does a form's tool have exactly the items of the shipped one, by their ids? A copy's ids end in `_2` or the like. */
+bool evd_catalogue_tool_matches(const struct evd_catalogue_tool *shipped, const struct evd_bias_tool *tool);
+
+/**
+ * Writes the tool as a form's questions, and returns their number: at most two for each item. They borrow its texts.
+ *
+ * unit   the id of the question under which they repeat; without bytes, they are asked once
+ */
+size_t evd_catalogue_tool_questions(const struct evd_catalogue_tool *shipped, struct evd_text unit,
+                                    struct evd_arena *arena, struct evd_question *ret_questions);
+
+#endif

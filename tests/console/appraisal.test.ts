@@ -1,0 +1,151 @@
+// Trials and cohorts under two tools, from the builder to Word; and a team's own checklist.
+import assert from 'node:assert/strict';
+import { unzipSync } from 'fflate';
+import type { Page } from 'playwright-core';
+import { toolQuestions } from '../../web/src/rules/appraisal.js';
+import { linesOf, toolsOf, withItems } from '../../web/src/pages/forms/appraisal/tools.js';
+import { remove } from '../../web/src/pages/forms/edit.js';
+import type { Schemas } from '../http/support/caller.js';
+import { approve } from '../http/support/gold.js';
+import { complete, outcomeTables, type Tree } from '../http/support/results.js';
+import type { Review } from '../http/support/review.js';
+import { body } from '../http/support/screening.js';
+import { pooled } from './analyses.js';
+import { addTool } from './appraisal.js';
+import { audit, click, question, sees, textbox, visit } from './browser.js';
+import { analysisRows, ROB_LOW, startedReview } from './new_review.js';
+import { story } from './stories.js';
+import { cell, nameArms, submit } from './tables.js';
+import { SERVED } from './templates.js';
+import { paragraphsOf, savedFile } from './word_file.js';
+
+const shipped = (id: string) => SERVED.tools!.find((tool) => tool.id === id)!;
+const NOS = shipped('nosCohort');
+
+async function publishForm(lead: Page) {
+  await click(lead, 'Review and publish');
+  await click(lead.getByRole('dialog'), 'Publish');
+  await lead.getByRole('dialog').waitFor({ state: 'detached' });
+}
+
+const draftOf = async ({ admin, path, form }: Review): Promise<Schemas['Question'][]> =>
+  (await body(admin.get(`${path}/forms/${form}`))).draft;
+
+const deaths = (events: number, outcome: Tree, study: Tree = {}) =>
+  outcomeTables(
+    [
+      [
+        { outcome: 'Death', listed: 'other', format: 'events', ...outcome },
+        { events, participants: 100 },
+        { events: 2 * events, participants: 100 },
+      ],
+    ],
+    study,
+  );
+
+story('trials with cohorts, under two tools, reach Word', async () => {
+  const { review, lead, ben, cleo, show } = await startedReview(),
+    [abbott, baker] = review.studies as [string, string];
+  await visit(lead, 'Forms and criteria');
+  await click(lead, 'Edit the form');
+  await addTool(lead, NOS.tool.name, async (dialog) => {
+    await sees(dialog, 'Use it for these studies instead of RoB 2');
+    await dialog.getByLabel('Overall rating').selectOption('cutOffs');
+    await dialog.getByLabel('Rating 1: at least').fill('4');
+    await dialog.getByLabel('Rating 2: at least').fill('7');
+    await click(dialog, 'Add the tool');
+    await sees(dialog, 'Each cut-off must be lower than the one above it');
+    await dialog.getByLabel('Rating 1: at least').fill('7');
+    await dialog.getByLabel('Rating 2: at least').fill('4');
+    await audit(lead, 'appraisal-tool');
+  });
+  await sees(lead, 'Cohort · each study · 9 items · up to 9 points');
+  await audit(lead, 'appraisal-builder');
+  await publishForm(lead);
+
+  const stars = Object.fromEntries(NOS.items.map(({ id }, at) => [id, at < 3 ? 'star' : 'noStar']));
+  for (const person of [ben, cleo]) await complete(review, person, abbott, deaths(10, ROB_LOW), 2);
+  await complete(review, cleo, baker, deaths(20, {}, { design: 'cohort', ...stars }), 2);
+  const page = await show(ben, 'extract', review.stage, baker);
+  await page.getByLabel('Cohort', { exact: true }).check();
+  await nameArms(page, 'Drug', 'Placebo');
+  await textbox(page, 'Add an outcome').pressSequentially('Death\n');
+  await question(page, 'Reported as').getByRole('combobox').selectOption({ label: 'Events and participants' });
+  await textbox(page, 'Time point').pressSequentially('1 year\n');
+  await cell(page, 'Death, 1 year, Drug: Events').pressSequentially('20\n100\n40\n100');
+  assert.equal(await question(page, 'Death: risk of bias').count(), 0);
+  for (const [at, { label }] of NOS.items.entries())
+    await question(page, label)
+      .getByLabel(at < 3 ? 'Star' : 'No star', { exact: true })
+      .check();
+  await submit(page, 'Complete');
+  await approve(review);
+
+  await visit(lead, 'Analyses');
+  await click(lead, 'Create the forest plot');
+  await pooled(lead, '0.50 (95% CI 0.34 to 0.74), 2 studies');
+  assert.match(await analysisRows(lead), /Abbott.*Low.*\nBaker.*High/);
+
+  await visit(lead, 'Manuscript');
+  const { bytes } = await savedFile(lead, 'Download Word');
+  const text = paragraphsOf(bytes)
+    .map((paragraph) => paragraph.text)
+    .join('\n');
+  assert.match(text, /For the designs “Parallel groups”, .*in the domains of RoB 2/);
+  assert.match(text, /For the design “Cohort”, the quality was judged for each study on the items of the Newcastle/);
+  assert.match(text, /“Good” \(7 points or more\), “Fair” \(4 to 6 points\) and “Poor” \(0 to 3 points\)/);
+  assert.match(text, /Risk of bias by domain: RoB 2.*Quality by item: Newcastle-Ottawa Scale \(cohort\)/s);
+  assert.match(text, /^Wells GA, Shea B/m);
+  assert.match(text, /^3 of 9\nPoor$/m);
+  const pictures = Object.keys(unzipSync(bytes)).filter((name) => name.endsWith('.png'));
+  assert.equal(pictures.length, 6, 'the flow, the forest plot, and two figures for each tool');
+});
+
+story('a team pastes its own checklist, and rewords it later', async () => {
+  const { review, lead } = await startedReview();
+  await visit(lead, 'Forms and criteria');
+  await click(lead, 'Edit the form');
+  await click(question(lead, 'Tool: RoB 2'), 'Remove the tool');
+  await addTool(lead, 'Our own items', async (dialog) => {
+    await dialog.getByLabel('Name of the tool').fill('Field checklist');
+    await dialog.getByLabel(/^Items/).fill('1. Sites described\n\n2) Plots replicated\n');
+    await dialog.getByLabel('Add up points').check();
+  });
+  await click(lead, 'Save the draft');
+  await sees(lead, 'Draft saved');
+  await click(lead, 'Edit the tool');
+  await lead
+    .getByRole('dialog')
+    .getByLabel(/^Items/)
+    .fill('Were the sites described?\nPlots replicated');
+  await click(lead, 'Keep the changes');
+  await click(lead, 'Save the draft');
+  await sees(lead, 'Draft saved');
+  const items = (await draftOf(review)).filter(({ toolId }) => toolId);
+  assert.deepEqual(
+    items.map(({ id, label, tool, options }) => [id, label, tool?.name, options![0]!.rating]),
+    [
+      ['sites_described', 'Were the sites described?', 'Field checklist', { countsAs: 'low', points: 1 }],
+      ['plots_replicated', 'Plots replicated', undefined, { countsAs: 'low', points: 1 }],
+    ],
+  );
+});
+
+story('the console and the daemon make the same questions of a tool, and every tool is a valid form', async () => {
+  const { review } = await startedReview();
+  assert.deepEqual(await body(review.admin.get('/v1/form-templates')), SERVED);
+  for (const tool of SERVED.tools!) {
+    const form = { name: tool.tool.name, capacity: { target: 1 }, questions: toolQuestions(tool) };
+    await body(review.admin.post(`${review.path}/forms`, form));
+  }
+});
+
+story('removing a tool’s first item keeps its description, and a new item gets no old answers', async () => {
+  const questions = toolQuestions(shipped('quadas2'));
+  assert.equal(remove(questions, 'quadas.patients').find(({ tool }) => tool)!.id, 'quadas.index');
+  const edited = withItems(toolsOf(questions, [])[0]!, linesOf('Reference test\nFunding'));
+  assert.deepEqual(
+    edited.questions.map(({ id }) => id.replace(/^new:.*/, 'new')),
+    ['quadas.reference', 'quadas.reference.support', 'new'],
+  );
+});

@@ -1,0 +1,214 @@
+// Appraisal tools: from a form's questions to the exports, analyses, manuscript and changes.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { confirm, pooled } from './support/analyses.js';
+import type { Schemas } from './support/caller.js';
+import { Daemon } from './support/daemon.js';
+import { deaths, stateKind, summaryOf } from './support/grade.js';
+import { manuscriptOf, textOf } from './support/manuscript.js';
+import { choice, QUESTIONS, reviewOf } from './support/outcome-form.js';
+import { republish } from './support/publishing.js';
+import { cells, exported, type Tree } from './support/results.js';
+import { Review } from './support/review.js';
+import { body } from './support/screening.js';
+
+let daemon: Daemon;
+before(async () => {
+  daemon = await Daemon.start();
+});
+after(() => daemon.done());
+
+type Question = Schemas['QuestionInput'];
+
+const only = (...anyOf: string[]) => ({ parent: { questionId: 'design', anyOf } });
+const RESULTS = [
+  choice('design', undefined, 'parallel', 'cohort', 'other'),
+  ...QUESTIONS.filter(({ id }) => id !== 'design' && id !== 'biasOverall'),
+] as Question[];
+const YES_NO = [
+  { id: 'yes', label: 'Yes', rating: { countsAs: 'low', points: 1 } },
+  { id: 'no', label: 'No', rating: { countsAs: 'high' } },
+  { id: 'na', label: 'Does not apply', rating: { countsAs: 'notApplicable' } },
+];
+const CUT_OFFS = [
+  { atLeast: 3, label: 'Good', countsAs: 'low' },
+  { atLeast: 2, label: 'Fair', countsAs: 'someConcerns' },
+  { atLeast: 0, label: 'Poor', countsAs: 'high' },
+];
+
+const domain = (id: string, more = {}) =>
+  ({ ...choice(id, undefined, 'Low', 'High'), measures: 'biasDomain', ...more }) as Question;
+const trialTool = ['allocation', 'blinding'].map((id, at) =>
+  domain(id, {
+    toolId: 'trials',
+    ...only('parallel'),
+    tool: at === 0 ? { name: 'Trial tool', rates: 'bias' } : undefined,
+  }),
+);
+const checklist = (about: object = { cutOffs: CUT_OFFS }, more: object = only('cohort')) =>
+  ['a', 'b', 'c'].map((id, at) =>
+    domain(id, {
+      options: YES_NO,
+      toolId: 'list',
+      tool:
+        at === 0 ? { name: 'Cohort list', rates: 'quality', citation: 'Lee A. A list. 2020.', ...about } : undefined,
+      ...more,
+    }),
+  );
+
+const study = (events: number, answers: Tree) => (): Tree => {
+  const { biasOverall: _, ...results } = deaths(events, 40)();
+  return { ...results, ...answers };
+};
+const trial = (events: number, blinding: string) => study(events, { allocation: 'Low', blinding });
+const cohort = (events: number, [a, b, c]: string[]) => study(events, { design: 'cohort', a: a!, b: b!, c: c! });
+
+const MIXED = [trial(20, 'Low'), trial(10, 'High'), cohort(30, ['yes', 'yes', 'yes']), cohort(5, ['yes', 'no', 'na'])];
+const mixedReview = (about?: object) => reviewOf(daemon, MIXED, [...RESULTS, ...trialTool, ...checklist(about)]);
+const risksOf = async (review: Review, id: string) => (await pooled(review, id)).rows.map((row) => row.riskOfBias);
+
+test('a trial and a cohort, each judged on its own domains, are both in the table', async () => {
+  const questions = [...RESULTS, domain('allocation', only('parallel')), domain('confounding', only('cohort'))];
+  const studies = [study(20, { allocation: 'Low' }), study(30, { design: 'cohort', confounding: 'High' })];
+  const review = await reviewOf(daemon, studies, questions);
+  assert.equal(
+    await exported(review, 'risk-of-bias.csv'),
+    'Study,allocation,confounding\r\nS0 n.d.,Low,Not applicable\r\nS1 n.d.,Not applicable,High\r\n',
+  );
+  assert.deepEqual(cells(await exported(review, 'left-out.csv'), 'reason'), []);
+  assert.deepEqual(await risksOf(review, await confirm(review)), ['Low', 'High']);
+});
+
+test('Yes and No are judgements once their ratings say what they count as', async () => {
+  const options = YES_NO.map(({ rating: { countsAs }, ...option }) => ({ ...option, rating: { countsAs } }));
+  const review = await reviewOf(daemon, [study(20, { blind: 'no' })], [...RESULTS, domain('blind', { options })]);
+  assert.deepEqual(cells(await exported(review, 'risk-of-bias.csv'), 'blind'), ['No']);
+  assert.deepEqual(cells(await exported(review, 'risk-of-bias-robvis.csv'), 'blind'), ['High']);
+  assert.deepEqual(await risksOf(review, await confirm(review)), ['High']);
+});
+
+test('each design has its tool in the table and the figures', async () => {
+  const review = await mixedReview();
+  const columns = ['Tool', 'Trial tool: blinding', 'Cohort list: c', 'Points', 'Possible points', 'Overall'];
+  assert.deepEqual(cells(await exported(review, 'risk-of-bias.csv'), ...columns), [
+    'Trial tool|Low||||',
+    'Trial tool|High||||',
+    'Cohort list||Yes|3|3|Good',
+    'Cohort list||Does not apply|1|2|Poor',
+  ]);
+  for (const query of ['', '?journal=true']) {
+    const lights = await exported(review, 'risk-of-bias-traffic-light.svg', query);
+    assert.match(lights, />Trial tool<.*>D2: blinding<.*>Cohort list<.*>1\/2<.*>Poor<.*>Q3: c</s);
+    assert.match(await exported(review, 'risk-of-bias-summary.svg', query), />Trial tool<.*>Cohort list<.*Poor: 1/s);
+  }
+});
+
+test('one analysis has subgroups, exclusions and GRADE’s facts from two tools', async () => {
+  const review = await stateKind(await mixedReview());
+  const id = await confirm(review);
+  const { definition } = (await pooled(review, id)).analysis;
+  const variant = async (changes: object) =>
+    pooled(
+      review,
+      (await body(review.admin.post(`${review.path}/analyses`, { definition: { ...definition, ...changes } }))).id,
+    );
+  assert.deepEqual(await risksOf(review, id), ['Low', 'High', 'Low', 'High']);
+  const numbers = (await review.admin.get(`${review.path}/analyses/${id}/exports/rows.csv`)).text;
+  assert.deepEqual(cells(numbers, 'bias: Overall').slice(0, 4), ['Low', 'High', 'Low', 'High']);
+  const [proposal] = (await summaryOf(review)).proposals;
+  await body(review.admin.post(`${review.path}/grade-tables`, { definition: proposal!.definition }));
+  assert.match(
+    JSON.stringify(await summaryOf(review)),
+    /High: 2 of 4 results.*Without the results at high risk: RR 0\.6/,
+  );
+
+  const bySubgroup = await variant({ name: 'By risk', subgroupsByBias: true });
+  assert.deepEqual(
+    bySubgroup.rows.map(({ label, subgroup }) => `${label} ${subgroup}`),
+    ['S0 n.d. Low', 'S2 n.d. Low', 'S1 n.d. High', 'S3 n.d. High'],
+  );
+  const sound = await variant({ name: 'Sound', withoutHighRisk: true });
+  assert.deepEqual(
+    sound.studies.map(({ reason }) => reason),
+    [undefined, 'highRisk', undefined, 'highRisk'],
+  );
+});
+
+test('a plot of one tool’s studies shows that tool’s domains', async () => {
+  const review = await reviewOf(daemon, MIXED.slice(0, 2), [...RESULTS, ...checklist(), ...trialTool]);
+  assert.match((await pooled(review, await confirm(review))).forestSvg!, /\(1\) allocation.*\(2\) blinding/s);
+});
+
+test('a checklist without cut-offs, and applicability, give analyses no risk of bias', async () => {
+  for (const about of [{}, { rates: 'applicability', cutOffs: CUT_OFFS }]) {
+    const review = await mixedReview(about);
+    assert.deepEqual(await risksOf(review, await confirm(review)), ['Low', 'High', undefined, undefined]);
+  }
+});
+
+test('cut-offs in percent leave out the items that do not apply', async () => {
+  const cutOffs = [{ ...CUT_OFFS[0], atLeast: 51 }, { ...CUT_OFFS[1], atLeast: 50 }, CUT_OFFS[2]];
+  const review = await mixedReview({ cutOffs, cutOffsInPercent: true });
+  assert.deepEqual(cells(await exported(review, 'risk-of-bias.csv'), 'Overall').slice(2), ['Good', 'Fair']);
+  assert.match(
+    textOf(await manuscriptOf(review), 'bias-methods'),
+    /“Fair” \(50% to below 51%\) and “Poor” \(below 50%\)/,
+  );
+});
+
+test('a study whose design has no tool is listed as not judged', async () => {
+  const review = await reviewOf(daemon, [study(20, { design: 'other' })], [...RESULTS, ...trialTool, ...checklist()]);
+  assert.deepEqual(cells(await exported(review, 'left-out.csv'), 'reason'), ['noJudgement']);
+});
+
+test('the manuscript names each tool with its designs and cut-offs', async () => {
+  const review = await mixedReview();
+  const manuscript = await manuscriptOf(review);
+  const methods = textOf(manuscript, 'bias-methods');
+  assert.match(
+    methods,
+    /For the design “parallel”, the risk of bias was judged for each study in the domains of Trial tool:/,
+  );
+  assert.match(
+    methods,
+    /“cohort”, the quality was judged for each study on the items of the Cohort list \[\d+\]: a; b; c\./,
+  );
+  assert.match(methods, /cut-offs: “Good” \(3 points or more\), “Fair” \(2 points\) and “Poor” \(0 to 1 points\)\./);
+  assert.match(methods, /“Good” counts as “Low”, “Fair” as “Some concerns” and “Poor” as “High”\./);
+  assert.match(textOf(manuscript, 'bias'), /scores ranged from 1 to 3 \(median 2\) out of at most 3 points\./);
+  assert.match(textOf(manuscript, 'judgements'), /S3 n\.d\. \[\d+\] \| Yes \| No \| Does not apply \| 1 of 2 \| Poor/);
+  assert.doesNotMatch(textOf(manuscript, 'characteristics'), /Does not apply/);
+  assert.match(
+    (await review.admin.get(`${review.path}/exports/review.html`)).text,
+    /Quality of each study: Cohort list/,
+  );
+});
+
+test('other cut-offs are a change since a version, also where nothing is pooled', async () => {
+  const review = await mixedReview();
+  const { id } = await body(review.admin.post(`${review.path}/versions`, { name: 'First' }));
+  const changes = async () => (await body(review.admin.get(`${review.path}/versions/${id}/changes`))).appraisals;
+  assert.equal(await changes(), undefined);
+  const cutOffs = [CUT_OFFS[0], { ...CUT_OFFS[1], atLeast: 1 }, CUT_OFFS[2]];
+  await republish(review, [...RESULTS, ...trialTool, ...checklist({ cutOffs })], {
+    policy: { completed: 'keepCounted' },
+  });
+  const [ofTool, ...ofStudies] = await changes();
+  assert.match(
+    ofTool,
+    /^Cohort list: the cut-offs were .*“Fair” \(2 points\).* They are now .*“Fair” \(1 to 2 points\)/,
+  );
+  assert.deepEqual(ofStudies, ['S3 n.d., Cohort list. Before: Poor, 1 of 2 points. Now: Fair, 1 of 2 points.']);
+  assert.match((await review.admin.get(`${review.path}/versions/${id}/manuscript.md`)).text, /1 of 2 +\| Poor/);
+});
+
+test('tools wait for the activation, and the templates work without them', async (context) => {
+  const held = await Daemon.start({ activation: 'hold' });
+  context.after(() => held.done());
+  const { admin, path } = await Review.create(held);
+  const templates: Schemas['FormTemplates'] = await body(admin.get('/v1/form-templates'));
+  const form = (questions: unknown[]) => admin.post(`${path}/forms`, { name: 'F', capacity: { target: 1 }, questions });
+  assert.equal(templates.tools, undefined);
+  await body(form(templates.items.find(({ id }) => id === 'rob2')!.questions));
+  assert.equal((await form(checklist({}, {}))).json.reason, 'notActivated');
+});
