@@ -130,8 +130,7 @@ static void check_form(struct chain *chain, const struct expected *expected, con
     }
     const json_t *step = find(viewer->steps, "extraction", id);
     expect_work(chain, viewer, step, "unfinished", active & unfinished, unfinished);
-    expect_work(chain, viewer, step, "additions",
-                active & by_anybody(expected->owed) & (stage->open | expected->ready | incomplete),
+    expect_work(chain, viewer, step, "additions", active & by_anybody(expected->owed),
                 viewer->reviews ? expected->owed[viewer->who] : 0);
     expect_work(chain, viewer, step, "forms", active & (below | incomplete) & ~unfinished, may_begin);
     step = find(viewer->steps, "comparison", id);
