@@ -141,17 +141,20 @@ START_TEST(a_sweep_leaves_no_statistics_stale) {
 }
 END_TEST
 
+static unsigned fill_count;
+
 static void fill_derive(struct evd_call *call) {
-    for (unsigned i = 0; i < 3000; i++) {
+    for (unsigned i = 0; i < fill_count; i++) {
         struct evd_pending_progress record = {.base.id = command_id(i + 1)};
         EVD_INSERT_RECORD(call, pending_progress, &record);
     }
 }
 
 /* If nothing removes them, the loop does not end and the test times out. */
-static void read_until_tombstones_are_gone(bool are_in_files) {
+static void read_until_tombstones_are_gone(unsigned count, bool are_in_files) {
     uint64_t before;
     char error[EVD_EMBEDDED_ERROR_BYTES];
+    fill_count = count;
     house_open(&house, 0);
     house_furnish(&house, 1, 1);
     struct evd_database *database = &((struct evd_embedded *)house.store)->database;
@@ -167,8 +170,9 @@ static void read_until_tombstones_are_gone(bool are_in_files) {
 }
 
 START_TEST(reads_stop_scanning_the_tombstones_of_folded_records) {
-    read_until_tombstones_are_gone(false);
-    if (getenv("EVIDENCED_TEST_STORE") == NULL) read_until_tombstones_are_gone(true);
+    read_until_tombstones_are_gone(3000, false);
+    read_until_tombstones_are_gone(200, false);
+    if (getenv("EVIDENCED_TEST_STORE") == NULL) read_until_tombstones_are_gone(3000, true);
 }
 END_TEST
 

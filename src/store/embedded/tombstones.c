@@ -7,7 +7,7 @@
 
 #include "evidenced/base/clock.h"
 
-enum { HARMLESS_PER_SCAN = 256, REMOVE_AFTER = 50000, REMOVAL_INTERVAL_MS = 3000 };
+enum { HARMLESS_PER_SCAN = 32, REMOVE_AFTER = 50000, REMOVAL_INTERVAL_MS = 3000 };
 
 struct evd_tombstones evd_tombstones_skipped(void) {
     rocksdb_set_perf_level(rocksdb_enable_count);
