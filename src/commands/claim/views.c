@@ -134,14 +134,6 @@ static const struct evd_form_session *session_at(const struct work *state, size_
     return (const struct evd_form_session *)state->page.records[at];
 }
 
-static bool needs_updating(const struct evd_form_session *session, const struct evd_form *form) {
-    if (form == NULL) return false;
-    enum evd_standing standing =
-        evd_standing_of((enum evd_session_state)session->state.value, session->pinned_form_version, form->published_seq,
-                        form->policies.items, form->policies.count);
-    return standing == EVD_STANDING_NEEDS_UPDATING || standing == EVD_STANDING_PINNED_OLDER_NOT_COUNTED;
-}
-
 static void work_read(struct evd_call *call) {
     struct work *state = EVD_CALL_STATE(call, work);
     struct evd_value *caller = EVD_NEW(evd_call_arena(call), struct evd_value);
@@ -172,7 +164,7 @@ static void work_read(struct evd_call *call) {
             .stage = session->route_stage,
             .state = session->state,
             .has_draft = row->draft != NULL && evd_draft_places(row->draft->content) > 0,
-            .needs_updating = needs_updating(session, row->form),
+            .needs_updating = row->form != NULL && evd_session_needs_updating(session, row->form),
             .needs_additions =
                 row->form != NULL && evd_additions_are_owed(evd_session_lacked_additions(row->form, session))};
         if (!row->view.has_draft && !row->view.needs_updating && !row->view.needs_additions &&

@@ -31,11 +31,8 @@ static const struct evd_form *form_in(const struct evd_workflow *workflow, evd_u
 
 static bool is_unfinished(const struct evd_form_session *session, const struct evd_session_draft *draft,
                           const struct evd_form *form) {
-    enum evd_session_state state = (enum evd_session_state)session->state.value;
-    if (state == EVD_SESSION_SAVED_INCOMPLETE || (draft != NULL && evd_draft_places(draft->content) > 0)) return true;
-    return state == EVD_SESSION_COMPLETED &&
-           !evd_standing_qualifies(evd_standing_of(state, session->pinned_form_version, form->published_seq,
-                                                   form->policies.items, form->policies.count));
+    return session->state.value == EVD_SESSION_SAVED_INCOMPLETE ||
+           (draft != NULL && evd_draft_places(draft->content) > 0) || evd_session_needs_updating(session, form);
 }
 
 static void read_sessions(struct evd_call *call, struct reading *reading, const void *const *records, size_t count) {

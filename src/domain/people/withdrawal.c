@@ -26,9 +26,7 @@ bool evd_withdrawal_has_session(const struct evd_study *study, evd_uuid form, ev
 }
 
 bool evd_withdrawal_is_finished(const struct evd_form_session *session, const struct evd_form *form) {
-    return evd_standing_qualifies(evd_standing_of((enum evd_session_state)session->state.value,
-                                                  session->pinned_form_version, form->published_seq,
-                                                  form->policies.items, form->policies.count));
+    return evd_standing_qualifies(evd_session_standing(session, form));
 }
 
 static bool frees_session(const struct evd_study_withdrawal *change, evd_uuid form) {

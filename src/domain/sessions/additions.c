@@ -17,9 +17,7 @@ struct evd_lacked_additions evd_additions_lacked(const struct evd_version_policy
 
 struct evd_lacked_additions evd_session_lacked_additions(const struct evd_form *form,
                                                          const struct evd_form_session *session) {
-    const enum evd_standing standing =
-        evd_standing_of((enum evd_session_state)session->state.value, session->pinned_form_version, form->published_seq,
-                        form->policies.items, form->policies.count);
+    const enum evd_standing standing = evd_session_standing(session, form);
     if (standing != EVD_STANDING_PINNED_OLDER_COUNTED) return (struct evd_lacked_additions){0};
     return evd_additions_lacked(form->policies.items, form->policies.count, session->pinned_form_version,
                                 session->author);

@@ -29,3 +29,13 @@ int64_t evd_oldest_counted_seq(const struct evd_version_policy *policies, size_t
 bool evd_standing_qualifies(enum evd_standing standing) {
     return standing == EVD_STANDING_QUALIFYING || standing == EVD_STANDING_PINNED_OLDER_COUNTED;
 }
+
+enum evd_standing evd_session_standing(const struct evd_form_session *session, const struct evd_form *form) {
+    return evd_standing_of((enum evd_session_state)session->state.value, session->pinned_form_version,
+                           form->published_seq, form->policies.items, form->policies.count);
+}
+
+bool evd_session_needs_updating(const struct evd_form_session *session, const struct evd_form *form) {
+    const enum evd_standing standing = evd_session_standing(session, form);
+    return standing == EVD_STANDING_NEEDS_UPDATING || standing == EVD_STANDING_PINNED_OLDER_NOT_COUNTED;
+}

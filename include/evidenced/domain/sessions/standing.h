@@ -19,4 +19,10 @@ int64_t evd_oldest_counted_seq(const struct evd_version_policy *policies, size_t
 /** Does it count towards the target? `needsUpdating` does not. */
 bool evd_standing_qualifies(enum evd_standing standing);
 
+/** The standing of a session's head under its form's published policies. */
+enum evd_standing evd_session_standing(const struct evd_form_session *session, const struct evd_form *form);
+
+/** Does a later version of the form send it back to its author? */
+bool evd_session_needs_updating(const struct evd_form_session *session, const struct evd_form *form);
+
 #endif
