@@ -27,7 +27,7 @@ function StageLinks({ step: { kind, stageId, waiting } }: { step: Step }) {
     <p class="row step-links">
       <a href={link(`studies?stage=${stageId}`)}>All studies of this stage</a>
       {kind === 'screening' && waiting.length > 0 && hasRole('reviewer') && (
-        <a href={link('votes', stageId!)}>Your earlier votes</a>
+        <a href={link('votes', stageId!)}>My votes</a>
       )}
       {hasRole('admin') && <a href={link('stages', stageId!)}>Rules and progress</a>}
     </p>
