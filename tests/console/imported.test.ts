@@ -19,6 +19,7 @@ story('overlapping files promise no exact number, Undo says what it removes, and
   await page.locator('[type=file]').setInputFiles([searchFile('a.csv', 1, 2, 3), searchFile('b.csv', 2, 3, 4)]);
   await page.getByRole('group', { name: 'b.csv' }).waitFor();
   assert.equal(await page.locator('form :is(input:not([type=file]), select, textarea):visible').count(), 2);
+  await page.getByRole('group', { name: 'b.csv' }).locator('input:visible').fill('Embase');
   await click(page, 'Check the files');
   await sees(card(page, 'a.csv · Preview: nothing has changed yet'), 'New studies3');
   await sees(card(page, 'b.csv · Preview: nothing has changed yet'), 'New studiesUp to 3');
@@ -29,7 +30,7 @@ story('overlapping files promise no exact number, Undo says what it removes, and
   await sees(page, 'Merged 0 duplicates');
 
   await card(page, 'History').getByRole('listitem').filter({ hasText: 'b.csv' }).getByText('Undo').click();
-  const question = page.getByRole('alertdialog', { name: 'Undo the import of “b.csv”?' });
+  const question = page.getByRole('alertdialog', { name: 'Undo the import of “b.csv (Embase)”?' });
   await sees(question, 'removes the 1 study that it added');
   await sees(question, 'It matched 2 records');
   await audit(page, 'import-undo');

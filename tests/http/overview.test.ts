@@ -276,7 +276,7 @@ test('a file that could not be read keeps the import open for every administrato
   assert.deepEqual(await missing(), ['embase.ris', 'central.csv', 'Scopus']);
   assert.match(ctl(['overview', ...access]), /Not imported: embase\.ris\./);
 
-  await importCsv(review, 'title\nIron for anaemia\n', '?source=central.csv');
+  await importCsv(review, 'title\nIron for anaemia\n', '?source=CENTRAL&fileName=central.csv');
   ctl(['overview', 'dismiss', 'Scopus', ...access], 0);
   assert.deepEqual(await missing(), ['embase.ris']);
 

@@ -44,13 +44,15 @@ export type ImportOptions = FollowOptions & Pick<CommandOptions, 'intent' | 'onI
   labels?: readonly string[];
   /** Where the file comes from, as `Embase, 2026-03-01`; the operation keeps it beside its counts. */
   source?: string;
+  /** The file's name, for an import whose `source` is something else. */
+  fileName?: string;
   /** The kind of source, for the PRISMA flow. */
   sourceType?: Schemas['SourceType'];
   /** End by starting a duplicate search. To wait for it too, `follow` the import's `duplicateSearchId`. */
   findDuplicates?: boolean;
 };
 
-export type LoadOptions = Omit<ImportOptions, 'labels' | 'findDuplicates'> & {
+export type LoadOptions = Omit<ImportOptions, 'labels' | 'fileName' | 'findDuplicates'> & {
   /** Load nothing, and import the file's studies that the project lacks. Only then do `source` and `skipRefused` apply. */
   importMissing?: boolean;
   /** With `importMissing`, a row that only resembles a study is a new study. */
@@ -107,14 +109,14 @@ export class Operations {
    * a lost answer is the same import, not a second one.
    */
   async importFile(project: string, file: Blob | string, options: ImportOptions = {}): Promise<OperationResult> {
-    const { dryRun, skipRefused, delimiter, labels, source, sourceType, findDuplicates, columns, encoding, sheet, mediaType = mediaTypeOf(file) } = options;
+    const { dryRun, skipRefused, delimiter, labels, source, fileName, sourceType, findDuplicates, columns, encoding, sheet, mediaType = mediaTypeOf(file) } = options;
     const map = Object.entries(columns ?? {}).map(([column, field]) => `${column}=${field}`);
-    const path = pathOf('/v1/projects/{project}/imports', { project }, { dryRun, skipRefused, delimiter, label: labels, source, sourceType, map, encoding, sheet, findDuplicates });
+    const path = pathOf('/v1/projects/{project}/imports', { project }, { dryRun, skipRefused, delimiter, label: labels, source, fileName, sourceType, map, encoding, sheet, findDuplicates });
     return this.#upload(project, path, file, mediaType, options);
   }
 
   /** Change studies from a spreadsheet with a `studyId` column, all or nothing, and follow that to its end. */
-  bulkUpdate(project: string, file: Blob | string, options: Omit<ImportOptions, 'skipRefused' | 'labels' | 'source' | 'sourceType' | 'columns' | 'findDuplicates'> = {}): Promise<OperationResult> {
+  bulkUpdate(project: string, file: Blob | string, options: Omit<ImportOptions, 'skipRefused' | 'labels' | 'source' | 'fileName' | 'sourceType' | 'columns' | 'findDuplicates'> = {}): Promise<OperationResult> {
     const { dryRun, delimiter, encoding, sheet, mediaType = mediaTypeOf(file) } = options;
     const path = pathOf('/v1/projects/{project}/bulk-updates', { project }, { dryRun, delimiter, encoding, sheet });
     return this.#upload(project, path, file, mediaType, options);

@@ -49,6 +49,7 @@ operations:
 
 queries:
   findDuplicates: Start a duplicate search together with the last batch, and name it in `duplicateSearchId`. The import first waits for a running search. A dry run starts none.
+  fileName: The file's name, which the operation's report keeps.
   map: "`COLUMN=FIELD`: read this column or tag as that study field, or skip it with the field `ignore`. May be repeated."
   encoding: The file's character encoding, such as `ISO-8859-2`. Detected unless given.
   sheet: The name of the workbook's sheet to read. Detected unless given.

@@ -8,6 +8,7 @@
 #include "evidenced/workflow/source.h"
 
 static const struct evd_parameter find_duplicates = {.name = "findDuplicates", .kind = EVD_PARAMETER_FLAG};
+static const struct evd_parameter file_name = {.name = "fileName", .max = EVD_LIMIT_NAME_BYTES};
 
 /* Lives as long as the call. */
 struct upload {
@@ -69,6 +70,8 @@ static void begin_operation(struct evd_call *call, const struct evd_import_file 
                                       .source = call->options.source,
                                       .report = evd_import_file_report(call, file)};
     struct evd_open_operation open = {.base.id = call->made, .operation = call->made, .project = call->ids.project};
+    const struct evd_argument name = evd_call_argument(call, &file_name);
+    if (name.count > 0) operation.report->file_name = name.texts[0];
     evd_source_record_import(call, &((const struct upload *)call->parts.state)->history, operation.report);
     EVD_INSERT_RECORD(call, operation, &operation);
     EVD_INSERT_RECORD(call, open_operation, &open);
@@ -97,7 +100,7 @@ const struct evd_command evd_command_create_import = {
     .commit = EVD_COMMIT_OPERATION,
     .scope = EVD_WRITES_OPERATION,
     .query = EVD_QUERY(EVD_FILE_PARAMETERS, &evd_parameter_map, &evd_parameter_encoding, &evd_parameter_sheet,
-                       &evd_parameter_source_type, &find_duplicates),
+                       &evd_parameter_source_type, &find_duplicates, &file_name),
     .references = true,
     .body_limit_bytes = EVD_LIMIT_IMPORT_BODY_BYTES,
     .answer = &evd_type_operation_view,

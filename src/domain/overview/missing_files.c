@@ -17,6 +17,7 @@ static const struct evd_named_file *find(const struct evd_named_file *files, siz
 }
 
 static struct evd_text name_of(const struct evd_operation *import) {
+    if (import->report != NULL && import->report->file_name.size_bytes > 0) return import->report->file_name;
     return import->source.size_bytes > 0 ? import->source : EVD_TEXT("a file");
 }
 

@@ -8,8 +8,10 @@ import { LoadedStage } from './loaded-stage';
 export const statusOf = ({ status, undoneBy }: OperationView) =>
   undoneBy ? 'Undone' : { running: 'Running', succeeded: 'Finished', refused: 'Not applied' }[status];
 
-const nameOf = ({ source, kind, result }: OperationView): string =>
-  source ?? (result?.bulkUpdate?.reviewers?.length ? 'Decisions from another tool' : words(kind));
+function nameOf({ source, report, kind, result }: OperationView): string {
+  if (report?.fileName) return source ? `${report.fileName} (${source})` : report.fileName;
+  return source ?? (result?.bulkUpdate?.reviewers?.length ? 'Decisions from another tool' : words(kind));
+}
 
 const studies = (n: number) => count(n, 'study', 'studies');
 

@@ -6,14 +6,11 @@ import { useAction } from '../../ui/hooks';
 import { ErrorNote, Note } from '../../ui/layout';
 
 /** The files that were checked or reported, and neither imported nor dismissed. */
-export const missingFilesOf = ({ steps }: { steps: { missingFiles?: string[] }[] }): string[] =>
-  steps.flatMap(({ missingFiles = [] }) => missingFiles);
-
 export function MissingFiles() {
   const { api } = useProject();
   const action = useAction();
   const { value: overview, error } = useGet('/overview', {});
-  const names = overview ? missingFilesOf(overview) : [];
+  const names = overview?.steps.flatMap(({ missingFiles = [] }) => missingFiles) ?? [];
   if (names.length === 0) return <ErrorNote error={error} />;
   return (
     <>

@@ -16,7 +16,7 @@ import { count, words } from '../../rules/format';
 import { rowName } from '../../rules/sheet-rows';
 import { useAction } from '../../ui/hooks';
 import { Badge, Card, ErrorNote, Note, Page, PagedList, Table, Totals } from '../../ui/layout';
-import { MissingFiles, missingFilesOf } from './missing-files';
+import { MissingFiles } from './missing-files';
 import { SearchFields, useSearchDetails } from './search-fields';
 import { SearchedSources } from './searched-sources';
 import { UploadResult, type ReportProps } from './upload-result';
@@ -282,20 +282,15 @@ export function ImportPage() {
   async function onApplied(imports: OperationView[], files: File[]) {
     duplicates.watch(imports.flatMap((each) => each.duplicateSearchId ?? []));
     await searches.send(imports, files);
-    // The server knows an import by its source, and an unreadable file by its name.
-    const renamed = files.filter(({ name }, at) => imports[at]!.status === 'succeeded' && imports[at]!.source !== name);
-    if (renamed.length === 0) return;
-    const missing = missingFilesOf(await api.get('/overview', {}));
-    const replaced = renamed.map(({ name }) => name).filter((name) => missing.includes(name));
-    if (replaced.length > 0) await api.post('/missing-files/dismiss', {}, { names: replaced });
   }
   // The file's own error is shown, and the outbox keeps a report that cannot be sent yet.
   const onUnreadable = ({ name }: File) => void api.post('/missing-files', {}, { names: [name] }).catch(() => {});
   const send: UploadProps['send'] = (file, data, options) => {
     searches.check(file.name);
     const { source = file.name, sourceType } = sourceOf(data, data.getAll('file').indexOf(file));
+    const origin = { source, sourceType, fileName: source === file.name ? undefined : file.name };
     return api.client.operations
-      .importFile(api.project, file, { ...options, ...readingOptions(data), source, sourceType, findDuplicates: true })
+      .importFile(api.project, file, { ...options, ...readingOptions(data), ...origin, findDuplicates: true })
       .then(learn);
   };
   const applyLabel = ({ counts: { added, matched, refused } }: OperationView) =>
