@@ -99,12 +99,14 @@ test('a main analysis is in the paper, and each other one has a sentence there',
   );
   assert.match(textOf(paper, 'further-sensitivity'), /: the mean difference was −9\.00 VAS \(.*\), in 4 studies/);
   assert.doesNotMatch(textOf(paper, 'synthesis'), /common-effect|\(analys/);
-  assert.match(
-    textOf(paper, 'synthesis'),
-    /We also made 1 subgroup analysis and 1 sensitivity analysis \(see “Appendix/,
-  );
+  assert.match(textOf(paper, 'synthesis'), /we made 1 subgroup analysis and 1 sensitivity analysis \(see “Appendix/);
   assert.match(textOf(supplement, 'synthesis'), /common-effect model[^.]* \(analysis 3\)\./);
-  assert.doesNotMatch(textOf(supplement, 'synthesis'), /Cochran/, 'what all share is said once');
+  assert.doesNotMatch(textOf(supplement, 'synthesis'), /Wald|We repeated/, 'what all share is said once');
+  assert.match(textOf(paper, 'measures'), /^The main comparison was “Drug” versus “Placebo”\./);
+  assert.match(
+    textOf(paper, 'reporting-bias'),
+    /No included study was found to lack an analysed outcome \(Table S\d\)/,
+  );
   assert.doesNotMatch(textOf(paper), /approved without changes/);
   assert.match(textOf(supplement, 'collection'), /approved without changes \(4 studies\)/);
 });
@@ -128,6 +130,22 @@ test('only main analyses are proposed for the summary of findings, and an older 
   await body(update({ role: undefined }, true));
   assert.deepEqual(await proposed(), [main, common]);
   assert.deepEqual((await read(review, '/protocol')).amendments, amendments, 'a role is no amendment');
+});
+
+test('a further analysis is not said to share a method that it lacks', async () => {
+  const high = trialWith({ '8 weeks': [20, 40] }, { outcome: { scale: 'VAS' }, study: { biasOverall: 'High' } });
+  const review = await reviewOf(daemon, [pain(30), pain(31), high], TRIAL_QUESTIONS);
+  const sound = await confirm(review, { role: 'main', biasFormId: review.form, withoutHighRisk: true });
+  const definition = {
+    ...(await pooled(review, sound)).analysis.definition,
+    role: 'sensitivity',
+    withoutHighRisk: false,
+  };
+  await body(review.admin.post(`${review.path}/analyses`, { definition }));
+  const { paper, supplement } = await partsOf(review);
+  assert.match(textOf(paper, 'synthesis'), /high risk of bias were left out\./);
+  assert.match(textOf(supplement, 'synthesis'), /^We pooled/);
+  assert.doesNotMatch(textOf(supplement, 'synthesis') + textOf(paper, 'synthesis'), /those of the main|same way/);
 });
 
 test('a paper whose analyses all have another role reports them in full', async () => {
@@ -178,6 +196,7 @@ test('the main analyses of a published review are the six of its own table', { s
   assertNothingLost(await manuscriptOf(review), parts);
   assert.equal(analysesIn(parts.paper).length, 6);
   assert.doesNotMatch(textOf(parts.paper, 'synthesis'), /\(analys/, 'the six share their methods');
+  assert.match(textOf(parts.paper, 'reporting-bias'), /Not every outcome was sought in every study/);
   assert.equal(parts.paper.references.filter(({ studyId }) => studyId).length, 28);
 });
 

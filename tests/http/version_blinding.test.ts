@@ -16,7 +16,7 @@ before(async () => {
 });
 after(() => daemon.done());
 
-const FILES = ['content', 'manuscript.md', 'manuscript.md?part=paper', 'manuscript-parts.json', 'review.html'];
+const FILES = ['content', 'manuscript.md', 'manuscript.md?part=supplement', 'manuscript-parts.json', 'review.html'];
 
 test('no route tells an Include from an Exclude, even after the lead has filled the cache', async () => {
   async function seenAfter(verdict: 'include' | 'exclude') {

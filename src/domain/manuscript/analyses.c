@@ -227,7 +227,7 @@ static void add_further_methods(struct evd_written_analyses analyses, struct evd
     const enum audience audience = has_own_method(analyses, builder) ? OF_FURTHER : OF_DIFFERENCES;
     const bool differ = add_synthesis(analyses, audience, false, builder) > 0;
     evd_builder_paragraph(builder);
-    evd_builder_print(builder, "These are the methods of the main analyses. We also made ");
+    evd_builder_print(builder, "Besides the main analyses, which are described here, we made ");
     evd_further_write_counts(analyses, builder);
     if (!differ) {
         evd_builder_print(builder, "%s. ", audience == OF_DIFFERENCES ? " in the same way" : "");
@@ -302,8 +302,8 @@ static void add_comparisons(struct evd_written_analyses analyses, struct evd_bui
             scope_set(&scope, at,
                       is_among(&analyses.items[at], OF_MAIN) && evd_text_equal(analyses.items[at].sides, sides));
         if (sides.size_bytes == 0 || !scope.has[i] || !starts_at(scope, i)) continue;
-        const char *start = main_count < analyses.count ? "The main analyses were of " : "We analysed ";
-        evd_builder_print(builder, "%s" EVD_TEXT_FMT, named++ == 0 ? start : "; ", EVD_TEXT_ARG(sides));
+        const char *start = main_count < analyses.count ? "The main comparison was " : "The comparison was ";
+        evd_builder_print(builder, "%s" EVD_TEXT_FMT, named++ == 0 ? start : ", or ", EVD_TEXT_ARG(sides));
         if (scope.count < main_count) add_scope(scope, builder);
     }
     if (named > 0) evd_builder_print(builder, ". ");
@@ -326,9 +326,10 @@ static void add_measures(struct evd_written_analyses analyses, struct evd_builde
                           EVD_TEXT_ARG(analyses.items[i].measure));
         add_scope(scope, builder);
     }
-    evd_builder_print(builder, ", with 95%% confidence intervals (CI; ");
+    evd_builder_print(builder, ", with 95%% confidence intervals (CI), for the outcome%s in ",
+                      analyses.count > 1 ? "s" : "");
     evd_builder_refer(builder, "analyses-table");
-    evd_builder_print(builder, "). ");
+    evd_builder_print(builder, ". ");
     ask_for_outcome_names(analyses, builder);
     evd_builder_begin_supplement(builder);
     add_analyses_table(analyses, builder);
@@ -443,6 +444,28 @@ static void add_asymmetry(struct evd_written_analyses analyses, struct evd_build
         evd_builder_print(builder, "No test indicated funnel plot asymmetry at the 5%% level. ");
 }
 
+static void add_missing_outcomes(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    int64_t most = 0;
+    bool has_unsought = false;
+    for (size_t i = 0; i < analyses.count; i++) {
+        if (analyses.items[i].without_outcome > most) most = analyses.items[i].without_outcome;
+        has_unsought |= analyses.items[i].has_unsought;
+    }
+    if (most > 0)
+        evd_builder_print(builder, "%s was not found in %s%s",
+                          analyses.count > 1 ? "An analysis's outcome" : "The outcome",
+                          analyses.count > 1 && most > 1 ? "up to " : "",
+                          evd_prose_count(builder, most, "included study", "included studies"));
+    else if (has_unsought)
+        evd_builder_print(builder, "Not every outcome was sought in every study, so results may be missing");
+    else
+        evd_builder_print(builder, "No included study was found to lack %s outcome",
+                          analyses.count > 1 ? "an analysed" : "the");
+    evd_builder_print(builder, " (");
+    evd_builder_refer(builder, "reporting-bias-table");
+    evd_builder_print(builder, "). ");
+}
+
 static void add_uncounted(bool has_comparisons, bool has_unsought, struct evd_builder *builder) {
     if (has_comparisons || has_unsought) evd_builder_table_note(builder);
     if (has_comparisons)
@@ -460,8 +483,7 @@ static void add_reporting_bias(struct evd_written_analyses analyses, struct evd_
         names_tests |= analyses.items[i].has_corrected_test;
     bool has_unsought = false;
     evd_prose_section(builder, 2, "reporting-bias", "Reporting bias");
-    evd_builder_refer(builder, "reporting-bias-table");
-    evd_builder_print(builder, " counts the studies that are missing from each analysis. ");
+    add_missing_outcomes(analyses, builder);
     add_asymmetry(analyses, builder);
     evd_builder_begin_supplement(builder);
     evd_builder_table(builder, "reporting-bias-table");

@@ -103,15 +103,10 @@ void evd_methods_write_question(const struct evd_methods *methods, struct evd_bu
     add_reasons(methods, builder);
 }
 
-static void add_software(const char *version, struct evd_builder *builder) {
-    evd_builder_print(builder, "The review was managed in evidenced%s%s. ", version == NULL ? "" : ", version ",
-                      version == NULL ? "" : version);
-}
-
 void evd_methods_write_software(const char *version, bool has_analyses, struct evd_builder *builder) {
     evd_prose_section(builder, 2, "software", "Software");
-    add_software(version, builder);
-    if (has_analyses) evd_builder_print(builder, "It also calculated the analyses and drew their plots. ");
+    evd_builder_print(builder, "The review was managed%s in evidenced, version %s. ",
+                      has_analyses ? " and analysed" : "", version);
 }
 
 /* methods.txt. */
@@ -126,7 +121,7 @@ static void add_ending(const struct evd_methods *methods, struct evd_builder *bu
                     lacks_criteria ? "the eligibility criteria" : "", lacks_criteria && lacks_contact ? ", " : "",
                     lacks_contact ? "any contact with study authors" : "",
                     lacks_criteria || lacks_contact ? ", and " : "");
-    add_software(NULL, builder);
+    evd_builder_print(builder, "The review was managed in evidenced. ");
 }
 
 void evd_methods_write_text(const struct evd_methods *methods, struct evd_buffer *out) {

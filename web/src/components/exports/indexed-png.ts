@@ -1,5 +1,4 @@
 // A figure as a PNG file with a palette. A plot has few colours, so this is a quarter of what a canvas writes.
-import { zlibSync } from 'fflate';
 import { chunkOf, resolutionChunk } from './png';
 import { draw } from './raster';
 
@@ -15,14 +14,33 @@ type Colour = [number, number, number];
 const shadeAt = (data: Uint8ClampedArray, at: number) =>
   ((data[at]! >> 4) << 8) | ((data[at + 1]! >> 4) << 4) | (data[at + 2]! >> 4);
 
-/** The shades that occur, the commonest first, each with the mean colour of its pixels. */
-function shadesOf({ data }: Pixels): { shade: number; colour: Colour }[] {
-  const sums = new Float64Array(4 * SHADES);
-  for (let at = 0; at < data.length; at += 4) {
-    const first = 4 * shadeAt(data, at);
-    for (let channel = 0; channel < 3; channel++) sums[first + channel]! += data[at + channel]!;
-    sums[first + 3]!++;
+/** Visits each run of equal pixels in a row. Most of a plot is one white run after another. */
+function forEachRun({ width, height, data }: Pixels, visit: (y: number, x: number, length: number) => void) {
+  const words = new Uint32Array(data.buffer, data.byteOffset, width * height);
+  for (let y = 0; y < height; y++) {
+    const row = words.subarray(y * width, (y + 1) * width);
+    for (let x = 0, end = 1; x < width; x = end++) {
+      while (end < width && row[end] === row[x]) end++;
+      visit(y, x, end - x);
+    }
   }
+}
+
+const deflate = async (bytes: Uint8Array<ArrayBuffer>) =>
+  new Uint8Array(
+    await new Response(new Blob([bytes]).stream().pipeThrough(new CompressionStream('deflate'))).arrayBuffer(),
+  );
+
+/** The shades that occur, the commonest first, each with the mean colour of its pixels. */
+function shadesOf(pixels: Pixels): { shade: number; colour: Colour }[] {
+  const { width, data } = pixels;
+  const sums = new Float64Array(4 * SHADES);
+  forEachRun(pixels, (y, x, length) => {
+    const at = 4 * (y * width + x);
+    const first = 4 * shadeAt(data, at);
+    for (let channel = 0; channel < 3; channel++) sums[first + channel]! += length * data[at + channel]!;
+    sums[first + 3]! += length;
+  });
   const countOf = (shade: number) => sums[4 * shade + 3]!;
   const mean = (shade: number, channel: number) => Math.round(sums[4 * shade + channel]! / countOf(shade));
   return Array.from({ length: SHADES }, (_, shade) => shade)
@@ -37,7 +55,7 @@ function nearest(palette: Colour[], colour: Colour): number {
 }
 
 /** Ignores transparency. Beyond 256 shades, a rare one takes the nearest colour of the palette. */
-export function indexedPng(pixels: Pixels, dpi: number): Uint8Array {
+export async function indexedPng(pixels: Pixels, dpi: number): Promise<Uint8Array> {
   const { width, height, data } = pixels;
   const shades = shadesOf(pixels);
   const palette = shades.slice(0, PALETTE_SIZE).map(({ colour }) => colour);
@@ -45,8 +63,10 @@ export function indexedPng(pixels: Pixels, dpi: number): Uint8Array {
   for (const { shade, colour } of shades) indexes[shade] = nearest(palette, colour);
   // Each row begins with its filter, which is 0 for none.
   const rows = new Uint8Array((width + 1) * height);
-  for (let y = 0; y < height; y++)
-    for (let x = 0; x < width; x++) rows[y * (width + 1) + 1 + x] = indexes[shadeAt(data, 4 * (y * width + x))]!;
+  forEachRun(pixels, (y, x, length) => {
+    const start = y * (width + 1) + 1 + x;
+    rows.fill(indexes[shadeAt(data, 4 * (y * width + x))]!, start, start + length);
+  });
   const header = new DataView(new ArrayBuffer(13));
   header.setUint32(0, width);
   header.setUint32(4, height);
@@ -57,16 +77,10 @@ export function indexedPng(pixels: Pixels, dpi: number): Uint8Array {
     chunkOf('IHDR', new Uint8Array(header.buffer)),
     resolutionChunk(dpi),
     chunkOf('PLTE', Uint8Array.from(palette.flat())),
-    chunkOf('IDAT', zlibSync(rows)),
+    chunkOf('IDAT', await deflate(rows)),
     chunkOf('IEND', new Uint8Array()),
   ];
-  const file = new Uint8Array(chunks.reduce((size, { length }) => size + length, 0));
-  let written = 0;
-  for (const chunk of chunks) {
-    file.set(chunk, written);
-    written += chunk.length;
-  }
-  return file;
+  return new Uint8Array(await new Blob(chunks).arrayBuffer());
 }
 
 export async function indexedPngOf(svg: string, dpi: number): Promise<Uint8Array> {
