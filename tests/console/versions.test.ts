@@ -5,6 +5,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import type { Page } from 'playwright-core';
 import { sha256, upload } from '../http/support/full_texts.js';
 import { operate } from '../http/support/merging.js';
+import { Rated } from '../http/support/rated.js';
 import { body } from '../http/support/screening.js';
 import { Published } from '../http/support/versions.js';
 import { attach, audit, card, click, download, MARKUP, picture, sees, visit } from './browser.js';
@@ -157,4 +158,17 @@ story('a frozen report is a version that says it is recomputed, and its bookmark
   const [request] = await Promise.all([page.waitForRequest(/prisma\/reports/), click(page, 'Save this version')]);
   assert.match(request.url(), /asOf=2020-01-01/);
   await page.getByRole('heading', { name: 'Earlier', level: 1 }).waitFor();
+});
+
+story('a reversed conclusion is the first thing on the Changes page', async () => {
+  const published = await Published.of(daemon, [30, 33, 36], { model: 'inverseVariance', better: 'lower' });
+  const rated = await Rated.of(published, { importantDifference: '5' });
+  const version = await published.save(NAME);
+  await published.redefine({ better: 'higher' });
+  await rated.rate();
+  const page = await open(published.review.admin, `/projects/${published.review.project}/versions/${version}/changes`);
+  await sees(card(page, 'Conclusions'), 'Changed: direction');
+  assert.equal(await page.locator('main h2').first().innerText(), 'Conclusions');
+  assert.match((await rowsOf(page, 'Conclusions')).join(), /better results .* High certainty\. .* worse results/);
+  await audit(page, 'changes-conclusions');
 });

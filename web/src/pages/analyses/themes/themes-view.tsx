@@ -54,7 +54,7 @@ export function ThemesView({ result, update }: ViewProps) {
       {ungroupedCount > 0 && (
         <Block title="To group" actions={!archived && <Button onClick={tickWaiting}>Tick all shown</Button>}>
           <p class="muted">
-            No theme counts {count(ungroupedCount, 'new or corrected statement')} yet. Tick those that belong together,
+            {count(ungroupedCount, 'statement is', 'statements are')} new or corrected. Tick those that belong together,
             and name their theme.
           </p>
           <StatementList statements={waiting} sorting={sorting} />
