@@ -178,6 +178,13 @@ test('only final answers are statements, and a reviewer cannot read them', async
   await interviews.reviewer.refused('Refused', 'GET', `${review.path}/syntheses/${id}/result`);
 });
 
+test('more statements than a synthesis can hold are refused, and the checks still work', async () => {
+  const many = Array.from({ length: 455 }, (_, at) => `Statement ${at}`);
+  const { review, id, problems } = await themed(Array.from({ length: 11 }, () => many));
+  await review.admin.refused('SizeLimitExceeded', 'GET', `${review.path}/syntheses/${id}/result`);
+  assert.deepEqual(await problems(), []);
+});
+
 test('bad groupings are refused with their place', async () => {
   const { review } = await Interviews.of(daemon, []);
   const pointer = async (members: object) =>

@@ -4,11 +4,11 @@
 #include "evidenced/domain/grade/conclusion.h"
 
 #include <assert.h>
-#include <string.h>
 
 static struct evd_text joined(struct evd_text first, struct evd_text second, struct evd_arena *arena) {
     if (first.size_bytes == 0 || second.size_bytes == 0) return first.size_bytes == 0 ? second : first;
-    const bool has_stop = memchr(".?!", first.bytes[first.size_bytes - 1], strlen(".?!")) != NULL;
+    const char last = first.bytes[first.size_bytes - 1];
+    const bool has_stop = last == '.' || last == '?' || last == '!';
     return evd_text_print(arena, EVD_TEXT_FMT "%s " EVD_TEXT_FMT, EVD_TEXT_ARG(first), has_stop ? "" : ".",
                           EVD_TEXT_ARG(second));
 }
