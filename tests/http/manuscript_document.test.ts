@@ -106,7 +106,7 @@ test('an analysis is reported with the numbers of its result, and shared methods
   assert.equal(synthesis.split('We repeated the analysis without each study in turn.').length, 2);
   assert.match(
     textOf(manuscript, 'reporting-bias-methods'),
-    /a funnel plot, .* undefined \[\d+\] \(analyses 1 and 3\)\. The other analysis has/,
+    /a funnel plot, .* undefined( \[\d+\])? \(analyses 1 and 3\)\. [^(]*The other analysis has/,
   );
   assert.match(textOf(manuscript, 'reporting-bias'), /\n2: Sound \| 9 \| 0 \| 1 \| Not done\n/);
 

@@ -197,6 +197,7 @@ test('the main analyses of a published review are the six of its own table', { s
   assert.equal(analysesIn(parts.paper).length, 6);
   assert.doesNotMatch(textOf(parts.paper, 'synthesis'), /\(analys/, 'the six share their methods');
   assert.match(textOf(parts.paper, 'reporting-bias'), /Not every outcome was sought in every study/);
+  assert.equal(textOf(parts.paper, 'reporting-bias-methods').match(/\(analyses /g)!.length, 1);
   assert.equal(parts.paper.references.filter(({ studyId }) => studyId).length, 28);
 });
 

@@ -130,9 +130,18 @@ static bool is_moot(struct evd_written_analyses analyses, size_t at, enum evd_me
     return false;
 }
 
+/* The first sentence on funnel plots names their analyses, and the next ones go on about those. */
+static bool continues_funnels(struct evd_written_analyses analyses, enum evd_meta_topic topic,
+                              struct evd_text sentence) {
+    for (size_t i = 0; topic == EVD_META_SMALL_STUDIES && i < analyses.count; i++)
+        if (evd_text_starts_with(analyses.items[i].topics[topic], sentence)) return false;
+    return topic == EVD_META_SMALL_STUDIES;
+}
+
 /* Sets the scope to the analyses of the audience for which the sentence is true. Returns whether that is all. */
 static bool set_sentence(struct scope *scope, struct evd_written_analyses analyses, enum evd_meta_topic topic,
                          struct evd_text sentence, enum audience audience) {
+    const bool continues = continues_funnels(analyses, topic, sentence);
     bool holds_for_all = true;
     scope->count = 0;
     for (size_t at = 0; at < analyses.count; at++)
@@ -142,6 +151,7 @@ static bool set_sentence(struct scope *scope, struct evd_written_analyses analys
     for (size_t at = 0; at < analyses.count && holds_for_all; at++) {
         bool holds =
             scope->has[at] || !is_among(&analyses.items[at], audience) || is_moot(analyses, at, topic, audience);
+        holds |= continues && analyses.items[at].topics[topic].size_bytes == 0;
         for (size_t i = 0; topic == EVD_META_RULES && !holds && i < analyses.count; i++)
             holds = scope->has[i] && evd_text_equal(analyses.items[i].method, analyses.items[at].method);
         holds_for_all = holds;
