@@ -3073,7 +3073,7 @@ paths:
       description: |-
         Votes, adjudications, final answers and the completed forms that count all stay. Other forms are withdrawn, drafts
         become conflict copies, and reviews that were requested of the member are cancelled. It also works for a former
-        member. Counts are in the operation's `result.withdrawal`. Callers cannot remove themselves this way.
+        member, and with `keepRoles` for a former reviewer. Counts are in the operation's `result.withdrawal`. Callers cannot remove themselves this way.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -12783,6 +12783,11 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: fileName
+          in: query
+          description: The file's name, which the operation's report keeps.
+          schema:
+            type: string
         - $ref: "#/components/parameters/IdempotencyKey"
         - $ref: "#/components/parameters/Prefer"
       requestBody:
@@ -59776,7 +59781,7 @@ components:
         investigatorId:
           type: string
           format: uuid
-          description: For `leftForms`, the former member.
+          description: For `leftForms`, the former reviewer.
     TokenReceipt:
       type: object
       description: A bearer token.
