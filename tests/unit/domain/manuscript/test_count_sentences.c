@@ -15,7 +15,8 @@ static const char *sentence_of(const char *digits) {
             .label = evd_text_print(&arena, "%c", (int)('A' + i)), .study_count = digits[i] - '0'};
         result.study_count += digits[i] - '0';
     }
-    evd_count_describe(&(struct evd_count_definition){.rows = &(struct evd_count_axis){0}}, &result, &arena);
+    const struct evd_count_definition counts = {.rows = EVD_NEW(&arena, struct evd_count_axis)};
+    evd_count_describe(&counts, &result, &arena);
     return evd_text_copy(&arena, result.sentence).bytes;
 }
 
