@@ -2,16 +2,19 @@
 
 #include <assert.h>
 
+void evd_result_study_set_state(struct evd_result_study *study, enum evd_gold_state state) {
+    assert(study->gold != NULL && study->reason == EVD_NOT_OMITTED);
+    assert(study->waiting == NULL || state == EVD_GOLD_OUTDATED);
+    study->gold_state = evd_name_of(state);
+    if (state != EVD_GOLD_CURRENT)
+        study->reason = state == EVD_GOLD_OUTDATED ? EVD_OMITTED_OUTDATED : EVD_OMITTED_QUERIED;
+}
+
 void evd_result_study_tabulate(struct evd_result_study *study, const struct evd_result_form *form,
                                enum evd_gold_state state, struct evd_arena *arena) {
-    assert(study->gold != NULL && study->reason == EVD_NOT_OMITTED);
-    study->gold_state = evd_name_of(state);
     const struct evd_waiting *waiting = study->waiting;
-    assert(waiting == NULL || state == EVD_GOLD_OUTDATED);
-    if (state != EVD_GOLD_CURRENT) {
-        study->reason = state == EVD_GOLD_OUTDATED ? EVD_OMITTED_OUTDATED : EVD_OMITTED_QUERIED;
-        if (waiting == NULL) return;
-    }
+    evd_result_study_set_state(study, state);
+    if (state != EVD_GOLD_CURRENT && waiting == NULL) return;
     if (form->effects.has_results)
         study->effects = evd_effect_table_without(&form->effects, &study->elements,
                                                   waiting == NULL ? NULL : waiting->results, arena);

@@ -14,6 +14,7 @@ struct reading {
     struct evd_call *call;
     const struct evd_report_form *form;
     evd_stamp stamp;
+    bool skips_tables;
     struct evd_result_study *studies;
     struct evd_answers *answers; /* by study */
     size_t count;
@@ -120,7 +121,10 @@ static bool tabulate(const struct reading *reading) {
             struct evd_waiting *waiting = evd_waiting_new(&form->effects, &form->bias, &study->elements, arena);
             if (evd_gold_waiting_read(reading->call, &subjects[at], &trusts[at], waiting)) study->waiting = waiting;
         }
-        evd_result_study_tabulate(study, form, trusts[at++].state, arena);
+        if (reading->skips_tables)
+            evd_result_study_set_state(study, trusts[at++].state);
+        else
+            evd_result_study_tabulate(study, form, trusts[at++].state, arena);
     }
     return true;
 }
@@ -138,6 +142,7 @@ struct evd_gold_batch evd_gold_batch_read(struct evd_call *call, const struct ev
     struct reading reading = {.call = call,
                               .form = form,
                               .stamp = report->request.stamp,
+                              .skips_tables = (report->request.parts & EVD_REPORT_NO_TABLES) != 0,
                               .studies = EVD_NEW_ARRAY(arena, struct evd_result_study, call->page.limit),
                               .answers = EVD_NEW_ARRAY(arena, struct evd_answers, call->page.limit)};
     read_heads(&reading, cursor);

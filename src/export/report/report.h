@@ -32,6 +32,7 @@ enum evd_report_part {
     EVD_REPORT_AMENDMENTS = 512,     /* only with the methods */
     EVD_REPORT_FINAL_RESULTS = 2048, /* only with all analyses: every result as text, to list those not pooled */
     EVD_REPORT_SYNTHESES = 65536,    /* only with the results: those that pool nothing */
+    EVD_REPORT_NO_TABLES = 131072,   /* studies get no effects or judgements; not with the analyses */
     EVD_REPORT_CHANGES = 1024        /* since the previous version; it uses all of call->parts.arenas */
 };
 

@@ -38,7 +38,7 @@ static unsigned parts_of_kind(struct evd_call *call) {
     const struct evd_synthesis_set *set = evd_synthesis_set_read(call, call->cut.stamp);
     const struct evd_synthesis *synthesis = set == NULL ? NULL : evd_synthesis_find(set, call->ids.synthesis);
     const struct evd_synthesis_kind *kind = synthesis == NULL ? NULL : evd_synthesis_kind_of(synthesis->definition);
-    return kind == NULL ? 0 : kind->parts;
+    return kind == NULL || kind->parts == 0 ? EVD_REPORT_NO_TABLES : kind->parts;
 }
 
 /* NULL after a refusal. */

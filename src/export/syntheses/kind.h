@@ -26,7 +26,8 @@ struct evd_synthesis_kind {
     void (*check_references)(struct evd_call *call, const struct evd_synthesis_definition *definition,
                              const struct evd_synthesis_definition *stored, struct evd_errors *errors);
 
-    unsigned parts; /* of the report, which `finish` needs besides the forms: 0 or EVD_REPORT_ANALYSES */
+    /* Of the report, besides the forms: 0 or EVD_REPORT_ANALYSES. With 0, studies may lack effects and judgements. */
+    unsigned parts;
     /* Does it need the final answers of this form? */
     bool (*reads)(const struct evd_synthesis_definition *definition, evd_uuid form);
     /* For each included study of such a form, with or without gold. Only the study's label outlasts the call. */

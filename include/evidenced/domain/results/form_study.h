@@ -34,7 +34,10 @@ struct evd_result_study {
     size_t bias_count;
 };
 
-/** Set the state and reason of a study that has gold and elements, and its effects and judgements in the arena. */
+/** Set the state and reason of a study that has gold. */
+void evd_result_study_set_state(struct evd_result_study *study, enum evd_gold_state state);
+
+/** That, and from its elements its effects and judgements, in the arena. */
 void evd_result_study_tabulate(struct evd_result_study *study, const struct evd_result_form *form,
                                enum evd_gold_state state, struct evd_arena *arena);
 
