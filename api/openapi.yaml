@@ -32465,6 +32465,122 @@ paths:
         - StoreUnavailable
         - StoreCorrupt
         - OutOfMemory
+  /v1/projects/{project}/exports/manuscript.ris:
+    get:
+      operationId: exportManuscriptReferences
+      tags:
+        - Exports
+      summary: Export the manuscript's references as RIS
+      description: |-
+        Every work that `manuscript.json` cites, studies and methods papers, with its number as `ID`.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
+          schema:
+            type: string
+        - name: screening
+          in: query
+          description: The profile that screens titles and abstracts. The default is the one whose stages require no other.
+          schema:
+            type: string
+            format: uuid
+        - name: eligibility
+          in: query
+          description: The profile that assesses full texts. The default follows the stages' `requiresInclude`.
+          schema:
+            type: string
+            format: uuid
+        - name: previous
+          in: query
+          description: The previous version of the review, after which only later searches are counted. The default is the version
+            that the project updates. The nil UUID means none.
+          schema:
+            type: string
+            format: uuid
+        - name: part
+          in: query
+          description: Give only the paper or only its supplement. By default, one document has both.
+          schema:
+            type: string
+            enum:
+              - paper
+              - supplement
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
+          content:
+            application/octet-stream:
+              schema:
+                type: string
+                format: binary
+                description: The body as bytes. Its `Content-Type` is `application/x-research-info-systems`.
+            application/x-research-info-systems:
+              schema:
+                type: string
+              example: "TY  - JOUR\r
+
+                ID  - 1\r
+
+                AU  - Lund, A.\r
+
+                TI  - Honey for coughs\r
+
+                ER  -"
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/GetVersionContentConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportManuscriptReferences
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
   /v1/projects/{project}/exports/manuscript.md:
     get:
       operationId: exportManuscriptMarkdown
@@ -46118,7 +46234,7 @@ components:
           description: The outcomes.
         footnotes:
           type: array
-          maxItems: 1000
+          maxItems: 1050
           items:
             $ref: "#/components/schemas/GradeFootnote"
           description: In reading order.

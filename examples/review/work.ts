@@ -105,6 +105,7 @@ const AMENDMENT = [
 ];
 
 const TABLE: Schemas['GradeDefinitionInput'] = {
+  setting: 'Outpatient clinics',
   interventionId: INTERVENTIONS[0],
   comparatorId: INTERVENTIONS[1],
   rows: OUTCOMES.map(({ id, label, outcome }) => ({

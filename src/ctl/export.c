@@ -362,6 +362,21 @@ const struct evd_ctl_verb evd_ctl_verb_export_manuscript = {
     .run = manuscript,
 };
 
+static enum evd_ctl_exit bibliography(struct evd_ctl *ctl) {
+    return stream(ctl, EVD_CTL_PATH_MANUSCRIPT_REFERENCES, "");
+}
+
+const struct evd_ctl_verb evd_ctl_verb_export_bibliography = {
+    .name = "export bibliography",
+    .operands = "",
+    .takes = DRAWING | PROFILES | EVD_CTL_TAKES(PREVIOUS),
+    .needs = EVD_CTL_TAKES(PROJECT),
+    .summary = "Export the manuscript's references as RIS.",
+    .details = "It has the studies and the methods papers, each with its number in the manuscript as ID.",
+    .example = "evidencectl export bibliography -o references.ris",
+    .run = bibliography,
+};
+
 static enum evd_ctl_exit reader_page(struct evd_ctl *ctl) {
     return stream(ctl, ctl->verb->least > 0 ? EVD_CTL_PATH_VERSION_READER_PAGE : EVD_CTL_PATH_READER_PAGE, "");
 }

@@ -286,6 +286,11 @@ operations:
         sections: [{ id: strategies, level: 1, title: "Appendix 1: Search strategies", blocks: [{ kind: verbatim, text: honey AND cough }] }]
         references: []
         checklist: []
+  ExportManuscriptReferences:
+    tag: Exports
+    summary: Export the manuscript's references as RIS
+    description: Every work that `manuscript.json` cites, studies and methods papers, with its number as `ID`.
+    response: "TY  - JOUR\r\nID  - 1\r\nAU  - Lund, A.\r\nTI  - Honey for coughs\r\nER  - \r\n"
   ExportManuscriptMarkdown:
     tag: Exports
     summary: Export the manuscript as Markdown

@@ -95,6 +95,8 @@ EXPORT(characteristics_xlsx, "ExportCharacteristicsXlsx", FORM("characteristics.
 EXPORT(paper, "ExportPaper", "exports/paper.zip", paper, .content_type = "application/zip", .query = EVD_QUERY(UPDATE));
 EXPORT(manuscript, "ExportManuscript", "exports/manuscript.json", manuscript,
        .query = EVD_QUERY(UPDATE, &evd_parameter_part), .answer = &evd_type_manuscript);
+EXPORT(manuscript_references, "ExportManuscriptReferences", "exports/manuscript.ris", manuscript_references,
+       .content_type = EVD_EXPORT_RIS_TYPE, .query = EVD_QUERY(UPDATE, &evd_parameter_part));
 EXPORT(manuscript_markdown, "ExportManuscriptMarkdown", "exports/manuscript.md", manuscript_markdown,
        .content_type = "text/markdown; charset=utf-8", .query = EVD_QUERY(UPDATE, &evd_parameter_part));
 EXPORT(manuscript_parts, "ExportManuscriptParts", "exports/manuscript-parts.json", manuscript_parts,

@@ -32,6 +32,7 @@ void evd_notice_marks_init(struct evd_notice_marks *marks, struct evd_identities
     *marks = (struct evd_notice_marks){.identities = identities, .secondary = secondary};
     evd_uuid_map_init(&marks->by_identifier, arena_of(marks), 1);
     evd_uuid_map_init(&marks->by_study, arena_of(marks), 1);
+    evd_uuid_map_init(&marks->offered_dois, arena_of(marks), 1);
 }
 
 static evd_uuid identity_of(const struct evd_notice_marks *marks, const struct evd_named_paper *paper, size_t field) {
@@ -109,14 +110,19 @@ void evd_notice_marks_set_listed(struct evd_notice_marks *marks, const struct ev
     for (size_t i = 0; i < identity.notices.count; i++)
         if (evd_uuid_equal(identity.notices.items[i].citation, source))
             before[identity.notices.items[i].is_concern] = identity.notices.items[i];
-    if (evd_text_equal(before[0].text, after[0]) && evd_text_equal(before[1].text, after[1])) return;
-    struct evd_named_identifier *identifier = list_identifier(marks, id, field);
+    const bool is_same = evd_text_equal(before[0].text, after[0]) && evd_text_equal(before[1].text, after[1]);
+    bool has_same_doi = true;
+    for (size_t i = 0; i < 2; i++)
+        has_same_doi &= after[i].size_bytes == 0 || evd_text_equal(before[i].paper_doi, listed->doi);
+    if (is_same && has_same_doi) return;
+    struct evd_named_identifier *identifier = is_same ? NULL : list_identifier(marks, id, field);
     evd_secondary_identities_remove_notices(marks->secondary, id, source);
     for (size_t i = 0; i < 2; i++) {
-        if (before[i].text.size_bytes > 0) EVD_LIST_PUT(arena_of(marks), identifier->removed, NULL, &before[i]);
+        if (identifier != NULL && before[i].text.size_bytes > 0)
+            EVD_LIST_PUT(arena_of(marks), identifier->removed, NULL, &before[i]);
         if (after[i].size_bytes == 0) continue;
         const struct evd_paper_notice notice = {
-            .citation = source, .is_concern = before[i].is_concern, .text = after[i]};
+            .citation = source, .is_concern = before[i].is_concern, .text = after[i], .paper_doi = listed->doi};
         evd_secondary_identities_add_notice(marks->secondary, id, notice);
     }
 }
@@ -124,14 +130,30 @@ void evd_notice_marks_set_listed(struct evd_notice_marks *marks, const struct ev
 void evd_notice_marks_offer(struct evd_notice_marks *marks, const struct evd_study_row *record, evd_uuid study) {
     for (size_t field = DOI; marks->secondary->has_notices && field <= PMID; field++) {
         evd_uuid id = evd_study_row_identity(record, marks->identities->call->ids.project, field);
-        if (!evd_uuid_is_nil(id) && evd_secondary_identities_get(marks->secondary, id)->notices.count > 0)
-            add_holder(marks, list_identifier(marks, id, field), study);
+        if (evd_uuid_is_nil(id) || evd_secondary_identities_get(marks->secondary, id)->notices.count == 0) continue;
+        add_holder(marks, list_identifier(marks, id, field), study);
+        if (record->doi.size_bytes > 0)
+            evd_uuid_map_put(&marks->offered_dois, study,
+                             evd_arena_copy(arena_of(marks), &record->doi, sizeof record->doi));
+    }
+}
+
+/* The list has mistyped PMIDs, which a study's DOI gives away. */
+static void take_notices(const struct evd_notice_marks *marks, const struct evd_named_identifier *identifier,
+                         struct evd_named_study *study) {
+    const struct evd_secondary_identity *identity = evd_secondary_identities_get(marks->secondary, identifier->id);
+    const struct evd_text *offered = evd_uuid_map_get(&marks->offered_dois, study->id);
+    struct evd_text doi = study->stored != NULL ? study->stored->doi : EVD_TEXT("");
+    if (doi.size_bytes == 0 && offered != NULL) doi = *offered;
+    for (size_t i = 0; i < identity->notices.count; i++) {
+        const struct evd_paper_notice *notice = &identity->notices.items[i];
+        if (!evd_dois_contradict(doi, notice->paper_doi, arena_of(marks)))
+            *(notice->is_concern ? &study->marks.concern : &study->marks.retraction) = notice->text;
     }
 }
 
 static struct evd_named_study *name_study(struct evd_notice_marks *marks, struct evd_named_identifier *identifier,
                                           evd_uuid id, const struct evd_study *stored) {
-    const struct evd_secondary_identity *identity = evd_secondary_identities_get(marks->secondary, identifier->id);
     struct evd_named_study *study = evd_uuid_map_get(&marks->by_study, id);
     if (study == NULL) {
         study = EVD_NEW(arena_of(marks), struct evd_named_study);
@@ -139,10 +161,6 @@ static struct evd_named_study *name_study(struct evd_notice_marks *marks, struct
         marks->studies = study;
         evd_uuid_map_put(&marks->by_study, id, study);
         evd_identities_want_study(marks->identities, stored);
-    }
-    for (size_t i = 0; i < identity->notices.count; i++) {
-        const struct evd_paper_notice *notice = &identity->notices.items[i];
-        *(notice->is_concern ? &study->marks.concern : &study->marks.retraction) = notice->text;
     }
     for (size_t i = 0; stored != NULL && i < identifier->removed.count; i++) {
         const struct evd_paper_notice *notice = &identifier->removed.items[i];
@@ -164,7 +182,7 @@ static bool is_shared(struct evd_call *call, const struct evd_named_identifier *
     return false;
 }
 
-/* Reviewers see only the primary of a merged study, so that is marked too. */
+/* Reviewers see only the primary of a merged study, so that is marked too, unless it is another publication. */
 static void name_holders(struct evd_notice_marks *marks, struct evd_named_identifier *identifier) {
     struct evd_call *call = marks->identities->call;
     /* A mark may date from before the DOI was shared. */
@@ -173,8 +191,12 @@ static void name_holders(struct evd_notice_marks *marks, struct evd_named_identi
         const struct evd_study *stored = identifier->stored[i], *primary = evd_study_primary_read(call, stored);
         bool is_borrowed =
             stored != NULL && stored->merge_fill != NULL && (stored->merge_fill->fields & 1U << identifier->field) != 0;
-        name_study(marks, identifier, identifier->holders.items[i], stored)->is_own |= !is_borrowed;
-        if (primary != NULL && primary != stored) (void)name_study(marks, identifier, primary->base.id, primary);
+        struct evd_named_study *named = name_study(marks, identifier, identifier->holders.items[i], stored);
+        named->is_own |= !is_borrowed;
+        take_notices(marks, identifier, named);
+        if (primary == NULL || primary == stored) continue;
+        named = name_study(marks, identifier, primary->base.id, primary);
+        if (!evd_studies_are_other_papers(primary, stored, arena_of(marks))) take_notices(marks, identifier, named);
     }
 }
 

@@ -136,13 +136,15 @@ static void read_recall(struct evd_study_rows *rows, struct evd_incoming_row *ro
     *(study == row->stored ? &row->recall : &row->primary_recall) = update;
 }
 
-/* Reviewers see only the primary, so a retraction of its alias, or a concern, goes there. */
+/* Reviewers see only the primary, so a retraction of its alias, or a concern, goes there if they are one paper. */
 static void redirect_retraction(struct evd_call *call, struct evd_incoming_row *row) {
     const struct evd_study_row mark = {.retraction = row->citation.record->retraction,
                                        .concern = row->citation.record->concern};
     if (evd_study_row_fields(&mark) == 0) return;
     const struct evd_study *primary = evd_study_primary_read(call, row->stored);
-    if (primary == NULL || primary == row->stored) return;
+    if (primary == NULL || primary == row->stored ||
+        evd_studies_are_other_papers(primary, row->stored, evd_call_arena(call)))
+        return;
     row->stored = primary;
     row->match.study = primary->base.id;
     row->match.withheld = EVD_FIELDS_ALL & ~evd_study_row_fields(&mark);

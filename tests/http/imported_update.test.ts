@@ -160,8 +160,11 @@ test('a retraction is named with each result that it is in, and after the study 
   await retract(berg);
   const included = await manuscriptOf(review);
   const [pain] = (await get('/analyses')).items;
-  assert.match(textOf(included, `analysis-${pain.id}`), /analysed studies, 1 has been retracted \[1\]\./);
-  assert.match(included.references[0]!.text, /^Berg 1992\. Retracted\.$/);
+  assert.match(
+    textOf(included, `analysis-${pain.id}`),
+    /analysed studies, 1 has been retracted \[3\]\. Without Berg 1992, .* was 0\.77 /,
+  );
+  assert.match(included.references[2]!.text, /^Berg 1992\. Retracted\.$/);
 
   const overrule = { profileVersion: 1, decision: 'exclude', inputs: [], overruleReason: 'Retracted' };
   const { id, profileId } = await get(`/stages/${stage('Full text')}`);

@@ -66,7 +66,7 @@ test('an analysis is reported with the numbers of its result, and shared methods
   const alone = await checked(review);
   assert.match(
     textOf(alone, 'synthesis'),
-    /in a random-effects model \(REML\)\. Pooled estimates have 95% Wald confidence intervals\./,
+    /in a random-effects model \(REML\) \[\d+\]\. Pooled estimates have 95% Wald confidence intervals\./,
   );
   assert.doesNotMatch(textOf(alone, 'synthesis'), /high risk|Subgroups|\(analys/);
   assert.doesNotMatch(textOf(alone, 'reporting-bias-methods'), /no funnel plot/i);
@@ -97,16 +97,18 @@ test('an analysis is reported with the numbers of its result, and shared methods
 
   const synthesis = textOf(manuscript, 'synthesis');
   assert.match(synthesis, /Studies at high risk of bias were left out \(analysis 2\)\./);
-  assert.deepEqual(synthesis.match(/random-effects model[^.]*/g), ['random-effects model (REML) (analyses 1 and 2)']);
+  assert.deepEqual(synthesis.match(/random-effects model[^.]*/g), [
+    'random-effects model (REML) [1] (analyses 1 and 2)',
+  ]);
   assert.match(
     synthesis,
-    /Wald confidence intervals \(analyses 1 and 3\)\..*Knapp confidence intervals \(analysis 2\)\./,
+    /Wald confidence intervals \(analyses 1 and 3\)\..*Knapp confidence intervals \[\d+\] \(analysis 2\)\./,
   );
   assert.match(synthesis, /\nAnalysis 3\. Subgroups by in children were pooled separately/);
   assert.equal(synthesis.split('We repeated the analysis without each study in turn.').length, 2);
   assert.match(
     textOf(manuscript, 'reporting-bias-methods'),
-    /a funnel plot, .* undefined( \[\d+\])? \(analyses 1 and 3\)\. [^(]*The other analysis has/,
+    /a funnel plot, .* undefined \(analyses 1 and 3\)\. [^(]*The other analysis has/,
   );
   assert.match(textOf(manuscript, 'reporting-bias'), /\n2: Sound \| 9 \| 0 \| 1 \| Not done\n/);
 
@@ -364,7 +366,7 @@ test('a review from a sheet is called imported, and nobody screened or extracted
   assert.match(textOf(manuscript, 'flow'), /Every included study was in a meta-analysis\./);
   assert.deepEqual(
     manuscript.references
-      .slice(0, 2)
+      .filter(({ studyId }) => studyId)
       .map(({ text }) => text)
       .sort(),
     ['Berg 2019.', 'Lund 2020.'],

@@ -89,7 +89,7 @@ test('each file is its single export, now and at an earlier time, and the README
   await approve(review);
   const earlier = await body(review.admin.get(`${review.path}/checks`)),
     before = paper(review);
-  assert.equal(before.files.size, 38);
+  assert.equal(before.files.size, 41);
   assert.match(before.readme, /: 1 open finding\.\n\nOPEN: .* \(.+\)\n.*\n {2}Hart 2001, Moss 2001\n/);
   for (const [path, bytes] of before.files) {
     assert.deepEqual(bytes, await single(review, path), path);
@@ -113,7 +113,7 @@ test('each file is its single export, now and at an earlier time, and the README
 test('a form’s name cannot leave its folder, and a workbook that Excel cannot hold is named', async () => {
   const review = await Review.create(daemon),
     ada = await review.member('reviewer');
-  assert.equal(paper(review).files.size, 16);
+  assert.equal(paper(review).files.size, 19);
   await review.addForm({ target: 1 }, [{ id: 'note', label: 'Note', kind: 'text' }]);
   const form = `${review.path}/forms/${review.form}`;
   await posted(review.admin, `${form}/name`, { name: '../a\\b: c?.' });

@@ -47,8 +47,8 @@ test('a list marks stored and later studies, and a reinstatement takes the mark 
     { title: 'In doubt', doi: '10.5555/c' },
     { title: 'Corrected', doi: '10.5555/d' },
     { title: 'Its own mark', doi: '10.5555/e', retraction: 'From PubMed' },
-    { title: 'Journal version', doi: '10.5555/f' },
-    { title: 'Preprint', doi: '10.5555/g' },
+    { title: 'Journal version', pmid: '78' },
+    { title: 'Its duplicate', doi: '10.5555/g' },
   ]);
   await merge(review, review.studies[6]!, review.studies[5]!);
   const notices: Listed[] = [

@@ -10,6 +10,7 @@ import { testData } from './support/data.js';
 import { deleteProject, dump, load } from './support/dump.js';
 import { analyseAll, deaths, gradedReview, judgement, seen, stateKind, summaryOf, type Row } from './support/grade.js';
 import { ctl, dataOf } from './support/integrity.js';
+import { manuscriptOf, textOf } from './support/manuscript.js';
 import { add, choice, QUESTIONS, reviewOf } from './support/outcome-form.js';
 import { estimated, trial } from './support/pooling.js';
 import { Review } from './support/review.js';
@@ -95,7 +96,7 @@ test('a proposed table is rated and confirmed, and a new trial outdates its rati
 
   assert.match(
     await certaintyText(review),
-    /We used GRADE.*certainty was moderate\. The use of drug probably has a beneficial.*\[Rate the certainty for pain.*88 fewer per 1,000.*not blinded\./,
+    /We used GRADE.*The certainty was moderate for 1 outcome\. We rated down for risk of bias \(1 outcome\)\. \[Rate the certainty for pain.*88 fewer per 1,000.*not blinded\./,
   );
 
   const earlier = await row();
@@ -103,7 +104,10 @@ test('a proposed table is rated and confirmed, and a new trial outdates its rati
   const outdated = await row();
   assert.deepEqual([outdated.certaintyText, outdated.statement], ['Moderate (outdated)', undefined]);
   assert.match(await certaintyText(review), /\[Confirm the outdated ratings of certainty\..*We used GRADE/);
-  assert.match(await certaintyText(review), /\[The rating for death at 12 weeks is outdated.*Moderate \(outdated\)/);
+  assert.match(
+    await certaintyText(review),
+    /\[Confirm or change the outdated rating for death at 12 weeks\..*Moderate \(outdated\)/,
+  );
   assert.doesNotMatch(await certaintyText(review), /probably has|not blinded/);
   assert.equal(await refusal(rate(earlier)), 'StaleBase result');
   assert.equal(await refusal(confirm(second, earlier)), 'StaleBase result');
@@ -218,6 +222,48 @@ test('hazard ratios without arms get no conclusion from an outcome name, and a g
   await body(rate(await row()));
   assert.match((await row()).statement!, /the hazard ratio for \w[\w ]* is about 0\.76/);
   assert.match(await certaintyText(review), /\[Name the treatment and the control/);
+});
+
+test('the table names its population and setting, and the text does not recite it', async () => {
+  const review = await gradedReview(daemon);
+  const { path, table, row, rate } = await tabled(review);
+  const lines = async () => textOf(await manuscriptOf(review), 'certainty').split('\n');
+  assert.match((await lines()).join('\n'), /^Summary of findings: .*\. \[Name the population and the setting\.\]$/m);
+
+  const { version = 0, statements } = await body(review.admin.get(`${review.path}/protocol`));
+  const stated = { ...statements, population: 'Adults with sepsis' };
+  await body(review.admin.post(`${review.path}/protocol`, { baseVersion: version, statements: stated }));
+  assert.equal((await table()).population, 'Adults with sepsis');
+  assert.match((await lines()).join('\n'), /Population: Adults with sepsis\. \[Name the setting\.\]$/m);
+
+  const definition = { ...(await table()).definition, population: 'Older adults', setting: 'Intensive care' };
+  await body(review.admin.post(path, { baseVersion: 1, definition }));
+  await body(rate(await row(0), { ...judgement({ riskOfBias: [1, 'Not blinded'] }), size: 'moderate' }));
+  await body(rate(await row(1), { ...judgement({ riskOfBias: [1, 'Open'], imprecision: [1, 'Few'] }), size: 'large' }));
+  const [, paragraph, caption] = await lines();
+  assert.match(
+    paragraph!,
+    /^Table \d+ summarises the findings\. The certainty was moderate for 1 outcome and low for 1\. We rated down for risk of bias \(2 outcomes\) and imprecision \(1 outcome\)\./,
+  );
+  assert.doesNotMatch(paragraph!, /probably/);
+  assert.match(caption!, /\. Population: Older adults\. Setting: Intensive care\.$/);
+  assert.match(textOf(await manuscriptOf(review), 'analysis-'), /was moderate\. The use of drug probably has a benef/);
+});
+
+test('one outcome has one denominator, whatever its assumed risks', async () => {
+  const review = await gradedReview(daemon);
+  const { definition } = (await summaryOf(review)).proposals[0]!;
+  const [death] = definition.rows;
+  const risk = (label: string, per1000: string) => ({ label, per1000, source: 'A registry' });
+  const rows = [
+    { ...death, risks: [risk('Low', '1'), risk('High', '200')], importantPer1000: '0.5' },
+    { ...death, id: 'again', risks: [risk('Typical', '100')] },
+  ];
+  const { table } = await tabled(review, { ...definition, rows });
+  const [first, second] = (await table()).rows;
+  assert.equal(texts(first!)[3]!.replace(/\^\w/g, ''), 'Low: 10 per 10,000 High: 2,000 per 10,000');
+  assert.equal(first!.importantEffect, '5 per 10,000');
+  assert.deepEqual([second!.effects[0]!.per, second!.effects[0]!.comparator], [10000, '1000']);
 });
 
 const { path: soreThroat, skip } = testData('reviews/sore-throat.rm5');

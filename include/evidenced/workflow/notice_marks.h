@@ -22,7 +22,7 @@ struct evd_named_study {
 struct evd_notice_marks {
     struct evd_identities *identities;
     struct evd_secondary_identities *secondary;
-    struct evd_uuid_map by_identifier, by_study;
+    struct evd_uuid_map by_identifier, by_study, offered_dois;
     struct evd_named_identifier *identifiers;
     struct evd_named_study *studies; /* after reading */
 };
@@ -40,7 +40,8 @@ void evd_notice_marks_remove(struct evd_notice_marks *marks, const struct evd_ci
 
 /**
  * Make the `retraction` and `concern` of `listed` all that the server's list says about a wanted identifier. Nothing
- * changes if it said the same before, so a mark that an administrator has cleared stays cleared.
+ * changes if it said the same before, so a mark that an administrator has cleared stays cleared. With a `doi`, they
+ * mark no study that has another.
  */
 void evd_notice_marks_set_listed(struct evd_notice_marks *marks, const struct evd_study_row *paper, size_t field,
                                  const struct evd_study_row *listed);

@@ -8,6 +8,7 @@
 #include "evidenced/formats/references/retraction_watch.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/job.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/runtime/pacing.h"
 
 enum { READER_ARENA, PART_ROWS = 2000, PART_SHARDS = 128, DATE_BYTES = 10 };
@@ -76,7 +77,7 @@ const struct evd_command evd_command_get_retraction_list = {
 
 static struct evd_outcome load_parse(struct evd_call *call) {
     call->parts.state = EVD_NEW(call->arena, struct load);
-    call->parts.arenas[READER_ARENA].cap_bytes = EVD_TABLE_READER_BYTES;
+    call->parts.arenas[READER_ARENA].cap_bytes = EVD_TABLE_READER_BYTES + EVD_LIMIT_RETRACTION_ROWS * EVD_KIB;
     return evd_ok();
 }
 
@@ -95,14 +96,20 @@ static void load_read(struct evd_call *call) {
     evd_reader_fetch(call);
 }
 
+static bool open_reader(struct evd_call *call, struct load *load, struct evd_table_refusal *ret_refusal) {
+    char now[EVD_TIME_TEXT_BYTES + 1];
+    evd_time_format(call->now_ms, now);
+    if (!evd_retraction_reader_open(call->body, evd_file_options(call).eviction, (struct evd_text){now, DATE_BYTES},
+                                    &call->parts.arenas[READER_ARENA], &load->reader, ret_refusal))
+        return false;
+    if (evd_call_level(call) < EVD_LEVEL_NOTICE_DETAILS) evd_retraction_reader_omit_details(load->reader);
+    return true;
+}
+
 static void read_rows(struct evd_call *call, struct load *load) {
     struct evd_table_refusal refusal;
     enum evd_table_next next = EVD_TABLE_REFUSED;
-    char now[EVD_TIME_TEXT_BYTES + 1];
-    evd_time_format(call->now_ms, now);
-    if (load->reader != NULL ||
-        evd_retraction_reader_open(call->body, evd_file_options(call).eviction, (struct evd_text){now, DATE_BYTES},
-                                   &call->parts.arenas[READER_ARENA], &load->reader, &refusal))
+    if (load->reader != NULL || open_reader(call, load, &refusal))
         next = evd_retraction_reader_advance(load->reader, evd_call_batch_size(call, PART_ROWS), evd_call_arena(call),
                                              &refusal);
     if (next == EVD_TABLE_REFUSED) load->refusal = evd_file_refusal(call, &refusal);
@@ -161,6 +168,7 @@ static void end_load(struct evd_call *call, const struct evd_retraction_file *fi
         list->rows = file->rows;
         list->newest_date = file->newest_date;
         list->loaded_at = call->now_ms;
+        list->has_titles = file->has_titles;
     }
     list->generation = evd_made_id("retractionLoad", list->generation, call->caller, call->stamp);
     list->is_changing = false;

@@ -1,11 +1,12 @@
 /*
  * The job that compares a project's studies with the server's list of retractions, and marks them as an imported notice
- * would. It follows the studies by stamp, so it sees every later import, merge and correction. A new list starts it
- * again.
+ * would. A study that only has the title of a retracted paper gets a proposal instead. It follows the studies by stamp,
+ * so it sees every later import, merge and correction. A new list starts it again.
  *
  * The cursor passes only sealed stamps (workflow/study_feed.h). Less than a batch beyond it is simply read again.
  */
 #include "commands/support.h"
+#include "evidenced/domain/references/listed_study.h"
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/references/retraction_list.h"
 #include "evidenced/domain/references/study_identity.h"
@@ -27,8 +28,18 @@ struct lookup {
     size_t field;
     evd_uuid key;
     const struct evd_retraction_shard *shard;
-    struct evd_study_row listed;
+    struct evd_study_row *listed; /* of its comparison */
     bool is_listed;
+};
+
+/* One study of the page. */
+struct comparison {
+    struct evd_listed_study listed;
+    evd_uuid title;
+    const struct evd_retraction_shard *title_shard;
+    struct evd_retraction_match *match;
+    unsigned foreign; /* the fields to clear */
+    bool is_due;      /* the study differs from these, and is not yet written */
 };
 
 struct marking {
@@ -40,6 +51,8 @@ struct marking {
     evd_stamp sealed;
     struct lookup lookups[2 * BATCH];
     size_t lookup_count;
+    struct comparison comparisons[BATCH];
+    size_t comparison_count;
     struct evd_identities identities;
     struct evd_secondary_identities secondary;
     struct evd_notice_marks marks;
@@ -50,14 +63,44 @@ static bool has_list(const struct marking *state) {
 }
 
 static void want_shards(struct evd_call *call, struct marking *state, const struct evd_study *study) {
+    if (!evd_study_exists(study)) return;
     const struct evd_study_row paper = {.doi = evd_doi_repaired(study->doi, evd_call_arena(call)), .pmid = study->pmid};
-    for (size_t field = DOI; field <= PMID && evd_study_exists(study); field++) {
+    struct evd_listed_study *listed = &state->comparisons[state->comparison_count++].listed;
+    listed->study = study;
+    for (size_t field = DOI; field <= PMID; field++) {
         evd_uuid key = evd_listed_paper(evd_study_field_kind(field), evd_study_row_text(&paper, field));
         if (evd_uuid_is_nil(key)) continue;
         struct lookup *lookup = &state->lookups[state->lookup_count++];
-        *lookup = (struct lookup){.paper = paper, .field = field, .key = key};
+        *lookup = (struct lookup){
+            .paper = paper, .field = field, .key = key, .listed = field == DOI ? &listed->by_doi : &listed->by_pmid};
         EVD_WANT(call, RETRACTION_SHARD, evd_retraction_shard_id(evd_retraction_shard_of(key)), &lookup->shard);
     }
+}
+
+/* Returns whether any study is due. */
+static bool compare_studies(struct evd_call *call, struct marking *state) {
+    struct evd_arena *arena = evd_call_arena(call);
+    struct comparison *const end = state->comparisons + state->comparison_count;
+    bool is_any_due = false;
+    for (struct comparison *each = state->comparisons; each < end; each++) {
+        each->foreign = evd_listed_study_foreign_marks(&each->listed, arena);
+        if (state->list->has_titles && evd_listed_study_needs_title(&each->listed, arena))
+            each->title = evd_listed_title(each->listed.study->title, arena);
+        if (!evd_uuid_is_nil(each->title))
+            EVD_WANT(call, RETRACTION_SHARD, evd_retraction_shard_id(evd_retraction_shard_of(each->title)),
+                     &each->title_shard);
+    }
+    evd_reader_fetch(call);
+    for (struct comparison *each = state->comparisons; each < end; each++) {
+        const struct evd_study *study = each->listed.study;
+        each->match = evd_listed_match(each->title_shard, each->title, study->year, arena);
+        each->is_due = each->foreign != 0 || !evd_retraction_matches_equal(each->match, study->retraction_match);
+        if (!each->is_due) continue;
+        evd_identities_want_study(&state->identities, study);
+        state->is_blocked |= study->bulk_lock != NULL;
+        is_any_due = true;
+    }
+    return is_any_due;
 }
 
 static void read_marks(struct evd_call *call, struct marking *state) {
@@ -66,15 +109,15 @@ static void read_marks(struct evd_call *call, struct marking *state) {
     evd_secondary_identities_init(&state->secondary, call, 1);
     evd_notice_marks_init(&state->marks, &state->identities, &state->secondary);
     for (struct lookup *each = state->lookups; each < state->lookups + state->lookup_count; each++) {
-        each->is_listed = evd_listed_marks(each->shard, each->key, evd_call_arena(call), &each->listed);
+        each->is_listed = evd_listed_marks(each->shard, each->key, evd_call_arena(call), each->listed);
         if (each->is_listed) evd_notice_marks_want_paper(&state->marks, each->paper.doi, each->paper.pmid);
         is_any_listed |= each->is_listed;
     }
-    if (!is_any_listed) return;
+    if (!compare_studies(call, state) && !is_any_listed) return;
     evd_identities_fetch(&state->identities);
     evd_secondary_identities_read_holders(&state->secondary);
     for (const struct lookup *each = state->lookups; each < state->lookups + state->lookup_count; each++)
-        if (each->is_listed) evd_notice_marks_set_listed(&state->marks, &each->paper, each->field, &each->listed);
+        if (each->is_listed) evd_notice_marks_set_listed(&state->marks, &each->paper, each->field, each->listed);
     evd_notice_marks_read(&state->marks);
     for (const struct evd_named_study *named = state->marks.studies; named != NULL; named = named->next)
         state->is_blocked |= named->stored != NULL && named->stored->bulk_lock != NULL;
@@ -112,20 +155,40 @@ static void mark_read(struct evd_call *call) {
     read_marks(call, state);
 }
 
-static void write_marks(struct evd_call *call, struct marking *state, const struct evd_named_study *named) {
-    struct evd_study *study = EVD_CHANGE(call, study, named->stored);
-    evd_study_set_fields(study, NULL, named->withdrawn);
+/* NULL unless the study is on the page and due. */
+static struct comparison *due_comparison(struct marking *state, evd_uuid study) {
+    for (struct comparison *each = state->comparisons; each < state->comparisons + state->comparison_count; each++)
+        if (each->is_due && evd_uuid_equal(each->listed.study->base.id, study)) return each;
+    return NULL;
+}
+
+static void apply_comparison(struct evd_call *call, struct comparison *comparison, struct evd_study *study) {
+    comparison->is_due = false;
+    study->retraction_match = comparison->match;
+    evd_study_set_fields(study, NULL, comparison->foreign);
+    if (study->merge_fill == NULL) return;
+    study->merge_fill = EVD_CHANGE(call, merge_fill, study->merge_fill);
+    study->merge_fill->fields &= ~(int64_t)comparison->foreign;
+}
+
+/* `withdrawn` are the fields whose notice is gone. */
+static void write_marks(struct evd_call *call, struct marking *state, const struct evd_study *stored,
+                        unsigned withdrawn) {
+    struct evd_study *study = EVD_CHANGE(call, study, stored);
+    struct comparison *comparison = due_comparison(state, study->base.id);
+    evd_study_set_fields(study, NULL, withdrawn);
+    if (comparison != NULL) apply_comparison(call, comparison, study);
     (void)evd_notice_marks_apply(&state->marks, study);
-    if (evd_text_equal(study->retraction, named->stored->retraction) &&
-        evd_text_equal(study->concern, named->stored->concern))
+    if (evd_text_equal(study->retraction, stored->retraction) && evd_text_equal(study->concern, stored->concern) &&
+        evd_retraction_matches_equal(study->retraction_match, stored->retraction_match))
         return;
     study->metadata_seq++;
     study->fill_writes++;
-    evd_study_note_extension(study, named->stored, call->now_ms);
-    evd_study_note_retraction(study, named->stored, call->now_ms);
-    evd_identities_move(&state->identities, named->stored, study);
+    evd_study_note_extension(study, stored, call->now_ms);
+    evd_study_note_retraction(study, stored, call->now_ms);
+    evd_identities_move(&state->identities, stored, study);
     EVD_REPLACE_RECORD(call, study, study);
-    if (evd_study_is_retracted(study) && !evd_study_is_retracted(named->stored) && evd_retraction_is_news(study))
+    if (evd_study_is_retracted(study) && !evd_study_is_retracted(stored) && evd_retraction_is_news(study))
         evd_notify_retraction(call, study->base.id);
 }
 
@@ -134,6 +197,7 @@ static void record_check(struct evd_call *call, const struct evd_retraction_list
                                          .rows = list->rows,
                                          .newest_date = list->newest_date,
                                          .loaded_at = list->loaded_at,
+                                         .has_titles = list->has_titles,
                                          .at = call->now_ms};
     EVD_INSERT_ONCE(call, retraction_check, &check);
 }
@@ -170,7 +234,9 @@ static void mark_derive(struct evd_call *call) {
         return;
     }
     for (const struct evd_named_study *named = state->marks.studies; named != NULL; named = named->next)
-        if (named->stored != NULL) write_marks(call, state, named);
+        if (named->stored != NULL) write_marks(call, state, named->stored, named->withdrawn);
+    for (size_t i = 0; i < state->comparison_count; i++)
+        if (state->comparisons[i].is_due) write_marks(call, state, state->comparisons[i].listed.study, 0);
     evd_identities_write(&state->identities);
     evd_secondary_identities_write(&state->secondary);
     advance(call, state);

@@ -442,6 +442,7 @@ void evd_review_data_add(struct evd_review_data *data, const struct evd_result_f
     copy->form_seq = study->answered_seq != 0 ? study->answered_seq : study->elements.form_seq;
     copy->is_imported = study->study != NULL && study->study->origin != NULL && study->study->origin->has_answers;
     if (study->study != NULL) copy->year = (int)study->study->year;
+    copy->is_retracted = study->is_retracted;
     if (copy->reason == EVD_NOT_OMITTED) {
         copy_bias(&copying, study, &form->bias);
         if (evd_reported_is_superseded(form->definition, &study->elements)) copy->reason = EVD_OMITTED_FORM_CHANGED;

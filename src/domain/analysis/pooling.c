@@ -7,6 +7,7 @@
 #include "evidenced/domain/analysis/method.h"
 #include "evidenced/domain/conversion/unconverted.h"
 #include "evidenced/domain/imported/doubts.h"
+#include "evidenced/domain/references/retracted_pooling.h"
 
 #include <assert.h>
 
@@ -383,6 +384,7 @@ static struct evd_pooling *pool(const struct evd_analysis *analysis, const struc
     pooling->meta = evd_meta_analyse(settings, run.rows.items, run.rows.count, arena);
     evd_meta_add_unconverted(&pooling->meta, settings, arena);
     pooling->view.warning = warning_of(&run);
+    evd_pooling_add_retractions(pooling, plan, data, arena);
     return pooling;
 }
 

@@ -4,9 +4,6 @@
 #include "evidenced/domain/imported/origin.h"
 #include "evidenced/domain/people/authority.h"
 #include "evidenced/domain/reconciliation/task.h"
-#include "evidenced/domain/references/retraction.h"
-#include "evidenced/domain/references/retraction_list.h"
-#include "evidenced/domain/references/study_fields.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/sessions/additions.h"
@@ -18,18 +15,10 @@
 
 enum { EXPECTED_STUDIES = 8192 };
 
-struct evd_included_study {
-    evd_uuid id;
-    const char *retraction; /* where it is stated; NULL: nowhere */
-    bool has_concern;
-    struct evd_included_study *next;
-};
-
 void evd_study_checks_init(struct evd_study_checks *studies) {
     assert(studies->checks != NULL && studies->workflow != NULL);
     evd_uuid_map_init(&studies->paired, studies->checks->arena, EXPECTED_STUDIES);
-    evd_uuid_map_init(&studies->included, studies->checks->arena, EXPECTED_STUDIES);
-    studies->next_included = &studies->first_included;
+    evd_retraction_checks_init(&studies->retractions, studies->checks, studies->retraction_list);
 }
 
 static void note(const struct evd_study_checks *studies, struct evd_checklist_case observed) {
@@ -205,23 +194,6 @@ static void compare_with_forms(const struct evd_study_checks *studies, const str
     }
 }
 
-static void add_included(struct evd_study_checks *studies, const struct evd_study *study) {
-    const struct evd_study_row row = evd_study_row_of(study);
-    struct evd_included_study *included = EVD_NEW(studies->checks->arena, struct evd_included_study);
-    included->id = study->base.id;
-    evd_check_record_registrations(studies->checks, study);
-    if (evd_reference_is_retracted(&row)) included->retraction = "Its record says so.";
-    if (evd_mark_is_listed(study->retraction))
-        included->retraction =
-            evd_text_print(studies->checks->arena, EVD_TEXT_FMT ".", EVD_TEXT_ARG(study->retraction)).bytes;
-    included->has_concern = study->concern.size_bytes > 0;
-    *studies->next_included = included;
-    studies->next_included = &included->next;
-    evd_uuid_map_put(&studies->included, included->id, included);
-    for (size_t i = 0; i < study->aliases.count; i++)
-        evd_uuid_map_put(&studies->included, study->aliases.items[i], included);
-}
-
 /* One that the file lists as awaiting classification or ongoing needs no decision here. One that a recheck reopened
  * does. */
 static bool stands_as_imported(const struct evd_study *study, bool waits) {
@@ -231,7 +203,10 @@ static bool stands_as_imported(const struct evd_study *study, bool waits) {
 }
 
 void evd_study_checks_add(struct evd_study_checks *studies, const struct evd_cut_study *study) {
-    if (study->facts.is_gone) return;
+    if (study->facts.is_gone) {
+        evd_retraction_checks_add_merged(&studies->retractions, study->stored);
+        return;
+    }
     const evd_uuid id = study->stored->base.id, *partners = evd_uuid_map_get(&studies->paired, id);
     enum evd_flow_key key = study->flow.key;
     if (partners != NULL)
@@ -246,21 +221,15 @@ void evd_study_checks_add(struct evd_study_checks *studies, const struct evd_cut
     check_standings(studies, study->stored, &study->facts);
     if (studies->flow != NULL) compare_with_forms(studies, study);
     bool is_included = studies->flow != NULL ? key == EVD_FLOW_INCLUDED : study->facts.included_by.count > 0;
-    if (is_included || study->labelled.rank == EVD_LABEL_IN_FORM) add_included(studies, study->stored);
+    if (!is_included && study->labelled.rank != EVD_LABEL_IN_FORM) return;
+    evd_check_record_registrations(studies->checks, study->stored);
+    evd_retraction_checks_add_included(&studies->retractions, study->stored);
 }
 
 void evd_study_checks_add_citation(struct evd_study_checks *studies, const struct evd_citation *citation) {
-    struct evd_included_study *included = evd_uuid_map_get(&studies->included, citation->study);
-    if (included == NULL || included->retraction != NULL || citation->record == NULL) return;
-    if (evd_reference_is_retracted(citation->record)) included->retraction = "One of its imported records says so.";
+    evd_retraction_checks_add_citation(&studies->retractions, citation);
 }
 
 void evd_study_checks_finish(struct evd_study_checks *studies) {
-    for (const struct evd_included_study *each = studies->first_included; each != NULL; each = each->next)
-        if (each->retraction != NULL)
-            note(studies, (struct evd_checklist_case){.kind = EVD_CHECKLIST_RETRACTED,
-                                                      .study = each->id,
-                                                      .detail = evd_text_from(each->retraction)});
-        else if (each->has_concern)
-            note(studies, (struct evd_checklist_case){.kind = EVD_CHECKLIST_CONCERN, .study = each->id});
+    evd_retraction_checks_finish(&studies->retractions);
 }

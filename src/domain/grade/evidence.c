@@ -2,6 +2,7 @@
 
 #include "evidenced/domain/checks/checklist.h"
 #include "evidenced/domain/results/result.h"
+#include "evidenced/records/list.h"
 
 #include <assert.h>
 #include <math.h>
@@ -99,7 +100,9 @@ static void count_studies(struct evd_evidence *evidence, struct evd_arena *arena
     evd_uuid_map_init(&unsized, arena, evidence->row_count + 1);
     for (size_t i = 0; i < evidence->row_count; i++) {
         const struct evd_meta_row *row = evidence->rows[i].row;
-        evidence->study_count += is_new_in(&all, row->study_id);
+        const bool is_new = is_new_in(&all, row->study_id);
+        evidence->study_count += is_new;
+        evidence->retracted_count += is_new && evd_uuids_contain(evidence->pooling->retracted, row->study_id);
         evidence->has_clusters |= row->data.design_effect > 1 && row->data.kind != EVD_META_ESTIMATE;
         if (row->data.intervention.n > 0 && (!compares || row->data.comparator.n > 0))
             evidence->participants += row->data.intervention.n + (compares ? row->data.comparator.n : 0);
@@ -299,6 +302,14 @@ static void add_effects(struct evd_evidence *evidence, struct evd_arena *arena) 
     }
 }
 
+void evd_evidence_share_denominator(struct evd_evidence *evidence, const struct evd_evidence *other) {
+    for (size_t i = 0; i < evidence->effect_count; i++)
+        for (size_t at = 0; at < other->effect_count; at++) {
+            int *per = &evidence->effects[i].absolute.per;
+            if (*per != 0 && other->effects[at].absolute.per > *per) *per = other->effects[at].absolute.per;
+        }
+}
+
 struct evd_evidence evd_evidence_of(const struct evd_grade_row *row, const struct evd_pooling *pooling,
                                     struct evd_arena *arena) {
     struct evd_evidence evidence = {.row = row, .pooling = pooling, .measure = pooling->meta.settings.measure};
@@ -307,6 +318,7 @@ struct evd_evidence evd_evidence_of(const struct evd_grade_row *row, const struc
     evidence.is_event_free = row->is_event_free && evd_measure_is_of_risk(evidence.measure);
     count_studies(&evidence, arena);
     if (evidence.fit->status == EVD_META_FITTED) add_effects(&evidence, arena);
+    evd_evidence_share_denominator(&evidence, &evidence);
     return evidence;
 }
 
@@ -346,6 +358,8 @@ evd_uuid evd_evidence_digest(const struct evd_evidence *evidence, struct evd_are
         const double numbers[] = {each->result->effect.estimate, each->result->effect.variance,
                                   each->row->data.intervention.n, each->row->data.comparator.n};
         add_numbers(&digest, evd_judgement_name(each->risk), numbers, sizeof numbers / sizeof *numbers, scratch);
+        if (evidence->retracted_count > 0 && evd_uuids_contain(evidence->pooling->retracted, each->row->study_id))
+            add_numbers(&digest, "retracted", numbers, sizeof numbers / sizeof *numbers, scratch);
     }
     evd_arena_rewind(scratch, mark);
     return digest;

@@ -7,20 +7,11 @@
 #include "evidenced/domain/manuscript/results/not_pooled.h"
 #include "evidenced/domain/manuscript/results/plot_notes.h"
 #include "evidenced/domain/manuscript/results/small_studies_table.h"
+#include "evidenced/domain/manuscript/works.h"
 #include "evidenced/domain/wording/lists.h"
 
 #include <assert.h>
 #include <string.h>
-
-static const struct evd_manuscript_reference egger_paper = {
-    .text = EVD_TEXT_INIT("Egger M, Davey Smith G, Schneider M, Minder C. Bias in meta-analysis detected by a simple, "
-                          "graphical test. BMJ. 1997;315(7109):629-34."),
-    .doi = EVD_TEXT_INIT("10.1136/bmj.315.7109.629")};
-
-static const struct evd_manuscript_reference pustejovsky_paper = {
-    .text = EVD_TEXT_INIT("Pustejovsky JE, Rodgers MA. Testing for funnel plot asymmetry of standardized mean "
-                          "differences. Res Synth Methods. 2019;10(1):57-71."),
-    .doi = EVD_TEXT_INIT("10.1002/jrsm.1332")};
 
 /* The "1.2" of "1.2 Pain". Empty for another title. */
 static struct evd_text number_in(struct evd_text title) {
@@ -173,9 +164,7 @@ static size_t add_topic(struct evd_written_analyses analyses, enum evd_meta_topi
                 continue;
             count++;
             if (!writes) continue;
-            evd_builder_text(builder, sentence);
-            if (topic == EVD_META_SMALL_STUDIES)
-                evd_builder_cite(builder, analyses.items[i].has_corrected_test ? pustejovsky_paper : egger_paper);
+            evd_works_write_citing(sentence, builder);
             if (!is_general) add_scope(scope, builder);
             evd_builder_print(builder, ". ");
         }
@@ -424,7 +413,8 @@ static void add_analysis(const struct evd_written_analyses *analyses, size_t at,
     evd_prose_sentence(builder, analysis->spread);
     evd_prose_sentence(builder, (struct evd_text){results.bytes, first_bytes});
     if (analyses->retractions != NULL)
-        evd_retractions_write_analysed(analyses->retractions, analysis->row_studies, builder);
+        evd_retractions_write_analysed(analyses->retractions, analysis->row_studies, analysis->without_retracted,
+                                       builder);
     evd_grade_write_certainty(&analyses->certainty, analysis->id, builder);
     evd_not_pooled_write_reference(analysis->not_pooled, builder);
     if (analysis->open_findings > 0)

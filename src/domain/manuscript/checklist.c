@@ -1,6 +1,8 @@
 #include "evidenced/domain/manuscript/checklist.h"
 
 #include "evidenced/domain/manuscript/prose.h"
+#include "evidenced/domain/manuscript/works.h"
+#include "evidenced/records/list.h"
 
 enum { MOST_SECTIONS = 4 };
 
@@ -38,6 +40,34 @@ static const struct item review_items[] = {
     {"Where the data and code are", {"availability"}},
 };
 
+/* The lettered rows of those items, in order. */
+static const struct part {
+    int number;
+    struct item item;
+} review_parts[] = {
+    {10, {"Which outcomes were sought", {"items"}}},
+    {10, {"Which other data were sought", {"items"}}},
+    {13, {"Which studies went into each synthesis", {"synthesis"}}},
+    {13, {"How data were prepared or converted", {"synthesis"}}},
+    {13, {"How results were tabulated and plotted", {"synthesis"}}},
+    {13, {"How results were combined, and with which software", {"synthesis", "software"}}},
+    {13, {"How causes of heterogeneity were explored", {"synthesis"}}},
+    {13, {"Which sensitivity analyses were run", {"synthesis"}}},
+    {16, {"How many records were found, screened and included", {"flow"}}},
+    {16, {"Which near misses were excluded, and why", {"excluded"}}},
+    {20, {"The studies behind each synthesis, and their risk of bias", {"analyses"}}},
+    {20, {"Each combined result, with its precision and heterogeneity", {"analyses"}}},
+    {20, {"What explained heterogeneity", {"analyses"}}},
+    {20, {"The results of sensitivity analyses", {"analyses"}}},
+    {23, {"What the findings mean beside other evidence", {NULL}}},
+    {23, {"The limits of the evidence", {NULL}}},
+    {23, {"The limits of the review's methods", {NULL}}},
+    {23, {"What follows for practice, policy and research", {NULL}}},
+    {24, {"Where the review was registered, if it was", {"registration"}}},
+    {24, {"Where its protocol is, if it had one", {"registration"}}},
+    {24, {"What was amended, and why", {"amendments"}}},
+};
+
 static const struct item scoping_items[] = {
     {"A title that names a scoping review", {NULL}},
     {"A structured summary", {NULL}},
@@ -66,23 +96,21 @@ static const struct item scoping_items[] = {
 static const struct guideline {
     const char *name, *heading;
     const struct item *items;
-    size_t count;
-    struct evd_manuscript_reference paper;
+    const struct part *parts;
+    size_t count, part_count;
+    enum evd_work paper;
 } prisma = {.name = "PRISMA 2020",
             .heading = "PRISMA 2020 checklist",
             .items = review_items,
             .count = sizeof review_items / sizeof *review_items,
-            .paper = {.text = EVD_TEXT_INIT("Page MJ, McKenzie JE, Bossuyt PM, et al. The PRISMA 2020 statement: an "
-                                            "updated guideline for reporting systematic reviews. BMJ. 2021;372:n71."),
-                      .doi = EVD_TEXT_INIT("10.1136/bmj.n71")}},
+            .parts = review_parts,
+            .part_count = sizeof review_parts / sizeof *review_parts,
+            .paper = EVD_WORK_PRISMA},
   prisma_scr = {.name = "PRISMA-ScR",
                 .heading = "PRISMA-ScR checklist",
                 .items = scoping_items,
                 .count = sizeof scoping_items / sizeof *scoping_items,
-                .paper = {.text = EVD_TEXT_INIT("Tricco AC, Lillie E, Zarin W, et al. PRISMA Extension for Scoping "
-                                                "Reviews (PRISMA-ScR): checklist and explanation. Ann Intern Med. "
-                                                "2018;169(7):467-73."),
-                          .doi = EVD_TEXT_INIT("10.7326/M18-0850")}};
+                .paper = EVD_WORK_PRISMA_SCR};
 
 struct survey {
     bool has_content, has_gap;
@@ -122,28 +150,28 @@ static bool survey_section(struct survey *survey, const struct evd_manuscript *m
     return first != NULL;
 }
 
-static struct evd_checklist_item item_of(const struct evd_manuscript *manuscript, const struct item *items, size_t at,
-                                         struct evd_arena *arena) {
-    struct evd_checklist_item item = {.number = (int64_t)at + 1,
-                                      .topic = evd_text_from(items[at].topic),
-                                      .sections.items = EVD_NEW_ARRAY(arena, struct evd_text, MOST_SECTIONS)};
+/* The caller gives it its letter, if it has one. */
+static struct evd_checklist_part row_of(const struct evd_manuscript *manuscript, const struct item *item,
+                                        struct evd_arena *arena) {
+    struct evd_checklist_part row = {.topic = evd_text_from(item->topic),
+                                     .sections.items = EVD_NEW_ARRAY(arena, struct evd_text, MOST_SECTIONS)};
     struct survey survey = {0};
-    for (size_t i = 0; i < MOST_SECTIONS && items[at].sections[i] != NULL; i++) {
-        const struct evd_text id = evd_text_from(items[at].sections[i]);
-        if (survey_section(&survey, manuscript, id)) item.sections.items[item.sections.count++] = id;
+    for (size_t i = 0; i < MOST_SECTIONS && item->sections[i] != NULL; i++) {
+        const struct evd_text id = evd_text_from(item->sections[i]);
+        if (survey_section(&survey, manuscript, id)) row.sections.items[row.sections.count++] = id;
     }
-    if (items[at].sections[0] == NULL)
-        item.status.value = EVD_CHECKLIST_AUTHORS;
-    else if (item.sections.count == 0)
-        item.status.value = EVD_CHECKLIST_NOT_APPLICABLE;
+    if (item->sections[0] == NULL)
+        row.status.value = EVD_CHECKLIST_AUTHORS;
+    else if (row.sections.count == 0)
+        row.status.value = EVD_CHECKLIST_NOT_APPLICABLE;
     else if (!survey.has_content)
-        item.status.value = EVD_CHECKLIST_MISSING;
+        row.status.value = EVD_CHECKLIST_MISSING;
     else
-        item.status.value = survey.has_gap ? EVD_CHECKLIST_PARTIAL : EVD_CHECKLIST_FILLED;
-    return item;
+        row.status.value = survey.has_gap ? EVD_CHECKLIST_PARTIAL : EVD_CHECKLIST_FILLED;
+    return row;
 }
 
-static void add_row(const struct evd_checklist_item *item, struct evd_builder *builder) {
+static void add_row(int64_t number, const struct evd_checklist_part *item, struct evd_builder *builder) {
     static const char *const remarks[EVD_END_OF_checklist_status] = {
         [EVD_CHECKLIST_FILLED] = "",
         [EVD_CHECKLIST_PARTIAL] = " (incomplete)",
@@ -152,7 +180,7 @@ static void add_row(const struct evd_checklist_item *item, struct evd_builder *b
         [EVD_CHECKLIST_NOT_APPLICABLE] = "For the authors to write, if it applies"};
     evd_builder_row(builder);
     evd_builder_cell(builder);
-    evd_builder_print(builder, "%lld", (long long)item->number);
+    evd_builder_print(builder, "%lld" EVD_TEXT_FMT, (long long)number, EVD_TEXT_ARG(item->letter));
     evd_builder_cell(builder);
     evd_builder_text(builder, item->topic);
     evd_builder_cell(builder);
@@ -161,6 +189,27 @@ static void add_row(const struct evd_checklist_item *item, struct evd_builder *b
         evd_builder_refer(builder, item->sections.items[i].bytes);
     }
     evd_builder_print(builder, "%s", remarks[item->status.value]);
+}
+
+/* Writes the item's row, or its lettered rows. */
+static struct evd_checklist_item add_item(const struct guideline *guideline, size_t at, struct evd_builder *builder) {
+    struct evd_arena *arena = evd_builder_arena(builder);
+    const struct evd_manuscript *manuscript = evd_builder_so_far(builder);
+    struct evd_checklist_part whole = row_of(manuscript, &guideline->items[at], arena);
+    struct evd_checklist_item item = {.number = (int64_t)at + 1,
+                                      .topic = whole.topic,
+                                      .status = whole.status,
+                                      .sections = {whole.sections.items, whole.sections.count}};
+    for (size_t i = 0; i < guideline->part_count; i++) {
+        if (guideline->parts[i].number != item.number) continue;
+        struct evd_checklist_part part = row_of(manuscript, &guideline->parts[i].item, arena);
+        part.letter = evd_text_print(arena, "%c", 'a' + (int)item.parts.count);
+        EVD_LIST_PUT(arena, item.parts, NULL, &part);
+        add_row(item.number, &part, builder);
+    }
+    whole.letter = EVD_TEXT("");
+    if (item.parts.count == 0) add_row(item.number, &whole, builder);
+    return item;
 }
 
 void evd_checklist_write(struct evd_builder *builder) {
@@ -172,11 +221,9 @@ void evd_checklist_write(struct evd_builder *builder) {
     manuscript->checklist.count = guideline->count;
     evd_builder_table(builder, "checklist-table");
     evd_builder_print(builder, "Where the items of %s", guideline->name);
-    evd_builder_cite(builder, guideline->paper);
+    evd_work_cite(guideline->paper, builder);
     evd_builder_print(builder, " are reported");
     evd_builder_headings(builder, (const char *const[]){"Item", "Topic", "Section", NULL});
-    for (size_t i = 0; i < guideline->count; i++) {
-        manuscript->checklist.items[i] = item_of(manuscript, guideline->items, i, arena);
-        add_row(&manuscript->checklist.items[i], builder);
-    }
+    for (size_t i = 0; i < guideline->count; i++)
+        manuscript->checklist.items[i] = add_item(guideline, i, builder);
 }

@@ -1,6 +1,7 @@
 /* The fields and the retrieval status that a primary takes from its aliases. */
 #include "evidenced/domain/imported/origin.h"
 #include "evidenced/domain/references/merge.h"
+#include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/references/study_fields.h"
 #include "evidenced/records/list.h"
 
@@ -10,11 +11,18 @@ static unsigned shared_fields(const struct evd_study *primary, const struct evd_
     return evd_study_row_equal_fields(&own, &other) & evd_study_row_fields(&own);
 }
 
+/* Another publication's retraction stays with it, and so does what would bring the mark along. */
+static unsigned foreign_marks(const struct evd_merge *merge, const struct evd_study *from) {
+    if (!evd_studies_are_other_papers(merge->primary, from, merge->arena)) return 0;
+    if (!evd_study_is_retracted(from)) return EVD_FIELDS_CONCERN;
+    return EVD_FIELDS_RETRACTION | EVD_FIELDS_CONCERN | EVD_FIELDS_TITLE | EVD_FIELDS_KEYWORDS;
+}
+
 static unsigned take_fields(const struct evd_merge *merge, const struct evd_study *from, unsigned wanted) {
     const struct evd_study_row own = evd_study_row_of(merge->primary), offered = evd_study_row_of(from);
     unsigned blank = ~evd_study_row_fields(&own);
     if (evd_study_has_only_name(merge->primary) && !evd_study_has_only_name(from)) blank |= EVD_FIELDS_TITLE;
-    unsigned fields = wanted & evd_study_row_fields(&offered) & blank & ~merge->withheld;
+    unsigned fields = wanted & evd_study_row_fields(&offered) & blank & ~merge->withheld & ~foreign_marks(merge, from);
     evd_study_set_fields(merge->primary, &offered, fields);
     return fields;
 }

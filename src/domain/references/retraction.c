@@ -2,6 +2,7 @@
 
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/references/study_fields.h"
+#include "evidenced/domain/references/study_identity.h"
 #include "evidenced/domain/references/subjects.h"
 
 #include <string.h>
@@ -76,6 +77,21 @@ bool evd_reference_is_retracted(const struct evd_study_row *reference) {
 bool evd_study_is_retracted(const struct evd_study *study) {
     const struct evd_study_row row = evd_study_row_of(study);
     return evd_reference_is_retracted(&row);
+}
+
+bool evd_dois_contradict(struct evd_text a, struct evd_text b, struct evd_arena *scratch) {
+    return a.size_bytes > 0 && b.size_bytes > 0 &&
+           !evd_text_equal_ignoring_case(evd_doi_repaired(a, scratch), evd_doi_repaired(b, scratch));
+}
+
+bool evd_papers_differ(const struct evd_study_row *a, const struct evd_study_row *b, struct evd_arena *scratch) {
+    if (a->doi.size_bytes > 0 && b->doi.size_bytes > 0) return evd_dois_contradict(a->doi, b->doi, scratch);
+    return a->pmid.size_bytes > 0 && b->pmid.size_bytes > 0 && !evd_text_equal(a->pmid, b->pmid);
+}
+
+bool evd_studies_are_other_papers(const struct evd_study *a, const struct evd_study *b, struct evd_arena *scratch) {
+    const struct evd_study_row first = evd_study_row_of(a), second = evd_study_row_of(b);
+    return evd_papers_differ(&first, &second, scratch);
 }
 
 void evd_study_note_retraction(struct evd_study *study, const struct evd_study *before, int64_t now_ms) {

@@ -3,17 +3,29 @@
 #include "evidenced/base/clock.h"
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/references/study_identity.h"
+#include "evidenced/domain/references/title.h"
 #include "evidenced/domain/stages/summary.h"
 
 #include <assert.h>
 #include <string.h>
 
 #define MARK_PREFIX "Retraction Watch: "
+#define REPLACED    "retracted and replaced"
 
-enum { EXPECTED_ROWS = 65536 };
+enum { EXPECTED_ROWS = 65536, FEWEST_TITLE_WORDS = 4, SHORT_NAME_BYTES = 100 };
 
 evd_uuid evd_listed_paper(enum evd_identity_kind kind, struct evd_text normal) {
     return normal.size_bytes == 0 ? evd_uuid_nil() : evd_study_identity_id(evd_uuid_nil(), kind, normal);
+}
+
+evd_uuid evd_listed_title(struct evd_text title, struct evd_arena *scratch) {
+    const struct evd_text key = evd_title_unretracted(evd_title_key(title, scratch));
+    char *letters = EVD_NEW_ARRAY(scratch, char, key.size_bytes + 1);
+    size_t size_bytes = 0;
+    for (size_t at = 0; at < key.size_bytes; at++)
+        if (key.bytes[at] != ' ' && key.bytes[at] != ':') letters[size_bytes++] = key.bytes[at];
+    if (key.size_bytes - size_bytes + 1 < FEWEST_TITLE_WORDS) return evd_uuid_nil();
+    return evd_uuid_derive("listedTitle", &(struct evd_text){letters, size_bytes}, 1);
 }
 
 size_t evd_retraction_shard_of(evd_uuid paper) {
@@ -46,24 +58,45 @@ void evd_retraction_file_init(struct evd_retraction_file *file, struct evd_arena
     evd_uuid_map_init(file->records, arena, EXPECTED_ROWS);
 }
 
+static struct evd_text kept(struct evd_text text, size_t most_bytes, struct evd_arena *arena) {
+    return text.size_bytes == 0 ? ((struct evd_text){0}) : evd_text_copy(arena, evd_text_cut(text, most_bytes));
+}
+
+static void add_entry(struct evd_retraction_file *file, evd_uuid key, struct evd_file_notice entry,
+                      struct evd_arena *arena) {
+    if (evd_uuid_is_nil(key)) return;
+    struct evd_file_notice **first = &file->shards[evd_retraction_shard_of(key)];
+    entry.notice.paper = key;
+    entry.next = *first;
+    *first = evd_arena_copy(arena, &entry, sizeof entry);
+}
+
+static void add_title(struct evd_retraction_file *file, struct evd_listed_notice notice,
+                      const struct evd_study_row *paper, struct evd_arena *arena, struct evd_arena *scratch) {
+    if (notice.nature.value != EVD_NATURE_RETRACTION && notice.nature.value != EVD_NATURE_REINSTATEMENT) return;
+    const evd_uuid key = evd_listed_title(paper->title, scratch);
+    if (evd_uuid_is_nil(key)) return;
+    notice.journal = kept(paper->journal, SHORT_NAME_BYTES, arena);
+    notice.first_author = kept(paper->authors, SHORT_NAME_BYTES, arena);
+    notice.year = paper->year;
+    add_entry(file, key, (struct evd_file_notice){.notice = notice, .is_of_title = true}, arena);
+    file->has_titles = true;
+}
+
 void evd_retraction_file_add(struct evd_retraction_file *file, struct evd_listed_notice notice,
-                             struct evd_named_paper paper, struct evd_text today, struct evd_arena *arena) {
-    const evd_uuid keys[] = {evd_listed_paper(EVD_IDENTITY_DOI, paper.doi),
-                             evd_listed_paper(EVD_IDENTITY_PMID, paper.pmid)};
-    bool is_counted = false;
-    if (notice.date.size_bytes > 0) notice.date = evd_text_copy(arena, notice.date);
-    if (notice.doi.size_bytes > 0) notice.doi = evd_text_copy(arena, notice.doi);
-    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
-        if (evd_uuid_is_nil(keys[i])) continue;
-        struct evd_file_notice *added = EVD_NEW(arena, struct evd_file_notice);
-        struct evd_file_notice **first = &file->shards[evd_retraction_shard_of(keys[i])];
-        notice.paper = keys[i];
-        *added = (struct evd_file_notice){.notice = notice, .is_counted = !is_counted, .next = *first};
-        *first = added;
-        is_counted = true;
-    }
+                             const struct evd_study_row *paper, struct evd_text today, struct evd_arena *arena,
+                             struct evd_arena *scratch) {
+    const evd_uuid doi = evd_listed_paper(EVD_IDENTITY_DOI, paper->doi),
+                   pmid = evd_listed_paper(EVD_IDENTITY_PMID, paper->pmid);
+    if (file->omits_details) notice.is_replaced = notice.is_date_unknown = false;
+    notice.date = kept(notice.date, EVD_LIMIT_NAME_BYTES, arena);
+    notice.doi = kept(notice.doi, EVD_LIMIT_NAME_BYTES, arena);
+    add_entry(file, doi, (struct evd_file_notice){.notice = notice, .is_counted = true}, arena);
+    if (!file->omits_details) notice.paper_doi = kept(paper->doi, EVD_LIMIT_NAME_BYTES, arena);
+    add_entry(file, pmid, (struct evd_file_notice){.notice = notice, .is_counted = evd_uuid_is_nil(doi)}, arena);
+    if (!file->omits_details) add_title(file, notice, paper, arena, scratch);
     file->rows++;
-    file->unidentified += !is_counted;
+    file->unidentified += evd_uuid_is_nil(doi) && evd_uuid_is_nil(pmid);
     evd_uuid_map_put(file->records, record_key(&notice), file);
     if (evd_text_compare(notice.date, file->newest_date) > 0 && evd_text_compare(notice.date, today) <= 0)
         file->newest_date = notice.date;
@@ -97,7 +130,10 @@ static size_t find_notice(const struct evd_retraction_shard *shard, const struct
 }
 
 static bool says_the_same(const struct evd_listed_notice *a, const struct evd_listed_notice *b) {
-    return a->nature.value == b->nature.value && evd_text_equal(a->date, b->date) && evd_text_equal(a->doi, b->doi);
+    return a->nature.value == b->nature.value && evd_text_equal(a->date, b->date) && evd_text_equal(a->doi, b->doi) &&
+           a->is_replaced == b->is_replaced && a->is_date_unknown == b->is_date_unknown &&
+           evd_text_equal(a->paper_doi, b->paper_doi) && evd_text_equal(a->journal, b->journal) &&
+           evd_text_equal(a->first_author, b->first_author) && a->year == b->year;
 }
 
 struct evd_shard_change evd_retraction_shard_merge(const struct evd_retraction_shard *stored,
@@ -115,6 +151,8 @@ struct evd_shard_change evd_retraction_shard_merge(const struct evd_retraction_s
     change.shard.notices.items = notices;
     for (const struct evd_file_notice *each = file->shards[shard]; each != NULL; each = each->next) {
         size_t at = find_notice(&change.shard, &each->notice);
+        /* A title that very many papers share must not keep the file out. */
+        if (each->is_of_title && at == change.shard.notices.count && at >= EVD_LIMIT_SHARD_NOTICES / 2) continue;
         if (at >= most) return (struct evd_shard_change){.is_too_large = true};
         bool is_new = at == change.shard.notices.count, is_repeated = is_in_file[at];
         is_in_file[at] = true;
@@ -151,11 +189,17 @@ static struct evd_text mark_of(const struct evd_listed_notice *notice, const str
     if (notice == NULL || (reinstatement != NULL && evd_text_compare(notice->date, reinstatement->date) <= 0))
         return (struct evd_text){0};
     struct evd_text mark = evd_text_print(arena, MARK_PREFIX "%s", what);
-    if (notice->date.size_bytes > 0)
+    if (notice->is_date_unknown)
+        mark = evd_text_print(arena, "%s on an unknown date", mark.bytes);
+    else if (notice->date.size_bytes > 0)
         mark = evd_text_print(arena, "%s on " EVD_TEXT_FMT, mark.bytes, EVD_TEXT_ARG(notice->date));
     if (notice->doi.size_bytes > 0)
         mark = evd_text_print(arena, "%s (doi: " EVD_TEXT_FMT ")", mark.bytes, EVD_TEXT_ARG(notice->doi));
     return evd_text_cut(mark, EVD_LIMIT_NAME_BYTES);
+}
+
+static const char *retraction_name(const struct evd_listed_notice *notice) {
+    return notice != NULL && notice->is_replaced ? REPLACED : "retracted";
 }
 
 bool evd_listed_marks(const struct evd_retraction_shard *shard, evd_uuid paper, struct evd_arena *arena,
@@ -164,11 +208,57 @@ bool evd_listed_marks(const struct evd_retraction_shard *shard, evd_uuid paper, 
     for (size_t i = 0; shard != NULL && i < shard->notices.count; i++)
         is_named |= evd_uuid_equal(shard->notices.items[i].paper, paper);
     if (!is_named) return false;
-    const struct evd_listed_notice *reinstatement = latest(shard, paper, EVD_NATURE_REINSTATEMENT);
-    *ret_marks = (struct evd_study_row){
-        .retraction = mark_of(latest(shard, paper, EVD_NATURE_RETRACTION), reinstatement, "retracted", arena),
-        .concern = mark_of(latest(shard, paper, EVD_NATURE_CONCERN), reinstatement, "expression of concern", arena)};
+    const struct evd_listed_notice *reinstatement = latest(shard, paper, EVD_NATURE_REINSTATEMENT),
+                                   *retraction = latest(shard, paper, EVD_NATURE_RETRACTION),
+                                   *concern = latest(shard, paper, EVD_NATURE_CONCERN),
+                                   *naming = retraction != NULL ? retraction : concern;
+    *ret_marks =
+        (struct evd_study_row){.retraction = mark_of(retraction, reinstatement, retraction_name(retraction), arena),
+                               .concern = mark_of(concern, reinstatement, "expression of concern", arena)};
+    if (naming != NULL) ret_marks->doi = naming->paper_doi;
     return true;
+}
+
+/* A paper is often online in the year before that of its issue. */
+static bool is_about_year(const struct evd_listed_notice *notice, int64_t year) {
+    return notice->year == 0 || year == 0 || (notice->year >= year - 1 && notice->year <= year + 1);
+}
+
+/* Several papers may have one title. */
+static bool was_reinstated(const struct evd_retraction_shard *shard, const struct evd_listed_notice *retraction) {
+    for (size_t i = 0; i < shard->notices.count; i++) {
+        const struct evd_listed_notice *other = &shard->notices.items[i];
+        if (other->nature.value == EVD_NATURE_REINSTATEMENT && evd_uuid_equal(other->paper, retraction->paper) &&
+            evd_text_equal(other->paper_doi, retraction->paper_doi) && other->year == retraction->year &&
+            evd_text_compare(retraction->date, other->date) <= 0)
+            return true;
+    }
+    return false;
+}
+
+struct evd_retraction_match *evd_listed_match(const struct evd_retraction_shard *shard, evd_uuid title, int64_t year,
+                                              struct evd_arena *arena) {
+    const struct evd_listed_notice *found = NULL;
+    for (size_t i = 0; shard != NULL && i < shard->notices.count; i++) {
+        const struct evd_listed_notice *notice = &shard->notices.items[i];
+        if (notice->nature.value == EVD_NATURE_RETRACTION && evd_uuid_equal(notice->paper, title) &&
+            is_about_year(notice, year) && (found == NULL || (found->year != year && notice->year == year)) &&
+            !was_reinstated(shard, notice))
+            found = notice;
+    }
+    if (found == NULL) return NULL;
+    const struct evd_text mark =
+        evd_text_print(arena, "%s, matched by title", mark_of(found, NULL, retraction_name(found), arena).bytes);
+    const struct evd_retraction_match match = {.mark = evd_text_cut(mark, EVD_LIMIT_NAME_BYTES),
+                                               .doi = found->paper_doi,
+                                               .first_author = found->first_author,
+                                               .journal = found->journal,
+                                               .year = found->year};
+    return evd_arena_copy(arena, &match, sizeof match);
+}
+
+bool evd_mark_is_replacement(struct evd_text mark) {
+    return evd_text_starts_with(mark, EVD_TEXT(MARK_PREFIX REPLACED));
 }
 
 bool evd_mark_is_listed(struct evd_text mark) {
@@ -181,15 +271,21 @@ static bool has_gold(const struct evd_canonical_summary *summary) {
     return false;
 }
 
-bool evd_study_is_included_so_far(const struct evd_study *study) {
-    const struct evd_canonical_summary *summary = evd_summary_of(study);
-    bool is_included = has_gold(summary);
+static bool has_outcome(const struct evd_canonical_summary *summary, int final) {
     for (size_t i = 0; i < summary->profiles.count; i++) {
         const struct evd_screening_outcome *outcome = summary->profiles.items[i].outcome;
-        if (outcome != NULL && outcome->final.value == EVD_SCREENING_EXCLUDED) return false;
-        is_included |= outcome != NULL && outcome->final.value == EVD_SCREENING_INCLUDED;
+        if (outcome != NULL && outcome->final.value == final) return true;
     }
-    return is_included && study->removed == NULL;
+    return false;
+}
+
+bool evd_study_has_left(const struct evd_study *study) {
+    return study->removed != NULL || has_outcome(evd_summary_of(study), EVD_SCREENING_EXCLUDED);
+}
+
+bool evd_study_is_included_so_far(const struct evd_study *study) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    return (has_gold(summary) || has_outcome(summary, EVD_SCREENING_INCLUDED)) && !evd_study_has_left(study);
 }
 
 bool evd_retraction_is_news(const struct evd_study *study) {

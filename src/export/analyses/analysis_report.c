@@ -3,6 +3,7 @@
 #include "evidenced/domain/manuscript/meta_sentences.h"
 #include "evidenced/domain/manuscript/methods/synthesis.h"
 #include "evidenced/domain/manuscript/results/small_studies.h"
+#include "evidenced/domain/manuscript/retractions.h"
 #include "evidenced/domain/small_studies/view.h"
 #include "evidenced/export/analyses/outline.h"
 #include "evidenced/formats/figures/meta_plots.h"
@@ -115,6 +116,14 @@ static void show_funnel(const struct evd_meta_report *report, struct evd_analysi
     if (cautions.size_bytes > 0) view->small_studies->cautions = cautions;
 }
 
+static struct evd_analysis_retractions *retractions_of(const struct evd_pooling *pooling, struct evd_arena *arena) {
+    struct evd_analysis_retractions *view = evd_analysis_retractions_of(pooling, arena);
+    if (view == NULL) return NULL;
+    evd_pooling_show_numbers(pooling->without_retracted, arena);
+    view->pooled = pooling->without_retracted->view.pooled;
+    return view;
+}
+
 struct evd_analysis_result *evd_analysis_result_of(struct evd_pooling *pooling, struct evd_arena *arena) {
     struct evd_analysis_result *view = &pooling->view;
     const struct evd_meta_report report = evd_analysis_report(pooling, arena);
@@ -127,6 +136,7 @@ struct evd_analysis_result *evd_analysis_result_of(struct evd_pooling *pooling, 
     view->methods = evd_meta_written(evd_meta_write_methods, &report, arena);
     view->forest = evd_meta_written(evd_meta_write_forest, &report, arena);
     if (cautions.size_bytes > 0) view->cautions = cautions;
+    view->retractions = retractions_of(pooling, arena);
     if (pooling->meta.has_funnel) show_funnel(&report, view, arena);
     if (evd_meta_has_bubble(&report)) view->bubble = evd_meta_written(evd_meta_write_bubble, &report, arena);
     return view;

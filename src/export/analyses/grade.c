@@ -24,6 +24,8 @@ static struct evd_outcome summarise(struct evd_call *call, const struct evd_repo
     struct evd_grade_sources sources = sources_of(report);
     sources.set = evd_grade_set_read(call, report->request.stamp);
     sources.protocol = protocol;
+    if (protocol == NULL && report->methods.protocol != NULL) protocol = report->methods.protocol->statements;
+    if (protocol != NULL) sources.population = protocol->population;
     sources.proposes_overall_risks = evd_call_level(call) >= EVD_LEVEL_MEANINGS;
     sources.included_count = included_count;
     if (sources.set == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);

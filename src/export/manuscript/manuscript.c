@@ -3,6 +3,7 @@
 
 #include "evidenced/domain/manuscript/parts.h"
 #include "evidenced/formats/markdown/manuscript.h"
+#include "evidenced/formats/references/reference_write.h"
 #include "evidenced/records/json.h"
 
 const struct evd_parameter evd_parameter_part = {
@@ -40,6 +41,11 @@ static struct evd_outcome file_refuse(struct evd_call *call, struct evd_export_s
     return file->outcome;
 }
 
+static void write_ris(const struct evd_manuscript *manuscript, struct evd_buffer *out) {
+    for (size_t i = 0; i < manuscript->references.count; i++)
+        evd_cited_work_write_ris(&manuscript->references.items[i], out);
+}
+
 static bool file_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
     const struct file *file = call->state;
     if (stream->part.source == &evd_source_manuscript_parts) {
@@ -57,6 +63,15 @@ static bool file_write(struct evd_call *call, struct evd_export_stream *stream, 
 
 const struct evd_export_source evd_source_manuscript = SOURCE, evd_source_manuscript_markdown = SOURCE,
                                evd_source_manuscript_parts = SOURCE;
+
+static bool references_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
+    (void)stream;
+    write_ris(evd_manuscript_requested(call, ((const struct file *)call->state)->manuscript), out);
+    return false;
+}
+
+const struct evd_export_source evd_source_manuscript_references = {
+    .read = file_read, .refuse = file_refuse, .write = references_write, .is_report = true, .is_blinded = true};
 
 /* paper.zip */
 
@@ -83,7 +98,9 @@ static void add_document(struct evd_paper *paper, const struct evd_manuscript *m
     struct evd_arena *scratch = evd_call_arena(paper->call);
     const struct evd_paper_file markdown = {.name = evd_text_print(scratch, "%s.md", name).bytes, .about = about},
                                 json = {.name = evd_text_print(scratch, "%s.json", name).bytes,
-                                        .about = "The same as data, from which the console writes Word."};
+                                        .about = "The same as data, from which the console writes Word."},
+                                ris = {.name = evd_text_print(scratch, "%s.ris", name).bytes,
+                                       .about = "Its references, for a reference manager."};
     struct evd_arena_mark mark = evd_arena_mark(scratch);
     struct evd_buffer out;
     evd_buffer_init(&out, scratch, 64 * EVD_KIB);
@@ -93,6 +110,9 @@ static void add_document(struct evd_paper *paper, const struct evd_manuscript *m
     out.size_bytes = 0;
     evd_json_write(&evd_type_manuscript, manuscript, &out);
     evd_paper_add(paper, json, evd_buffer_text(&out));
+    out.size_bytes = 0;
+    write_ris(manuscript, &out);
+    evd_paper_add(paper, ris, evd_buffer_text(&out));
     evd_arena_rewind(scratch, mark);
     paper->folder = evd_text_print(scratch, "%s" EVD_MANUSCRIPT_FIGURES, folder);
     for (size_t i = 0; i < manuscript->sections.count; i++)

@@ -15,6 +15,8 @@ extern const struct evd_parameter evd_parameter_part;
 /** The paper or the supplement if the request names one, and else `whole`. In the call's arena. */
 const struct evd_manuscript *evd_manuscript_requested(struct evd_call *call, const struct evd_manuscript *whole);
 
+extern const struct evd_export_source evd_source_manuscript_references;
+
 /** The parts of the report for a manuscript. They include the checks, unless the request names an earlier time. */
 unsigned evd_export_manuscript_parts(const struct evd_call *call);
 

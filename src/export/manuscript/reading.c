@@ -12,7 +12,6 @@
 #include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/domain/manuscript/results/not_pooled.h"
 #include "evidenced/domain/manuscript/retractions.h"
-#include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/versions/changes.h"
 #include "evidenced/formats/figures/figure_pages.h"
 #include "evidenced/formats/references/citation.h"
@@ -96,14 +95,13 @@ static struct evd_cited_studies read_references(struct evd_manuscript_reading *r
         for (size_t i = 0; i < batch.count && done < count; i++, done++) {
             struct evd_manuscript_reference reference =
                 evd_reference_of_study(&batch.studies[i], list->studies.items[done].label, arena);
-            if (evd_study_is_retracted(&batch.studies[i]))
-                reference.text = evd_names_join(reference.text, " ", EVD_TEXT(EVD_REFERENCE_RETRACTED), arena);
+            reference.text = evd_names_join(reference.text, " ", evd_retraction_of_reference(&batch.studies[i]), arena);
             evd_builder_add_source(reading->builder, reference);
             if (!list->is_of_exclusions)
                 evd_retraction_facts_add(&reading->retractions, &batch.studies[i],
                                          list->studies.items[done].main_report, arena);
             cited.untitled += batch.studies[i].title.size_bytes == 0;
-            size_bytes += reference.text.size_bytes;
+            size_bytes += reference.text.size_bytes + reference.fields->authors.size_bytes;
         }
         reading->outcome = size_bytes > EVD_MANUSCRIPT_BYTES ? too_long(reading->call) : batch.outcome;
         evd_reader_scope_end(reading->call, &scope);
@@ -180,6 +178,8 @@ static void pool_analyses(struct evd_manuscript_reading *reading) {
         struct evd_written_analysis *written = &reading->analyses.items[reading->analyses.count++];
         *written = evd_written_analysis_of(&meta, &pooling->view, &evd_journal_renderer, arena, scratch);
         written->open_findings = count_open_findings(reading->checks, written->id);
+        if (pooling->without_retracted != NULL)
+            written->without_retracted = evd_text_copy(arena, evd_analysis_retractions_of(pooling, scratch)->text);
         evd_final_results_account(&stored->finals, i, pooling, stored->plan, &stored->data, scratch);
         size_bytes += written->size_bytes;
         if (size_bytes > EVD_MANUSCRIPT_BYTES) reading->outcome = too_long(reading->call);

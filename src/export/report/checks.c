@@ -13,6 +13,7 @@
 #include "export/analyses/analyses.h"
 #include "export/analyses/grade.h"
 #include "export/syntheses/syntheses.h"
+#include "export/versions/retractions.h"
 
 #include <assert.h>
 
@@ -97,6 +98,8 @@ struct evd_report_checks *evd_report_checks_new(struct evd_call *call, const str
     evd_checks_init(&reading->checks, call->membership, report->totals, evd_call_arena(call));
     reading->studies = (struct evd_study_checks){
         .checks = &reading->checks, .workflow = report->workflow, .flow = report->rules, .forms = forms};
+    const struct evd_retraction_coverage coverage = evd_retraction_coverage_read(call, report->request.stamp);
+    if (coverage.ended_at == 0) reading->studies.retraction_list = coverage.check;
     evd_study_checks_init(&reading->studies);
     reading->workflow = evd_workflow_read(call);
     reading->requests =

@@ -1,4 +1,5 @@
 /* Where a study counts, and each result without it. */
+#include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/versions/steps.h"
 #include "evidenced/domain/versions/totals.h"
 #include "evidenced/export/versions/version.h"
@@ -55,24 +56,59 @@ static struct evd_text label_of(const struct evd_report *report, const struct ev
     return evd_study_label(record, arena);
 }
 
-static struct evd_study_impact impact_of(struct evd_call *call, const struct evd_report *report,
-                                         const struct evd_study *record) {
+/* `impacts` has room for each analysis. Returns how many have a row of any of the studies. */
+static size_t analyse_without(struct evd_call *call, const struct evd_report *report, struct evd_uuids studies,
+                              struct evd_analysis_impact *impacts) {
     const struct evd_report_analyses *analyses = report->analyses;
-    struct evd_arena *arena = evd_call_arena(call), *scratch = &call->parts.arenas[EVD_ARENA_OF_SCRATCH];
-    const evd_uuid main = evd_link_main_at(record, report->request.stamp);
-    const evd_uuid study = evd_uuid_is_nil(main) ? record->base.id : main;
-    struct evd_study_impact impact = {.label = label_of(report, record, study, arena),
-                                      .analyses.items =
-                                          EVD_NEW_ARRAY(arena, struct evd_analysis_impact, analyses->count)};
+    struct evd_arena *scratch = &call->parts.arenas[EVD_ARENA_OF_SCRATCH];
+    size_t count = 0;
     for (size_t i = 0; i < analyses->count; i++) {
         evd_arena_reset(scratch);
         const struct evd_analysis_impact *each =
-            evd_analysis_impact_of(&analyses->items[i], analyses->plan, &analyses->data, study, scratch);
+            evd_analysis_impact_of(&analyses->items[i], analyses->plan, &analyses->data, studies, scratch);
         if (each != NULL)
-            impact.analyses.items[impact.analyses.count++] =
-                *(struct evd_analysis_impact *)evd_view_copy(&evd_type_analysis_impact, each, arena);
+            impacts[count++] =
+                *(struct evd_analysis_impact *)evd_view_copy(&evd_type_analysis_impact, each, evd_call_arena(call));
     }
+    return count;
+}
+
+static evd_uuid study_of(const struct evd_report *report, const struct evd_study *record) {
+    const evd_uuid main = evd_link_main_at(record, report->request.stamp);
+    return evd_uuid_is_nil(main) ? record->base.id : main;
+}
+
+static struct evd_study_impact impact_of(struct evd_call *call, const struct evd_report *report,
+                                         const struct evd_study *record) {
+    struct evd_arena *arena = evd_call_arena(call);
+    evd_uuid study = study_of(report, record);
+    struct evd_study_impact impact = {.label = label_of(report, record, study, arena),
+                                      .analyses.items =
+                                          EVD_NEW_ARRAY(arena, struct evd_analysis_impact, report->analyses->count)};
+    impact.analyses.count = analyse_without(call, report, (struct evd_uuids){&study, 1}, impact.analyses.items);
     return impact;
+}
+
+/* The analysed studies of one report that are retracted today. */
+struct retracted {
+    struct evd_uuids studies;
+    struct evd_joint_impact impact;
+};
+
+static void add_retracted(struct retracted *retracted, evd_uuid study, const struct evd_study_impact *impact,
+                          struct evd_arena *arena) {
+    if (impact->analyses.count == 0 || evd_uuids_contain(retracted->studies, study)) return;
+    EVD_LIST_PUT(arena, retracted->studies, NULL, &study);
+    EVD_LIST_PUT(arena, retracted->impact.labels, NULL, &impact->label);
+    retracted->impact.version = impact->version;
+}
+
+static void add_joint(struct search *search, const struct evd_report *report, struct retracted retracted) {
+    struct evd_joint_impact *joint = &search->impacts.joint[search->impacts.joint_count++];
+    *joint = retracted.impact;
+    joint->analyses.items =
+        EVD_NEW_ARRAY(evd_call_arena(search->call), struct evd_analysis_impact, report->analyses->count);
+    joint->analyses.count = analyse_without(search->call, report, retracted.studies, joint->analyses.items);
 }
 
 /* version: NULL for the present, which has no list. */
@@ -81,6 +117,7 @@ static struct evd_outcome add_impacts(struct search *search, const struct evd_fl
     const struct evd_analysed_request request = {.stamp =
                                                      version == NULL ? EVD_SNAPSHOT_STAMP : evd_version_cut(version)};
     struct evd_report *report = NULL;
+    struct retracted retracted = {0};
     for (size_t i = 0; i < search->count; i++) {
         const struct evd_study *record = included_record(&search->wanted[i], included);
         if (record == NULL) continue;
@@ -91,7 +128,10 @@ static struct evd_outcome add_impacts(struct search *search, const struct evd_fl
         impact.study = search->wanted[i].id;
         impact.version = evd_version_view_read(search->call, version);
         search->impacts.items[search->impacts.count++] = impact;
+        if (evd_study_is_retracted(search->wanted[i].records[0]))
+            add_retracted(&retracted, study_of(report, record), &impact, evd_call_arena(search->call));
     }
+    if (retracted.studies.count > 1) add_joint(search, report, retracted);
     return evd_ok();
 }
 
@@ -108,6 +148,7 @@ struct evd_outcome evd_study_impacts_read(struct evd_call *call, struct evd_uuid
                             .count = studies.count,
                             .impacts.items =
                                 EVD_NEW_ARRAY(arena, struct evd_study_impact, studies.count * (version_count + 1))};
+    search.impacts.joint = EVD_NEW_ARRAY(arena, struct evd_joint_impact, version_count + 1);
     for (size_t i = 0; i < studies.count; i++)
         search.wanted[i] = wanted_of(call, studies.items[i]);
     struct evd_outcome outcome = add_impacts(&search, NULL, NULL);

@@ -1,10 +1,14 @@
 /* The marked studies that the review holds or held, each with its versions, and every result without it. */
 #include "export/versions/retractions.h"
 
+#include "evidenced/domain/references/listed_study.h"
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/references/retraction_list.h"
 #include "evidenced/domain/stages/summary.h"
+#include "evidenced/domain/studies/study.h"
+#include "evidenced/domain/versions/totals.h"
 #include "evidenced/export/versions/version.h"
+#include "evidenced/formats/references/citation.h"
 #include "evidenced/records/json.h"
 #include "evidenced/records/list.h"
 
@@ -36,6 +40,30 @@ struct evd_retraction_coverage evd_retraction_coverage_read(struct evd_call *cal
     return coverage;
 }
 
+static bool has_retracted_link(struct evd_call *call, const struct evd_study *study, evd_stamp stamp) {
+    const size_t count = study->linked_reports.count;
+    if (count == 0) return false;
+    struct evd_reader_scope scope = evd_reader_scope_inherit(call);
+    const struct evd_study **reports = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, count);
+    bool is_retracted = false;
+    for (size_t i = 0; i < count; i++)
+        EVD_WANT(call, STUDY, study->linked_reports.items[i], &reports[i]);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++)
+        is_retracted |= reports[i] != NULL && !evd_study_has_left(reports[i]) &&
+                        evd_uuid_equal(evd_link_main_at(reports[i], stamp), study->base.id) &&
+                        evd_study_was_retracted(reports[i], evd_stamp_ms(stamp));
+    evd_reader_scope_end(call, &scope);
+    return is_retracted;
+}
+
+void evd_result_studies_mark_retracted(struct evd_call *call, evd_stamp stamp, struct evd_result_study *studies,
+                                       size_t count) {
+    for (struct evd_result_study *each = studies; each < studies + count; each++)
+        each->is_retracted = each->study != NULL && (evd_study_was_retracted(each->study, evd_stamp_ms(stamp)) ||
+                                                     has_retracted_link(call, each->study, stamp));
+}
+
 /* A study that nobody has screened or extracted is in no version. */
 static bool may_matter(const struct evd_study *study) {
     const struct evd_canonical_summary *summary = evd_summary_of(study);
@@ -57,15 +85,33 @@ static void add_study(struct evd_call *call, struct listing *listing, const stru
         .mark = evd_text_copy(call->arena, is_retracted ? study->retraction : study->concern)};
 }
 
+static void add_match(struct evd_call *call, struct listing *listing, const struct evd_study *study) {
+    if (!evd_study_may_be_retracted(study) || !evd_study_is_included_so_far(study)) return;
+    if (listing->view.matches.count == EVD_LIMIT_RETRACTED_STUDIES) {
+        listing->outcome = evd_size_exceeded(call->arena, EVD_LIMIT_RETRACTED_STUDIES, "studies that may be retracted");
+        return;
+    }
+    const struct evd_matched_study matched = {
+        .study = study->base.id,
+        .metadata_version = study->metadata_seq,
+        .reference = evd_reference_of_study(study, EVD_TEXT(""), evd_call_arena(call)).text,
+        .match = study->retraction_match};
+    listing->view.matches.items[listing->view.matches.count++] =
+        *(struct evd_matched_study *)evd_view_copy(&evd_type_matched_study, &matched, call->arena);
+}
+
 static void read_marked(struct evd_call *call, struct listing *listing) {
     struct evd_study_cursor after = {0};
     listing->view.studies.items =
         EVD_NEW_ARRAY(evd_call_arena(call), struct evd_retracted_study, EVD_LIMIT_RETRACTED_STUDIES);
+    listing->view.matches.items =
+        EVD_NEW_ARRAY(evd_call_arena(call), struct evd_matched_study, EVD_LIMIT_RETRACTED_STUDIES);
     for (bool has_more = true; has_more && listing->outcome.code == EVD_OK;) {
         struct evd_reader_scope scope = evd_reader_scope_begin(call);
         const struct evd_study_batch batch = evd_study_batch_read(call, after);
         for (size_t i = 0; i < batch.count && listing->outcome.code == EVD_OK; i++) {
             if (may_matter(batch.items[i])) add_study(call, listing, batch.items[i]);
+            add_match(call, listing, batch.items[i]);
             after = (struct evd_study_cursor){batch.items[i]->added_at, batch.items[i]->base.id};
         }
         has_more = batch.has_more;
@@ -81,6 +127,8 @@ static void add_impacts(struct evd_call *call, struct listing *listing) {
     for (size_t i = 0; i < ids.count; i++)
         ids.items[i] = listing->view.studies.items[i].study;
     if (ids.count > 0) listing->outcome = evd_study_impacts_read(call, ids, &impacts);
+    listing->view.together.items = impacts.joint;
+    listing->view.together.count = impacts.joint_count;
     listing->view.studies.count = 0;
     for (size_t i = 0; i < ids.count; i++) {
         struct evd_retracted_study study = listing->view.studies.items[i];

@@ -3,11 +3,16 @@
 #define EXPORT_VERSIONS_RETRACTIONS_H
 
 #include "evidenced/domain/manuscript/retractions.h"
+#include "evidenced/domain/results/form_study.h"
 #include "export/stream/stream.h"
 
 extern const struct evd_export_source evd_source_retractions;
 
 /** The latest comparison with a list up to the stamp. Fetches. */
 struct evd_retraction_coverage evd_retraction_coverage_read(struct evd_call *call, evd_stamp stamp);
+
+/** For a read hook: sets each study's `is_retracted` as of the stamp. Fetches only if one has linked reports. */
+void evd_result_studies_mark_retracted(struct evd_call *call, evd_stamp stamp, struct evd_result_study *studies,
+                                       size_t count);
 
 #endif

@@ -23,6 +23,11 @@ static void write_retraction(const struct evd_page_writer *writer, const struct 
         }
 }
 
+static void write_without_retracted(struct evd_buffer *out, const struct evd_page_analysis *analysis) {
+    if (analysis != NULL && analysis->result->retractions != NULL)
+        evd_html_text(out, "<p class=\"notice\">", analysis->result->retractions->text, "</p>");
+}
+
 static void write_finding(const struct evd_page_writer *writer, const struct evd_grade_table_view *table,
                           const struct evd_grade_row_view *row) {
     struct evd_buffer *out = writer->out;
@@ -40,7 +45,9 @@ static void write_finding(const struct evd_page_writer *writer, const struct evd
     write_cell(out, table, row, EVD_GRADE_COLUMN_RELATIVE);
     write_cell(out, table, row, EVD_GRADE_COLUMN_DIFFERENCE);
     write_cell(out, table, row, EVD_GRADE_COLUMN_PARTICIPANTS);
-    evd_html_text(out, "<div><dt>Certainty</dt><dd>", row->certainty_text, "</dd></div></dl></li>\n");
+    evd_html_text(out, "<div><dt>Certainty</dt><dd>", row->certainty_text, "</dd></div></dl>");
+    write_without_retracted(out, analysis);
+    evd_html_markup(out, "</li>\n");
 }
 
 static bool has_finding(const struct evd_version_content *content, evd_uuid analysis) {
@@ -67,7 +74,9 @@ static void write_analysis(const struct evd_page_writer *writer, const struct ev
     }
     if (result->pooled != NULL)
         evd_html_text(out, "", evd_total_text(&analysis->format, result->pooled, result->unconverted), "");
-    evd_html_markup(out, result->pooled == NULL && subtotals == 0 ? "not pooled</p></li>\n" : "</p></li>\n");
+    evd_html_markup(out, result->pooled == NULL && subtotals == 0 ? "not pooled</p>" : "</p>");
+    write_without_retracted(out, analysis);
+    evd_html_markup(out, "</li>\n");
 }
 
 void evd_page_write_findings(const struct evd_page_writer *writer) {

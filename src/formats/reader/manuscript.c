@@ -141,6 +141,8 @@ static void write_forest_notes(const struct evd_page_writer *writer, const struc
             evd_html_text(writer->out, "<p class=\"notice alert\">This analysis includes <bdi>", study->label,
                           "</bdi>, which has a retracted report.</p>\n");
     }
+    if (result->retractions != NULL)
+        evd_html_text(writer->out, "<p class=\"notice alert\">", result->retractions->text, "</p>\n");
     if (result->rows.count > 0)
         evd_buffer_print(writer->out,
                          "<p class=\"note screen\">Select a study in the plot for its numbers and quotes, or "

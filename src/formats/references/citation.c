@@ -79,6 +79,24 @@ static bool is_name_with_year(const struct evd_study *study, struct evd_text cit
                NULL;
 }
 
+static struct evd_text copied(struct evd_text text, struct evd_arena *arena) {
+    return text.size_bytes == 0 ? ((struct evd_text){0}) : evd_text_copy(arena, text);
+}
+
+static struct evd_reference_fields *fields_of(const struct evd_study *study, struct evd_arena *arena) {
+    const struct evd_reference_fields fields = {.type = copied(study->reference_type, arena),
+                                                .authors = copied(study->authors, arena),
+                                                .title = copied(study->title, arena),
+                                                .journal = copied(study->journal, arena),
+                                                .volume = copied(study->volume, arena),
+                                                .issue = copied(study->issue, arena),
+                                                .pages = copied(study->pages, arena),
+                                                .publisher = copied(study->publisher, arena),
+                                                .pmid = copied(study->pmid, arena),
+                                                .year = study->year};
+    return evd_arena_copy(arena, &fields, sizeof fields);
+}
+
 struct evd_manuscript_reference evd_reference_of_study(const struct evd_study *study, struct evd_text label,
                                                        struct evd_arena *arena) {
     struct evd_buffer out;
@@ -99,5 +117,6 @@ struct evd_manuscript_reference evd_reference_of_study(const struct evd_study *s
     if (study->doi.size_bytes == 0) add_part("PMID: ", study->pmid, ".", &out);
     return (struct evd_manuscript_reference){.text = evd_text_trim(evd_buffer_text(&out)),
                                              .doi = evd_text_copy(arena, evd_doi_repaired(study->doi, arena)),
-                                             .study = study->base.id};
+                                             .study = study->base.id,
+                                             .fields = fields_of(study, arena)};
 }

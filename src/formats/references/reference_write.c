@@ -179,3 +179,55 @@ void evd_reference_write_ris(const struct evd_study *study, struct evd_other_fie
     if (label.size_bytes > 0) (void)write_tag("LB", EVD_REFERENCE_KEYWORDS, label, out);
     evd_buffer_add_text(out, EVD_TEXT("ER  - \r\n\r\n"));
 }
+
+/* "Guyatt, G.H." for "Guyatt GH", whose initials a reference manager would take for the family name. */
+static struct evd_text inverted_name(struct evd_text name, struct evd_arena *arena) {
+    enum { MOST_INITIALS = 3 };
+    size_t start = name.size_bytes;
+    while (start > 0 && name.bytes[start - 1] >= 'A' && name.bytes[start - 1] <= 'Z')
+        start--;
+    const size_t count = name.size_bytes - start;
+    if (count == 0 || count > MOST_INITIALS || start < 2 || name.bytes[start - 1] != ' ' || contains(name, ","))
+        return name;
+    struct evd_buffer out;
+    evd_buffer_init(&out, arena, 2 * name.size_bytes);
+    evd_buffer_add_text(&out, head(name, start - 1));
+    evd_buffer_add_text(&out, EVD_TEXT(", "));
+    for (size_t at = start; at < name.size_bytes; at++)
+        evd_buffer_print(&out, "%c.", name.bytes[at]);
+    return evd_buffer_text(&out);
+}
+
+static void write_cited_authors(struct evd_text list, struct evd_buffer *out) {
+    struct evd_authors authors;
+    evd_authors_init(&authors, list);
+    for (struct evd_text name; (name = evd_authors_next(&authors)).size_bytes > 0;)
+        if (!equals(name, "et al")) (void)write_tag("AU", EVD_REFERENCE_AUTHORS, inverted_name(name, out->arena), out);
+}
+
+void evd_cited_work_write_ris(const struct evd_manuscript_reference *reference, struct evd_buffer *out) {
+    static const struct evd_reference_fields unknown = {.type = EVD_TEXT_INIT("Generic")};
+    const struct evd_reference_fields *fields = reference->fields != NULL ? reference->fields : &unknown;
+    const struct {
+        const char *tag;
+        enum evd_reference_field field;
+        struct evd_text value;
+    } values[] = {{"TI", EVD_REFERENCE_TITLE, fields->title.size_bytes > 0 ? fields->title : reference->text},
+                  {"T2", EVD_REFERENCE_JOURNAL, fields->journal},
+                  {"VL", EVD_REFERENCE_VOLUME, fields->volume},
+                  {"IS", EVD_REFERENCE_ISSUE, fields->issue},
+                  {"SP", EVD_REFERENCE_PAGES, fields->pages},
+                  {"PB", EVD_REFERENCE_PUBLISHER, fields->publisher},
+                  {"DO", EVD_REFERENCE_DOI, reference->doi},
+                  {"AN", EVD_REFERENCE_PMID, fields->pmid},
+                  {"N1", EVD_REFERENCE_NOTE, reference->text}};
+    struct evd_text type = evd_reference_type_code(fields->type);
+    if (type.size_bytes == 0) type = evd_text_from(fields->type.size_bytes == 0 ? "JOUR" : "GEN");
+    evd_buffer_print(out, "TY  - " EVD_TEXT_FMT "\r\nID  - %lld\r\n", EVD_TEXT_ARG(type), (long long)reference->number);
+    write_cited_authors(fields->authors, out);
+    if (fields->year != 0) evd_buffer_print(out, "PY  - %lld\r\n", (long long)fields->year);
+    for (size_t i = 0; i < sizeof values / sizeof *values; i++)
+        if (strip(values[i].value).size_bytes > 0)
+            (void)write_field(values[i].tag, values[i].field, strip(values[i].value), out);
+    evd_buffer_add_text(out, EVD_TEXT("ER  - \r\n\r\n"));
+}

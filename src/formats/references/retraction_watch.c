@@ -8,12 +8,35 @@
 
 #include <stdint.h>
 
-enum column { RECORD, NATURE, DATE, PAPER_DOI, PAPER_PMID, NEEDED, NOTICE_DOI = NEEDED, PAYWALLED, COLUMNS };
+enum column {
+    RECORD,
+    NATURE,
+    DATE,
+    PAPER_DOI,
+    PAPER_PMID,
+    NEEDED,
+    NOTICE_DOI = NEEDED,
+    PAYWALLED,
+    REASON,
+    TITLE,
+    JOURNAL,
+    AUTHORS,
+    PAPER_DATE,
+    COLUMNS
+};
 
-static const char *const headings[COLUMNS] = {
-    [RECORD] = "Record ID",           [NATURE] = "RetractionNature",          [DATE] = "RetractionDate",
-    [PAPER_DOI] = "OriginalPaperDOI", [PAPER_PMID] = "OriginalPaperPubMedID", [NOTICE_DOI] = "RetractionDOI",
-    [PAYWALLED] = "Paywalled"};
+static const char *const headings[COLUMNS] = {[RECORD] = "Record ID",
+                                              [NATURE] = "RetractionNature",
+                                              [DATE] = "RetractionDate",
+                                              [PAPER_DOI] = "OriginalPaperDOI",
+                                              [PAPER_PMID] = "OriginalPaperPubMedID",
+                                              [NOTICE_DOI] = "RetractionDOI",
+                                              [PAYWALLED] = "Paywalled",
+                                              [REASON] = "Reason",
+                                              [TITLE] = "Title",
+                                              [JOURNAL] = "Journal",
+                                              [AUTHORS] = "Author",
+                                              [PAPER_DATE] = "OriginalPaperDate"};
 
 struct evd_retraction_reader {
     struct evd_arena *arena;
@@ -34,7 +57,7 @@ static size_t column_named(struct evd_text name) {
 
 static bool is_heading(const void *context, struct evd_text name) {
     (void)context;
-    return column_named(name) < COLUMNS;
+    return column_named(name) < REASON; /* any list of references has a title */
 }
 
 static struct evd_table_refusal lacks_column(enum column column, struct evd_arena *arena) {
@@ -122,6 +145,27 @@ static bool read_date(struct evd_text text, struct evd_arena *scratch, struct ev
     return ret_date->size_bytes > 0 || date_of(year, day, month, scratch).size_bytes == 0;
 }
 
+/* Reasons are listed as `+Error in Data;+Retract and Replace;`. Newer files have no plus signs. */
+static bool has_reason(struct evd_text reasons, const char *names) {
+    while (reasons.size_bytes > 0) {
+        struct evd_text reason = until(reasons, ";");
+        reasons = tail(reasons, reason.size_bytes + 1);
+        reason = strip(reason);
+        (void)consume(&reason, "+");
+        if (is_listed(reason, names)) return true;
+    }
+    return false;
+}
+
+/* 0: unknown. A placeholder date gives none. */
+static int64_t year_of(struct evd_text text, struct evd_arena *scratch) {
+    enum { UNKNOWN_YEAR = 1753 };
+    struct evd_text date;
+    int64_t year;
+    const bool is_read = read_date(text, scratch, &date) && evd_text_to_i64(head(date, 4), &year);
+    return is_read && year > UNKNOWN_YEAR ? year : 0;
+}
+
 static bool refuse(struct evd_table_refusal *ret_refusal, enum evd_error_code code, int64_t row,
                    struct evd_text message) {
     *ret_refusal = (struct evd_table_refusal){.code = code, .row = row, .message = message};
@@ -149,11 +193,18 @@ static bool add_row(struct evd_retraction_reader *reader, const struct evd_table
                                      "file. Load it as it was downloaded.",
                                      (long long)row->number));
     notice.doi = evd_study_identity_normalise(EVD_IDENTITY_DOI, cell(reader, row, NOTICE_DOI), scratch);
-    const struct evd_named_paper paper = {
+    notice.is_replaced = has_reason(cell(reader, row, REASON), "retract and replace");
+    notice.is_date_unknown =
+        has_reason(cell(reader, row, REASON), "date of retraction/other unknown|date of article and/or notice unknown");
+    const struct evd_study_row paper = {
         .doi = evd_study_identity_normalise(EVD_IDENTITY_DOI, cell(reader, row, PAPER_DOI), scratch),
         .pmid = evd_study_identity_normalise(EVD_IDENTITY_PMID, without_zero_fraction(cell(reader, row, PAPER_PMID)),
-                                             scratch)};
-    evd_retraction_file_add(&reader->file, notice, paper, reader->today, reader->arena);
+                                             scratch),
+        .title = cell(reader, row, TITLE),
+        .journal = cell(reader, row, JOURNAL),
+        .authors = strip(until(cell(reader, row, AUTHORS), ";")),
+        .year = year_of(cell(reader, row, PAPER_DATE), scratch)};
+    evd_retraction_file_add(&reader->file, notice, &paper, reader->today, reader->arena, scratch);
     return true;
 }
 
@@ -187,6 +238,10 @@ enum evd_table_next evd_retraction_reader_advance(struct evd_retraction_reader *
         if (row.skipped == NULL && !add_row(reader, &row, scratch, ret_refusal)) return EVD_TABLE_REFUSED;
     }
     return EVD_TABLE_ROW;
+}
+
+void evd_retraction_reader_omit_details(struct evd_retraction_reader *reader) {
+    reader->file.omits_details = true;
 }
 
 const struct evd_retraction_file *evd_retraction_reader_file(const struct evd_retraction_reader *reader) {

@@ -5,7 +5,7 @@ import { until } from '../../http/locks/cluster.js';
 import type { Schemas } from '../../http/support/caller.js';
 import { Daemon } from '../../http/support/daemon.js';
 import { ctl } from '../../http/support/integrity.js';
-import { retractionFile } from '../../http/support/retractions.js';
+import { loadRetractions, retractionFile } from '../../http/support/retractions.js';
 import { Published } from '../../http/support/versions.js';
 import { attach, audit, click, faults, launch, MARKUP, newProfile, sees, skip } from '../browser.js';
 
@@ -47,5 +47,29 @@ test('a server administrator loads the list, and a lead sees what it changes', {
   await sees(lead, `In “Published ${MARKUP}”`);
   assert.match(await lead.getByRole('row').nth(1).innerText(), /−3\.67 .*−0\.50 /s);
   await audit(lead, 'retractions');
+  assert.deepEqual(faults.splice(0), []);
+});
+
+test('a lead confirms a match by title, and sees the result without both retracted trials', { skip }, async (t) => {
+  const daemon = await Daemon.start({ 'console-directory': 'web/dist' }),
+    browser = await launch();
+  t.after(() => browser.close().then(() => daemon.done()));
+  const published = await Published.of(daemon, [30, 32, 39], { model: 'inverseVariance' }),
+    { project, admin, studies } = published.review;
+  const title = 'Honey for coughs in young children';
+  await published.post(`studies/${studies[1]}/correction`, { metadataVersion: 0, set: { title }, clear: ['doi'] });
+  await loadRetractions(daemon, retractionFile([{ doi: `10.1000/${project}.0` }, { title, doi: '10.5555/honey' }]));
+  await until('the match', async () => (await published.get('retractions')).matches !== undefined);
+
+  const lead = await newProfile(browser);
+  await lead.goto(`${daemon.api}/app/#/projects/${project}/retractions?token=${admin.token}`);
+  await sees(lead, 'The retracted paper with this title: Anna Lund, Cough');
+  await audit(lead, 'retraction-match');
+  await click(lead, 'Yes, mark it as retracted');
+  await sees(lead, 'Left out: Author0 2000, Author1 2001.');
+  assert.match(await lead.getByRole('row').nth(1).innerText(), /−6\.33 .*−1\.00 .*now includes 0/s);
+  await audit(lead, 'retractions-together');
+  await lead.getByRole('row').nth(1).getByRole('link').click();
+  await sees(lead, 'Without both studies with a retracted report (Author0 2000 and Author1 2001)');
   assert.deepEqual(faults.splice(0), []);
 });

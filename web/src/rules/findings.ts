@@ -47,6 +47,10 @@ export function remedyOf({ id, kind, studies, studyCount, analysisId }: Finding,
     case 'unclearDirection':
       if (analysisId) return { label: 'Say which way is better', path: ['analyses', analysisId] };
       return { label: 'Define an analysis', path: ['analyses', 'proposals'] };
+    case 'retracted':
+      return { label: 'See the results without it', path: ['retractions'] };
+    case 'maybeRetracted':
+      return { label: 'Check the match', path: ['retractions'] };
     case 'importDoubt':
       return { label: 'Open the import report', path: ['import-report'] };
     case 'goldDiffers':

@@ -108,6 +108,7 @@ struct evd_study_data {
     bool is_imported;      /* its first final answers came from a file */
     int year;              /* of publication, or 0 */
     bool has_waiting_bias; /* a changed judgement is missing from its rows */
+    bool is_retracted;     /* any of its reports */
 };
 
 struct evd_event_meaning {

@@ -39,9 +39,11 @@ struct evd_pooling {
     struct evd_text subgroup_by;
     struct evd_texts subgroup_order;
     enum evd_analysis_overlap overlap;
-    const struct evd_sd_donors *donors;  /* NULL unless SDs are taken from other studies */
-    size_t excess_row_count;             /* how many rows there would be, if that is more than the limit */
-    const struct evd_text *bias_columns; /* none unless a row is judged */
+    const struct evd_sd_donors *donors;    /* NULL unless SDs are taken from other studies */
+    struct evd_uuids retracted;            /* the studies with rows that have a retracted report */
+    struct evd_pooling *without_retracted; /* NULL unless there are any */
+    size_t excess_row_count;               /* how many rows there would be, if that is more than the limit */
+    const struct evd_text *bias_columns;   /* none unless a row is judged */
     size_t bias_column_count;
 };
 

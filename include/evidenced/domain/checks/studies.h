@@ -3,17 +3,18 @@
 #define EVIDENCED_DOMAIN_CHECKS_STUDIES_H
 
 #include "evidenced/domain/checks/checks.h"
+#include "evidenced/domain/checks/retractions.h"
 #include "evidenced/domain/results/cut_study.h"
 
 struct evd_study_checks {
     struct evd_checks *checks;
-    const struct evd_workflow *workflow; /* at the cut, with its profiles */
-    const struct evd_flow_rules *flow;   /* NULL: screening has no single order */
-    struct evd_uuids forms;              /* published, and in a stage */
+    const struct evd_workflow *workflow;                /* at the cut, with its profiles */
+    const struct evd_flow_rules *flow;                  /* NULL: screening has no single order */
+    struct evd_uuids forms;                             /* published, and in a stage */
+    const struct evd_retraction_check *retraction_list; /* that the studies are compared with; NULL: none */
     /* Set by evd_study_checks_init. */
-    struct evd_uuid_map paired;   /* by study: a digest of its possible duplicates */
-    struct evd_uuid_map included; /* by study or alias */
-    struct evd_included_study *first_included, **next_included;
+    struct evd_uuid_map paired; /* by study: a digest of its possible duplicates */
+    struct evd_retraction_checks retractions;
 };
 
 /** Then add all open duplicate pairs, all studies and all citations, in this order, and finish. */

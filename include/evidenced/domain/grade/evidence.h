@@ -47,6 +47,7 @@ struct evd_evidence {
     const struct evd_meta_fit *fit; /* not fitted if no study gives an estimate, and there are no effects then */
     struct evd_evidence_row *rows;  /* of the total or the subgroup, also those without an estimate */
     size_t row_count, study_count;
+    size_t retracted_count;                  /* studies with a retracted report */
     size_t unestimated_count, unsized_count; /* studies without an estimate, and without the size of an arm */
     double participants;                     /* as far as they are known */
     bool has_clusters;                       /* which count with their effective size */
@@ -61,6 +62,9 @@ struct evd_evidence {
 struct evd_evidence evd_evidence_of(const struct evd_grade_row *row, const struct evd_pooling *pooling,
                                     struct evd_arena *arena);
 
+/** Count per 10,000 throughout if any of the effects does, here or in `other`, which may be the same. */
+void evd_evidence_share_denominator(struct evd_evidence *evidence, const struct evd_evidence *other);
+
 /** The authors of such a study chose how many cases it has, so its counts give no risk. */
 bool evd_evidence_row_is_case_control(const struct evd_evidence_row *row);
 
@@ -69,7 +73,7 @@ const struct evd_meta_shown *evd_evidence_difference(const struct evd_evidence *
 
 /**
  * A digest of what a rating rests on: the pooled and absolute effects, the smallest important one, and each study's
- * numbers and risk of bias. Names, labels and the order of the studies are not part of it.
+ * numbers, risk of bias and retraction. Names, labels and the order of the studies are not part of it.
  */
 evd_uuid evd_evidence_digest(const struct evd_evidence *evidence, struct evd_arena *scratch);
 

@@ -35,6 +35,7 @@ struct evd_written_analysis {
     size_t size_bytes;
     /* The caller's: */
     int64_t open_findings;
+    struct evd_text without_retracted; /* the result, as a sentence; empty without retracted studies */
     struct evd_studies_not_pooled not_pooled;
     struct evd_text number; /* see evd_analyses_number */
 };

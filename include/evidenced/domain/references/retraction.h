@@ -12,6 +12,16 @@ bool evd_reference_is_retracted(const struct evd_study_row *reference);
 
 bool evd_study_is_retracted(const struct evd_study *study);
 
+/** Are both known, and different? */
+bool evd_dois_contradict(struct evd_text a, struct evd_text b, struct evd_arena *scratch);
+
+/**
+ * Are two records different publications, so that a retraction of one is none of the other? Their DOIs decide, and
+ * without two DOIs their PMIDs. Without either, they count as one.
+ */
+bool evd_papers_differ(const struct evd_study_row *a, const struct evd_study_row *b, struct evd_arena *scratch);
+bool evd_studies_are_other_papers(const struct evd_study *a, const struct evd_study *b, struct evd_arena *scratch);
+
 /** After a change of a study's fields: records the time if that change marked it as retracted. */
 void evd_study_note_retraction(struct evd_study *study, const struct evd_study *before, int64_t now_ms);
 

@@ -9,13 +9,17 @@ enum { EVD_RETRACTION_SHARDS = 16384 };
 /** The key of a normalised DOI or PMID in the list. Nil for an empty one. */
 evd_uuid evd_listed_paper(enum evd_identity_kind kind, struct evd_text normal);
 
+/** The key of a title in the list. Nil for one of fewer than four words, which too many papers share. */
+evd_uuid evd_listed_title(struct evd_text title, struct evd_arena *scratch);
+
 size_t evd_retraction_shard_of(evd_uuid paper);
 evd_uuid evd_retraction_shard_id(size_t shard);
 evd_uuid evd_retraction_list_id(void);
 
 struct evd_file_notice {
     struct evd_listed_notice notice;
-    bool is_counted; /* a row with a DOI and a PMID gives two, and counts once */
+    bool is_counted; /* a row gives up to three, and counts once if it has an identifier */
+    bool is_of_title;
     struct evd_file_notice *next;
 };
 
@@ -25,13 +29,20 @@ struct evd_retraction_file {
     struct evd_uuid_map *records; /* its Record IDs */
     int64_t rows, unidentified, unreadable;
     struct evd_text newest_date;
+    bool omits_details; /* the caller's: it keeps only what level 6 stores */
+    bool has_titles;
 };
 
 void evd_retraction_file_init(struct evd_retraction_file *file, struct evd_arena *arena);
 
-/** Adds a row. `notice.paper` is ignored. A notice dated after `today` does not date the file. Copies the texts. */
+/**
+ * Adds a row. Of `notice`, it reads the members about the notice itself. `paper` has the identifiers, the title, the
+ * journal, the year and, in `authors`, the first author. A notice dated after `today` does not date the file.
+ * Copies the texts.
+ */
 void evd_retraction_file_add(struct evd_retraction_file *file, struct evd_listed_notice notice,
-                             struct evd_named_paper paper, struct evd_text today, struct evd_arena *arena);
+                             const struct evd_study_row *paper, struct evd_text today, struct evd_arena *arena,
+                             struct evd_arena *scratch);
 
 enum evd_retraction_fit {
     EVD_RETRACTIONS_FIT,
@@ -65,13 +76,26 @@ struct evd_shard_change evd_retraction_shard_merge(const struct evd_retraction_s
 
 /**
  * The `retraction` and `concern` that the list gives a paper. A reinstatement ends those up to its date. False if the
- * list does not name the paper. `shard` may be NULL.
+ * list does not name the paper. Under a PMID, `doi` is the DOI that the list gives beside it. `shard` may be NULL.
  */
 bool evd_listed_marks(const struct evd_retraction_shard *shard, evd_uuid paper, struct evd_arena *arena,
                       struct evd_study_row *ret_marks);
 
+/**
+ * The retracted paper under this key of a title whose year is unknown or within one of `year`, which may be 0. NULL if
+ * there is none, or if it was reinstated. In the arena.
+ */
+struct evd_retraction_match *evd_listed_match(const struct evd_retraction_shard *shard, evd_uuid title, int64_t year,
+                                              struct evd_arena *arena);
+
+/** Does the list say that a corrected version replaced the paper with this `retraction`? */
+bool evd_mark_is_replacement(struct evd_text mark);
+
 /** Did this `retraction` or `concern` come from the list? */
 bool evd_mark_is_listed(struct evd_text mark);
+
+/** Is it removed, or excluded by any screening? */
+bool evd_study_has_left(const struct evd_study *study);
 
 /** Has it an inclusion or final answers, and is neither excluded nor removed? */
 bool evd_study_is_included_so_far(const struct evd_study *study);

@@ -22,6 +22,7 @@ enum {
     EVD_FIELDS_AUTHORS = 0x40,
     EVD_FIELDS_PDF_PATH = 0x200,
     EVD_FIELDS_PAGES = 0x1000,
+    EVD_FIELDS_KEYWORDS = 0x2000,
     EVD_FIELDS_DETAILS = 0x3C00, /* volume, issue, pages and keywords, which the first release did not store */
     EVD_FIELDS_YEAR = 0x4000,
     EVD_FIELDS_EXTENDED = 0x1F8000, /* the six after the year, which release 0.3.0 did not store */

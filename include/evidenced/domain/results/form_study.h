@@ -28,6 +28,7 @@ struct evd_result_study {
     /* Read only for analyses. */
     const struct evd_texts *former_names; /* of its arms, by element; may be NULL */
     int64_t answered_seq;                 /* the newest version of the form that a reviewer answered; 0: unknown */
+    bool is_retracted;                    /* any of its reports, at the time of the data */
     /* These are empty unless the gold is current or has `waiting`. A judgement that waits counts as incomplete. */
     struct evd_effect_table effects;
     struct evd_bias_row *bias_rows;

@@ -24,6 +24,8 @@ const struct evd_flow_report *evd_version_write(struct evd_call *call, const str
 struct evd_study_impacts {
     struct evd_study_impact *items;
     size_t count;
+    struct evd_joint_impact *joint; /* of the present and each version that analyses several retracted ones */
+    size_t joint_count;
 };
 
 /**

@@ -156,6 +156,8 @@ static struct evd_text request_of(const struct evd_evidence *evidence) {
 void evd_grade_show_effects(struct evd_grade_cells *cells, const struct evd_grade_format *format) {
     const struct evd_evidence *evidence = format->evidence;
     cells->row->measure = evd_text_from(evd_meta_measure_info(evidence->measure)->name);
+    if (evidence->retracted_count > 0)
+        evd_grade_footnote(cells, EVD_GRADE_COLUMN_RELATIVE, evd_grade_without_retracted(format));
     if (evidence->fit->status != EVD_META_FITTED) {
         evd_grade_line(cells, EVD_GRADE_COLUMN_RELATIVE, "Not estimable");
         return;

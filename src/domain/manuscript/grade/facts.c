@@ -74,6 +74,7 @@ static void add_risk_of_bias(struct facts *facts) {
     const struct evd_evidence *evidence = facts->evidence;
     double weights[EVD_JUDGEMENTS] = {0};
     size_t counts[EVD_JUDGEMENTS] = {0}, high_count = 0;
+    if (evidence->retracted_count > 0) ADD(facts, "%s", evd_grade_without_retracted(facts->format));
     for (size_t i = 0; i < evidence->row_count; i++) {
         weights[evidence->rows[i].risk] += facts->alone.row_results[i].weight;
         counts[evidence->rows[i].risk]++;

@@ -66,6 +66,21 @@ static struct evd_evidence evidence_of(struct run *run, const struct evd_grade_d
     return evd_evidence_of(named, pooling, run->arena);
 }
 
+/* Rows of one analysis are one outcome, such as its subgroups. */
+static struct evd_evidence shown_evidence_of(struct run *run, const struct evd_grade_definition *table,
+                                             const struct evd_grade_row *row) {
+    struct evd_evidence evidence = evidence_of(run, table, row);
+    for (const struct evd_grade_row *each = table->rows.items; each < table->rows.items + table->rows.count; each++) {
+        if (each == row || evidence.effects[0].absolute.per != 1000 || !evd_uuid_equal(each->analysis, row->analysis))
+            continue;
+        const struct evd_arena_mark mark = evd_arena_mark(run->arena);
+        const struct evd_evidence other = evd_evidence_of(each, evidence.pooling, run->arena);
+        evd_evidence_share_denominator(&evidence, &other);
+        evd_arena_rewind(run->arena, mark);
+    }
+    return evidence;
+}
+
 /* Results. */
 
 static const char *size_of(const struct evd_grade_format *format) {
@@ -234,15 +249,26 @@ static struct evd_text effect_in(struct evd_text result, struct evd_arena *arena
     return end == NULL ? text : ((struct evd_text){text.bytes, (size_t)(end - text.bytes)});
 }
 
-static struct evd_text change_of(const struct evd_grade_row_view *row, struct evd_arena *arena) {
+static bool is_only_retracted_since(const struct evd_grade_rating *rating, struct evd_evidence evidence,
+                                    struct evd_arena *arena) {
+    evidence.retracted_count = 0;
+    return evd_uuid_equal(rating->result->id, evd_evidence_digest(&evidence, arena));
+}
+
+/* `evidence` is NULL for a narrative, or a row without a result. */
+static struct evd_text change_of(const struct evd_grade_row_view *row, const struct evd_evidence *evidence,
+                                 struct evd_arena *arena) {
     assert(row->rating != NULL); /* only a rating can be outdated */
     const struct evd_text rated = row->rating->result->text;
     if (row->result == NULL)
         return evd_text_print(arena, "It was made for " EVD_TEXT_FMT ". The outcome now has no result.",
                               EVD_TEXT_ARG(rated));
+    if (evidence != NULL && is_only_retracted_since(row->rating, *evidence, arena))
+        return evd_text_print(arena, "It does not take into account that %s a retracted report.",
+                              evd_count_text((int64_t)evidence->retracted_count, "study has", "studies have", arena));
     if (!evd_uuid_is_nil(row->analysis) && evd_text_equal(effect_in(rated, arena), effect_in(row->result->text, arena)))
-        return EVD_TEXT("The pooled effect reads the same, but a study's numbers or risk of bias, the direction, an "
-                        "assumed value or the smallest important effect has changed.");
+        return EVD_TEXT("The pooled effect reads the same, but a study's numbers, risk of bias or retraction, the "
+                        "direction, an assumed value or the smallest important effect has changed.");
     return evd_text_print(arena, "It was made for " EVD_TEXT_FMT ". The result is now " EVD_TEXT_FMT ".",
                           EVD_TEXT_ARG(rated), EVD_TEXT_ARG(row->result->text));
 }
@@ -301,7 +327,7 @@ static void show_rating(struct evd_grade_cells *cells, const struct evd_evidence
     evd_grade_line(cells, EVD_GRADE_COLUMN_CERTAINTY, row->certainty_text.bytes);
     if (row->state.value == EVD_GRADE_STATE_CURRENT) show_current_rating(cells, evidence);
     if (!is_outdated) return;
-    row->change = change_of(row, cells->arena);
+    row->change = change_of(row, evidence, cells->arena);
     evd_grade_footnote(
         cells, EVD_GRADE_COLUMN_CERTAINTY,
         EVD_META_PRINT(cells->arena, "This rating is outdated. " EVD_TEXT_FMT, EVD_TEXT_ARG(row->change)));
@@ -314,8 +340,9 @@ static void show_row(struct run *run, const struct evd_grade_table *table, struc
     const struct evd_grade_rating *rating = evd_grade_rating_find(table, stored->id);
     struct evd_grade_row_view *row = &view->rows.items[at];
     struct evd_grade_cells cells = {.table = view, .row = row, .arena = arena};
-    const struct evd_evidence evidence =
-        evd_uuid_is_nil(stored->analysis) ? ((struct evd_evidence){0}) : evidence_of(run, table->definition, stored);
+    const struct evd_evidence evidence = evd_uuid_is_nil(stored->analysis)
+                                             ? ((struct evd_evidence){0})
+                                             : shown_evidence_of(run, table->definition, stored);
     *row = (struct evd_grade_row_view){
         .id = stored->id,
         .outcome = evidence.row == NULL ? stored->outcome : evd_text_cut(evidence.row->outcome, EVD_LIMIT_NAME_BYTES),
@@ -437,6 +464,9 @@ static struct evd_grade_table_view show_table(struct run *run, const struct evd_
     for (size_t i = 0; i < count; i++)
         show_row(run, table, &view, i);
     view.legend = legend_of(&view, arena);
+    struct evd_text population = evd_text_trim(table->definition->population);
+    if (population.size_bytes == 0) population = evd_text_trim(run->sources.population);
+    if (population.size_bytes > 0) view.population = population;
     return view;
 }
 

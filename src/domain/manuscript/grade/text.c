@@ -143,8 +143,27 @@ const char *evd_grade_important(const struct evd_grade_format *format) {
     const struct evd_text stated =
         is_of_means ? evidence->row->important_difference : evidence->row->important_per_1000;
     assert(evidence->important > 0);
+    const int per = evidence->effects[0].absolute.per;
+    if (!is_of_means && per > 1000)
+        return EVD_META_PRINT(format->arena, "%s%s", evd_meta_number(evidence->important * per, format->arena),
+                              unit_of(format, per));
     return EVD_META_PRINT(format->arena, EVD_TEXT_FMT "%s", EVD_TEXT_ARG(stated),
                           unit_of(format, is_of_means ? 0 : 1000));
+}
+
+const char *evd_grade_without_retracted(const struct evd_grade_format *format) {
+    const struct evd_evidence *evidence = format->evidence;
+    struct evd_arena *arena = format->arena;
+    assert(evidence->retracted_count > 0);
+    const struct evd_evidence rest = evd_evidence_of(evidence->row, evidence->pooling->without_retracted, arena);
+    const char *opening = EVD_META_PRINT(arena, "This includes %s with a retracted report. Without %s",
+                                         evd_count_studies(evidence->retracted_count, arena),
+                                         evidence->retracted_count == 1 ? "it" : "them");
+    if (rest.problem != NULL || rest.fit->status != EVD_META_FITTED)
+        return EVD_META_PRINT(arena, "%s there is no estimate.", opening);
+    const struct evd_grade_phrase pooled = evd_grade_pooled(format, rest.fit->shown);
+    return EVD_META_PRINT(arena, "%s: %s (%s), from %s.", opening, pooled.estimate, pooled.interval,
+                          evd_count_studies(rest.fit->study_count, arena));
 }
 
 const char *evd_grade_label(const struct evd_assumed_effect *effect, struct evd_arena *arena) {

@@ -60,6 +60,9 @@ struct evd_meta_shown evd_grade_prediction(const struct evd_evidence *evidence);
 /** "20 per 1,000", "5 mm" or "0.2 standard deviations". The evidence must have one. */
 const char *evd_grade_important(const struct evd_grade_format *format);
 
+/** The row's result without its retracted studies, in two sentences. It must have some. */
+const char *evd_grade_without_retracted(const struct evd_grade_format *format);
+
 /** "Low risk: ", or nothing. */
 const char *evd_grade_label(const struct evd_assumed_effect *effect, struct evd_arena *arena);
 

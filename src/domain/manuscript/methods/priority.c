@@ -2,17 +2,13 @@
 
 #include "evidenced/base/rounding.h"
 #include "evidenced/domain/manuscript/prose.h"
+#include "evidenced/domain/manuscript/works.h"
 
 #include <assert.h>
 #include <stdlib.h>
 
 enum { METHODS_BYTES = 512 };
 static const double smallest_reported = 0.001;
-
-static const struct evd_manuscript_reference stopping_paper = {
-    .text = EVD_TEXT_INIT("Callaghan MW, Müller-Hansen F. Statistical stopping criteria for automated screening in "
-                          "systematic reviews. Syst Rev. 2020;9:273."),
-    .doi = EVD_TEXT_INIT("10.1186/s13643-020-01521-4")};
 
 static void write_order(struct evd_builder *builder, const struct evd_stopping_report *report) {
     assert(report->drawn <= report->labels);
@@ -27,7 +23,7 @@ static void write_order(struct evd_builder *builder, const struct evd_stopping_r
 static void write_criterion(struct evd_builder *builder, const struct evd_screening_closure *closure, double p) {
     evd_builder_print(builder, ", %s the statistical stopping criterion of Callaghan and Müller-Hansen (2020)",
                       closure->is_met ? "when" : "although");
-    evd_builder_cite(builder, stopping_paper);
+    evd_work_cite(EVD_WORK_STOPPING, builder);
     if (!closure->is_met && p < EVD_STOPPING_SIGNIFICANCE)
         evd_builder_print(builder, " did not apply, because some records were unavailable, skipped or undecided");
     else

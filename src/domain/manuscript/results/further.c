@@ -67,7 +67,8 @@ static void add_sentence(struct evd_written_analyses analyses, const struct evd_
     }
     evd_builder_print(builder, "): " EVD_TEXT_FMT ". ", EVD_TEXT_ARG(analysis->brief));
     if (analyses.retractions != NULL)
-        evd_retractions_write_analysed(analyses.retractions, analysis->row_studies, builder);
+        evd_retractions_write_analysed(analyses.retractions, analysis->row_studies, analysis->without_retracted,
+                                       builder);
 }
 
 void evd_further_write_results(struct evd_written_analyses analyses, struct evd_builder *builder) {

@@ -119,11 +119,12 @@ START_TEST(only_a_study_with_a_row_has_an_impact) {
     const struct evd_review_pair pair = begin(false);
     const evd_uuid second = {{3, 2}};
     const struct evd_analysis_impact *impact =
-        evd_analysis_impact_of(pair.after.plan->analyses.items, pair.after.plan, pair.after.data, second, &arena);
+        evd_analysis_impact_of(pair.after.plan->analyses.items, pair.after.plan, pair.after.data,
+                               (struct evd_uuids){(evd_uuid[]){second}, 1}, &arena);
     ck_assert_str_eq(text(impact->without->text), "−2.00 (95% CI −4.77 to 0.77; 1 study)");
     ck_assert_int_eq(impact->shift.value, EVD_NOW_HOLDS_NO_EFFECT);
-    ck_assert_ptr_null(
-        evd_analysis_impact_of(pair.before.plan->analyses.items, pair.before.plan, pair.before.data, second, &arena));
+    ck_assert_ptr_null(evd_analysis_impact_of(pair.before.plan->analyses.items, pair.before.plan, pair.before.data,
+                                              (struct evd_uuids){(evd_uuid[]){second}, 1}, &arena));
     end();
 }
 END_TEST

@@ -129,12 +129,13 @@ START_TEST(a_paper_cannot_fill_more_than_a_shard) {
     static struct evd_retraction_file file;
     evd_arena_init(&arena, 256 * EVD_MIB);
     evd_retraction_file_init(&file, &arena);
-    const struct evd_named_paper paper = {.pmid = EVD_TEXT("7")};
+    const struct evd_study_row paper = {.pmid = EVD_TEXT("7")};
     size_t shard = evd_retraction_shard_of(evd_listed_paper(EVD_IDENTITY_PMID, paper.pmid));
     for (int64_t record = 1; record <= EVD_LIMIT_SHARD_NOTICES + 1; record++) {
         if (record > EVD_LIMIT_SHARD_NOTICES)
             ck_assert(!evd_retraction_shard_merge(NULL, &file, shard, &arena).is_too_large);
-        evd_retraction_file_add(&file, (struct evd_listed_notice){.record = record}, paper, EVD_TEXT(""), &arena);
+        evd_retraction_file_add(&file, (struct evd_listed_notice){.record = record}, &paper, EVD_TEXT(""), &arena,
+                                &arena);
     }
     ck_assert(evd_retraction_shard_merge(NULL, &file, shard, &arena).is_too_large);
     evd_arena_done(&arena);

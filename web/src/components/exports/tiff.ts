@@ -1,9 +1,9 @@
 // A bundle of its own, which is fetched for the first TIFF file.
-import { zlibSync } from 'fflate';
 import UTIF from 'utif2';
+import { lzw } from './lzw';
 import { DPI, draw } from './raster';
 
-const DEFLATE = 8;
+const LZW = 5;
 const RGB = 2;
 const INCH = 2;
 /** Leaves room for the tags. */
@@ -20,16 +20,13 @@ function withoutAlpha(rgba: Uint8ClampedArray): Uint8Array {
   return rgb;
 }
 
-export async function tiffOf(svg: string): Promise<Blob> {
-  const context = await draw(svg);
-  const { width, height } = context.canvas;
-  const pixels = zlibSync(withoutAlpha(context.getImageData(0, 0, width, height).data));
-  context.canvas.width = 0;
+export function tiffFile(rgba: Uint8ClampedArray, width: number, height: number) {
+  const pixels = lzw(withoutAlpha(rgba));
   const tags = {
     t256: [width],
     t257: [height],
     t258: [8, 8, 8], // BitsPerSample
-    t259: [DEFLATE],
+    t259: [LZW],
     t262: [RGB],
     t273: [PIXELS_OFFSET],
     t277: [3], // SamplesPerPixel
@@ -43,5 +40,13 @@ export async function tiffOf(svg: string): Promise<Blob> {
   // The library's types lack fractions, and ask for pixels that `encode` does not read.
   file.set(new Uint8Array(UTIF.encode([tags as unknown as UTIF.IFD])));
   file.set(pixels, PIXELS_OFFSET);
+  return file;
+}
+
+export async function tiffOf(svg: string): Promise<Blob> {
+  const context = await draw(svg);
+  const { width, height } = context.canvas;
+  const file = tiffFile(context.getImageData(0, 0, width, height).data, width, height);
+  context.canvas.width = 0;
   return new Blob([file], { type: 'image/tiff' });
 }

@@ -23,6 +23,10 @@ const content = ({ lines, marks }: Schemas['GradeCell']) =>
 export function GradeTable({ table, ratingActions, rowActions }: Props) {
   return (
     <>
+      <p class="muted">
+        Population: <bdi>{table.population ?? 'not stated'}</bdi> · Setting:{' '}
+        <bdi>{table.definition.setting ?? 'not stated'}</bdi>
+      </p>
       <div class="scroll" tabIndex={0}>
         <table class="stacks grade-table" aria-label={table.title}>
           <thead>

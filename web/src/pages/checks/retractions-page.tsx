@@ -3,30 +3,13 @@ import { useProject } from '../../api/context';
 import { useRead } from '../../api/query';
 import { StudyLink } from '../../components/study/study-link';
 import { count, dateTime } from '../../rules/format';
-import { Card, Empty, Loaded, Note, Page, Table } from '../../ui/layout';
+import { Card, Empty, Loaded, Note, Page } from '../../ui/layout';
+import { ImpactTable } from './impact-table';
+import { MatchCard } from './match-card';
 
-function Impact({ impact: { version, analyses } }: { impact: Schemas['StudyImpact'] }) {
-  const { link } = useProject();
-  return (
-    <>
-      <h3>{version ? `In “${version.name}”, saved on ${dateTime(version.savedAt)}` : 'In the review as it is now'}</h3>
-      {analyses.length === 0 ? (
-        <p>No analysis has its results.</p>
-      ) : (
-        <Table
-          columns={['Analysis', 'With it', 'Without it']}
-          rows={analyses.map((each) => [
-            version ? each.name : <a href={link(`analyses/${each.analysisId}`)}>{each.name}</a>,
-            each.with.text,
-            <>
-              {each.without.text}
-              {each.warning && <Note tone="warn">{each.warning}</Note>}
-            </>,
-          ])}
-        />
-      )}
-    </>
-  );
+function markName({ retracted, mark }: Schemas['RetractedStudy']): string {
+  if (!retracted) return 'expression of concern';
+  return mark.startsWith('Retraction Watch: retracted and replaced') ? 'retracted and replaced' : 'retracted';
 }
 
 export function RetractionsPage() {
@@ -39,13 +22,12 @@ export function RetractionsPage() {
   return (
     <Page title="Retractions" lead="Retracted studies that this review holds or held. Nothing is excluded for you.">
       <Loaded from={retractions}>
-        {({ list, studies }) => (
+        {({ list, studies, together = [], matches = [] }) => (
           <>
             {list ? (
               <Note>
-                Studies with a DOI or PMID are compared with the Retraction Watch database:{' '}
-                {count(list.notices, 'notice')}, loaded on {dateTime(list.loadedAt!)}.
-                {list.newestNotice && ` The newest is dated ${list.newestNotice}.`}
+                Studies are compared with the Retraction Watch database: {count(list.notices, 'notice')}, loaded on{' '}
+                {dateTime(list.loadedAt!)}.{list.newestNotice && ` The newest is dated ${list.newestNotice}.`}
                 {list.warning && ` ${list.warning}`}
               </Note>
             ) : (
@@ -54,6 +36,9 @@ export function RetractionsPage() {
                 to load the Retraction Watch database.
               </Note>
             )}
+            {matches.map((matched) => (
+              <MatchCard key={matched.studyId} matched={matched} />
+            ))}
             {studies.length === 0 && <Empty>No study of this review is marked as retracted.</Empty>}
             {studies.some(({ retracted }) => retracted) && (
               <p>
@@ -61,14 +46,24 @@ export function RetractionsPage() {
                 first add “Retracted” to the reasons for exclusion, under <a href={link('protocol')}>Protocol</a>.
               </p>
             )}
-            {studies.map(({ studyId, retracted, mark, impacts }) => (
-              <Card key={studyId} title={`${impacts[0]!.label}: ${retracted ? 'retracted' : 'expression of concern'}`}>
+            {together.length > 0 && (
+              <Card title="Without all retracted studies">
+                {together.map((impact) => (
+                  <div key={impact.version?.id ?? 'now'}>
+                    <ImpactTable impact={impact} of="them" />
+                    <p class="muted">Left out: {impact.labels.join(', ')}.</p>
+                  </div>
+                ))}
+              </Card>
+            )}
+            {studies.map((study) => (
+              <Card key={study.studyId} title={`${study.impacts[0]!.label}: ${markName(study)}`}>
                 <p>
-                  <StudyLink study={studyId} />
+                  <StudyLink study={study.studyId} />
                 </p>
-                {mark && <p class="muted">{mark}</p>}
-                {impacts.map((impact) => (
-                  <Impact key={impact.version?.id ?? 'now'} impact={impact} />
+                {study.mark && <p class="muted">{study.mark}</p>}
+                {study.impacts.map((impact) => (
+                  <ImpactTable key={impact.version?.id ?? 'now'} impact={impact} of="it" />
                 ))}
               </Card>
             ))}

@@ -13,7 +13,10 @@ export function TitleDialog({ table: latest, onClose }: Props) {
   const [opened, setOpened] = useState<typeof latest | undefined>(latest);
   const { id, version, definition } = opened ?? latest;
   async function save(data: FormData) {
-    const request = { baseVersion: version, definition: { ...definition, title: textOf(data, 'title') || undefined } };
+    const [title, population, setting] = ['title', 'population', 'setting'].map(
+      (name) => textOf(data, name) || undefined,
+    );
+    const request = { baseVersion: version, definition: { ...definition, title, population, setting } };
     await api.post('/grade-tables/{table}', { table: id }, request).catch((error: unknown) => {
       setOpened(undefined);
       explainStale(error);
@@ -21,10 +24,16 @@ export function TitleDialog({ table: latest, onClose }: Props) {
     onClose();
   }
   return (
-    <Dialog title="Title of the table" onClose={onClose}>
-      <Form submit="Save the title" onSubmit={save}>
-        <Field label="Title" hint="Name the people and the setting too. Without a title, the comparison is shown.">
+    <Dialog title="Title, population and setting" onClose={onClose}>
+      <Form submit="Save" onSubmit={save}>
+        <Field label="Title" hint="Without a title, the comparison is shown.">
           <input name="title" maxLength={130} defaultValue={definition.title ?? ''} />
+        </Field>
+        <Field label="Population" hint="Who the findings apply to. Without one, the protocol’s is shown.">
+          <input name="population" maxLength={130} defaultValue={definition.population ?? ''} />
+        </Field>
+        <Field label="Setting" hint="Where the studies were done, such as primary care in high-income countries.">
+          <input name="setting" maxLength={130} defaultValue={definition.setting ?? ''} />
         </Field>
       </Form>
       <Button onClick={onClose}>Cancel</Button>

@@ -1,5 +1,6 @@
 import { useProject } from '../../api/context';
 import { madeFrom, unzip, zipOf } from '../../components/exports/archive';
+import { savedName } from '../../components/exports/downloads';
 import { ReaderPageDownload } from '../../components/exports/reader-page-download';
 import { ManuscriptDownloads } from '../../components/manuscript/manuscript-downloads';
 import { PartsView } from '../../components/manuscript/parts-view';
@@ -8,6 +9,7 @@ import { EarlierDay } from '../../components/prisma/earlier-day';
 import { useAsOf } from '../../components/prisma/flow-scope';
 import { UpdateNote } from '../../components/versions/update-note';
 import { withheldText } from '../../rules/blinding';
+import { Download } from '../../ui/controls';
 import { Loaded, Note, Page } from '../../ui/layout';
 import { gapLink } from './gap-links';
 import { GapNote } from './gap-note';
@@ -20,7 +22,7 @@ function Draft({ asOf }: { asOf?: string }) {
     const archive = await project.api.file('/exports/paper.zip', {}, { asOf });
     const files = Object.entries(await unzip(archive, of === 'parts' ? 'submission/' : 'manuscript/'));
     if (files.length === 0) throw new Error('The manuscript is too large for Markdown.');
-    return madeFrom(archive, zipOf(Object.fromEntries(files.filter(([path]) => !path.endsWith('.json')))));
+    return madeFrom(archive, zipOf(Object.fromEntries(files.filter(([path]) => !/\.(json|ris)$/.test(path)))));
   }
   const whole = async () => JSON.parse(await (await project.api.file('/exports/manuscript.json', {}, { asOf })).text());
   return (
@@ -28,6 +30,15 @@ function Draft({ asOf }: { asOf?: string }) {
       {({ source, parts, withheld }) => (
         <>
           <ManuscriptDownloads parts={parts} source={source} whole={whole} markdown={markdown} />
+          <details>
+            <summary>For your reference manager</summary>
+            <Download
+              name={savedName([manuscript.title, 'References'], 'ris')}
+              load={() => project.api.file('/exports/manuscript.ris', {}, { asOf })}
+            >
+              Download references (RIS)
+            </Download>
+          </details>
           <details>
             <summary>A page for readers</summary>
             <ReaderPageDownload title={parts.paper.title} asOf={asOf} />

@@ -11,6 +11,7 @@ struct evd_grade_sources {
     const struct evd_analysis_plan *plan;
     const struct evd_review_data *data; /* of all the plan's analyses */
     const int64_t *included_count;      /* of studies; NULL: not known */
+    struct evd_text population;         /* the protocol's */
     /* Only for the people who rate. It adds proposals, suggested sentences and the facts of each domain. */
     const struct evd_protocol_statements *protocol;
     bool proposes_overall_risks; /* the store's level allows them */

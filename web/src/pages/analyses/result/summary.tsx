@@ -29,6 +29,7 @@ export function Summary({ result }: { result: Result }) {
       </div>
       {warning && <Note tone="warn">{warning}</Note>}
       {cautions && <Note tone="warn">{cautions}</Note>}
+      {result.retractions && <Note tone="warn">{result.retractions.text}</Note>}
       <OverlapNote result={result} />
     </>
   );
