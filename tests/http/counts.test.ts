@@ -174,6 +174,12 @@ test('an edit needs the current version, and an earlier time keeps the earlier d
   assert.equal((await made.result(id, `?asOf=${at}`)).counts!.rows!.label, 'Design');
 });
 
+test('without a counted study, the figure says so', async () => {
+  const made = await Charted.of(daemon, []);
+  const id = await made.store(by('design', 'topics', 'map'));
+  assert.match(await made.text(`syntheses/${id}/exports/figure.svg`), /No study is counted\./);
+});
+
 test('a definition that cannot be counted is refused with its place', async () => {
   const made = await Charted.of(daemon, []);
   const { admin, path } = made.review;

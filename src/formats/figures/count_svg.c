@@ -320,8 +320,17 @@ static struct evd_figure_pages draw_map(const struct evd_synthesis_result *whole
     return evd_figure_paginate(&figure, parts, part_count, arena);
 }
 
+static struct evd_figure_pages draw_nothing(const struct evd_synthesis_result *whole, struct evd_arena *arena) {
+    struct evd_strip *body = evd_strip_new(arena, true);
+    const struct evd_figure figure = figure_of(whole, BAR_WIDTH);
+    evd_plot_text(&body->markup, MARGIN, 0, "", "No study is counted.");
+    body->height = LINE;
+    return evd_figure_paginate(&figure, &(struct evd_figure_part){.body = body}, 1, arena);
+}
+
 struct evd_figure_pages evd_count_pages(const struct evd_synthesis_result *result, struct evd_arena *arena) {
     const int display = result->synthesis->definition->counts->display.value;
-    if (result->counts->study_count == 0 || display == EVD_COUNT_TABLE) return (struct evd_figure_pages){0};
+    if (display == EVD_COUNT_TABLE) return (struct evd_figure_pages){0};
+    if (result->counts->study_count == 0) return draw_nothing(result, arena);
     return display == EVD_COUNT_MAP ? draw_map(result, arena) : draw_bars(result, arena);
 }

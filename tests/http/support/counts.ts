@@ -20,7 +20,7 @@ export const CHARTED: Schemas['QuestionInput'][] = [
   { id: 'compared', label: 'Compared with', kind: 'reference', target: 'arm' },
 ];
 
-type Counts = Omit<Schemas['CountDefinitionInput'], 'formId'>;
+type Counts = Omit<Schemas['CountDefinition'], 'formId'>;
 export type Result = Schemas['SynthesisResult'];
 
 export const by = (rows: string, columns?: string, display: Counts['display'] = 'table'): Counts => ({

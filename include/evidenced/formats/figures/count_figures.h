@@ -6,8 +6,8 @@
 #include "evidenced/formats/figures/figure_pages.h"
 
 /**
- * No pages for a table, or if no study is counted. Each bar and bubble is a group whose data-row is the number of its
- * cell. All pages have one scale.
+ * No pages for a table. If no study is counted, the figure only says so. Each bar and bubble is a group whose data-row
+ * is the number of its cell. All pages have one scale.
  */
 struct evd_figure_pages evd_count_pages(const struct evd_synthesis_result *result, struct evd_arena *arena);
 
