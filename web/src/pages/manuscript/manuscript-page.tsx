@@ -33,7 +33,7 @@ function Draft({ asOf }: { asOf?: string }) {
           <details>
             <summary>For your reference manager</summary>
             <Download
-              name={savedName([manuscript.title, 'References'], 'ris')}
+              name={savedName([parts.paper.title, 'References'], 'ris')}
               load={() => project.api.file('/exports/manuscript.ris', {}, { asOf })}
             >
               Download references (RIS)
