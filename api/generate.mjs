@@ -473,7 +473,7 @@ const fileTypes = ['text/csv', 'text/tab-separated-values', 'application/x-resea
 function requestBody(command) {
   if (!command.references)
     return { required: tables.types[command.request].some(field => field.need !== 'optional'), content: { 'application/json': { schema: structure(command.request, true), example: words('operations', command.name, 'request') } } };
-  const binaryTypes = command.storesFile ? ['application/pdf', 'application/octet-stream'] : command.name === 'LoadProject' && ['application/octet-stream'];
+  const binaryTypes = command.storesFile ? ['application/pdf', 'application/octet-stream'] : ['LoadProject', 'UploadOutsideFigure'].includes(command.name) && ['application/octet-stream'];
   const file = { schema: { type: 'string', ...(binaryTypes && { format: 'binary' }) } };
   const example = { ...file, example: words('operations', command.name, 'request') };
   return { required: true, content: Object.fromEntries((binaryTypes || fileTypes).map((type, i) => [type, i === 0 ? example : file])) };

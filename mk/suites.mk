@@ -69,11 +69,11 @@ $(META_DRIVERS): %: %.o $(LIB)
 	@$(CC) $(ALL_LDFLAGS) -o $@ $^ $(ALL_LIBS)
 -include $(META_DRIVERS:=.d)
 
-# Debian has no meta. Without micromamba, its tests are skipped unless the R on the PATH has it.
-META_RSCRIPT ?= $(abspath $(BUILD))/tools/r-meta/bin/Rscript
+# Debian has neither meta nor netmeta. Without micromamba, their tests are skipped unless the R on the PATH has them.
+META_RSCRIPT ?= $(abspath $(BUILD))/tools/r-netmeta/bin/Rscript
 
-$(abspath $(BUILD))/tools/r-meta/bin/Rscript:
-	@! command -v micromamba >/dev/null || micromamba create -q -y -p $(@D:/bin=) --override-channels -c conda-forge r-meta=8
+$(abspath $(BUILD))/tools/r-netmeta/bin/Rscript:
+	@! command -v micromamba >/dev/null || micromamba create -q -y -p $(@D:/bin=) --override-channels -c conda-forge r-meta=8 r-netmeta=3
 
 .PHONY: check-metafor
 

@@ -221,6 +221,7 @@ POOLED_VERB(forest, FOREST, "Draw an analysis's forest plot as SVG.");
 POOLED_VERB(funnel, FUNNEL, "Draw an analysis's funnel plot as SVG.");
 POOLED_VERB(bubble, BUBBLE, "Draw an analysis's bubble plot as SVG.");
 POOLED_VERB(rows, ROWS, "Export an analysis's rows as CSV.");
+POOLED_VERB(network, NETWORK, "Export an analysis's outcome for netmeta, as CSV.");
 POOLED_VERB(metafor, METAFOR, "Export an R script that repeats an analysis.");
 
 static enum evd_ctl_exit stream_references(struct evd_ctl *ctl, enum evd_ctl_path csv, enum evd_ctl_path xlsx,

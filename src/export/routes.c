@@ -118,6 +118,8 @@ EXPORT(analysis_funnel, "ExportAnalysisFunnel", ANALYSIS("funnel.svg"), analysis
 EXPORT(analysis_bubble, "ExportAnalysisBubble", ANALYSIS("bubble.svg"), analysis_bubble, SVG(&evd_parameter_as_of));
 EXPORT(analysis_rows, "ExportAnalysisRows", ANALYSIS("rows.csv"), analysis_csv, .content_type = EVD_EXPORT_CSV_TYPE,
        .query = EVD_QUERY(&evd_parameter_bom, &evd_parameter_as_of));
+EXPORT(analysis_network, "ExportAnalysisNetwork", ANALYSIS("network.csv"), analysis_network,
+       .content_type = EVD_EXPORT_CSV_TYPE, .query = EVD_QUERY(&evd_parameter_bom, &evd_parameter_as_of));
 EXPORT(analysis_methods, "ExportAnalysisMethods", ANALYSIS("methods.txt"), analysis_methods, .content_type = PLAIN_TEXT,
        .query = EVD_QUERY(&evd_parameter_bom, &evd_parameter_as_of));
 EXPORT(analysis_metafor, "ExportAnalysisMetafor", ANALYSIS("metafor.R"), analysis_metafor, .content_type = PLAIN_TEXT,

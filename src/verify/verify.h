@@ -115,4 +115,7 @@ bool evd_verify_there(struct evd_call *call, enum evd_integrity_check check, evd
 /** An id in a few words: `form 1b4e…`. */
 struct evd_text evd_verify_id_text(struct evd_call *call, const char *what, evd_uuid id);
 
+/** The first figure of the set's outside results that is missing or damaged, or nil. Fetches. */
+evd_uuid evd_verify_lost_figure(struct evd_call *call, const struct evd_synthesis_set *set);
+
 #endif

@@ -5,6 +5,7 @@
 
 struct sets {
     const struct evd_synthesis_set *newest, *later;
+    evd_uuid lost_figure;
 };
 
 static void syntheses_read(struct evd_call *call, struct evd_verification *verification) {
@@ -18,6 +19,7 @@ static void syntheses_read(struct evd_call *call, struct evd_verification *verif
     EVD_WANT(call, SYNTHESIS_SET, evd_synthesis_set_id(call->ids.project, head == NULL ? 1 : head->seq + 1),
              &read->later);
     read->newest = evd_synthesis_set_at(call, head, INT64_MAX);
+    if (read->newest != NULL) read->lost_figure = evd_verify_lost_figure(call, read->newest);
 }
 
 static void check_set(struct evd_call *call, const struct evd_synthesis_set *set) {
@@ -39,6 +41,9 @@ static void syntheses_check(struct evd_call *call, struct evd_verification *veri
                         EVD_TEXT("that of a missing or earlier one"));
     else
         check_set(call, read->newest);
+    if (!evd_uuid_is_nil(read->lost_figure))
+        evd_verify_note(call, EVD_CHECK_REPORT, EVD_IN_OUTSIDE_FIGURE, read->lost_figure,
+                        EVD_TEXT("the figure of an outside result"), EVD_TEXT("none, or other bytes"));
     evd_verify_page_done(verification, page);
 }
 

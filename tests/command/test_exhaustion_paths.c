@@ -368,6 +368,16 @@ static void update(struct evd_ids ids) {
     ask_for(&evd_command_dismiss_missing_files, ids, house.admin, 934007, "{\"names\":[\"a.ris\"]}");
 }
 
+static void export_network(struct evd_ids ids, const char *form) {
+    char *body = json_of("{'definition':{'name':'N','formId':'%s','outcomes':['E'],'times':[''],'measure':'IRR',"
+                         "'interventionId':'a','comparatorId':'b'},'sorting':{'version':0,'arms':[],"
+                         "'interventions':[{'id':'a','name':'A'},{'id':'b','name':'B'}]}}",
+                         form);
+    ids.analysis = create(&evd_command_create_analysis, ids.project, 930070, body);
+    free(body);
+    view(&evd_command_export_analysis_network, ids, house.admin);
+}
+
 static void analyse(void) {
     char form[EVD_UUID_TEXT_BYTES + 1];
     struct evd_ids ids = {.project = create(&evd_command_create_project, evd_uuid_nil(), 930001, "{\"name\":\"A\"}")};
@@ -421,6 +431,7 @@ static void analyse(void) {
     view(&evd_command_export_synthesis_result, ids, house.admin);
     view(&evd_command_export_synthesis_table, ids, house.admin);
     view(&evd_command_export_synthesis_figure, ids, house.admin);
+    export_network(ids, form);
     update(ids);
 }
 

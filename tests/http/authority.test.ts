@@ -101,11 +101,11 @@ const rights: [Role[], string[]][] = [
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['listOwnVotes', 'getHighlights']],
   [['admin', 'reconciler'], [
     'listAnalyses', 'createAnalysis', 'updateAnalysis', 'deleteAnalysis', 'sortArms', 'sortOutcomes', 'confirmImportDoubts', 'getImportReport', 'proposeAnalyses', 'getAnalysisResult',
-    'exportAnalysisForest', 'exportAnalysisFunnel', 'exportAnalysisBubble', 'exportAnalysisRows', 'exportAnalysisMethods', 'exportAnalysisMetafor',
+    'exportAnalysisForest', 'exportAnalysisFunnel', 'exportAnalysisBubble', 'exportAnalysisRows', 'exportAnalysisNetwork', 'exportAnalysisMethods', 'exportAnalysisMetafor',
     'listResultsNotPooled', 'exportNotPooledCsv', 'exportNotPooledXlsx',
   ]],
   [['admin', 'reconciler'], ['listGradeTables', 'createGradeTable', 'updateGradeTable', 'deleteGradeTable', 'rateCertainty', 'confirmRating', 'withdrawRating', 'getSummaryOfFindings']],
-  [['admin', 'reconciler'], ['listSyntheses', 'createSynthesis', 'updateSynthesis', 'deleteSynthesis', 'getSynthesisResult', 'exportSynthesisTable', 'exportSynthesisFigure']],
+  [['admin', 'reconciler'], ['listSyntheses', 'createSynthesis', 'updateSynthesis', 'deleteSynthesis', 'uploadOutsideFigure', 'getSynthesisResult', 'exportSynthesisTable', 'exportSynthesisFigure']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getProtocol']],
   [['admin'], ['setProtocol', 'describeSearch', 'explainAmendment']],
   [['admin'], ['setHighlights']],

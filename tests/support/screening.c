@@ -136,10 +136,16 @@ static void run_grade(struct run *run) {
 
 #define COUNT "'definition':{'name':'C','counts':{'formId':%s,'rows':{'publicationYear':true},'display':'bars'}}"
 
+/* A JPEG without a zero byte: a frame and a scan of 257 bytes each, and its end. */
+static char *figure(void) {
+    return json_of("\xff\xd8\xff\xc0\x01\x01\x08\x01\x01\x01\x01%250s\xff\xda\x01\x01%255s\xff\xd9", "", "");
+}
+
 static void run_syntheses(struct run *run) {
     step(run, &evd_command_create_synthesis, 0, 8, json_of("{" COUNT "}", quote(run->ids.form).text));
     run->ids.synthesis = imports_id(&run->last, "id");
     step(run, &evd_command_update_synthesis, 0, 9, json_of("{'baseVersion':1," COUNT "}", quote(run->ids.form).text));
+    step(run, &evd_command_upload_outside_figure, 0, 5, figure());
     step(run, &evd_command_list_syntheses, 0, 3, NULL);
     step(run, &evd_command_delete_synthesis, 0, 7, json_of("{'baseVersion':2}"));
     run->ids.synthesis = evd_uuid_nil();

@@ -53,6 +53,14 @@ export class Files {
     return this.#commands.sendAs('POST', path, file, { attemptMs: TRANSFER_MS, ...rest, headers, mark });
   }
 
+  /** Store a PNG or JPEG file for an outside result. The receipt's id is its `figureId`. Repeating it is safe. */
+  uploadFigure(project: string, file: Blob, options: Omit<CommandOptions, 'headers' | 'mark'> = {}): Promise<Result<Schemas['RecordReceipt']>> {
+    const path = pathOf('/v1/projects/{project}/outside-figures', { project });
+    const headers = { 'Content-Type': 'application/octet-stream' };
+    const mark = `${file.size} ${'lastModified' in file ? String(file.lastModified) : ''}`;
+    return this.#commands.sendAs('POST', path, file, { attemptMs: TRANSFER_MS, ...options, headers, mark });
+  }
+
   list(project: string, study: string, patience: Patience = {}): Promise<ReadResult<Schemas['FileList']>> {
     return this.#reads.getAs(pathOf('/v1/projects/{project}/studies/{study}/files', { project, study }), patience);
   }

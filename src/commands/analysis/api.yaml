@@ -126,6 +126,14 @@ operations:
     summary: Download an analysis's rows
     description: Has a line for each row, each experiment of a combined row, and each study that is left out.
     response: "study,study_id\r\n"
+  ExportAnalysisNetwork:
+    tag: Analyses
+    summary: Download the sheet for a network meta-analysis
+    description: |
+      Applies the analysis's outcome, times and rules to every pair of interventions, with a line for each comparison in each study,
+      as R's netmeta reads it. NotFound if the analysis compares nothing, has subgroups within studies, or exceeds a network's limits.
+      See docs/api/outside-results.md.
+    response: "studlab,treat1,treat2,TE,seTE,sm\r\n"
   ExportAnalysisMethods:
     tag: Analyses
     summary: Download an analysis's methods paragraph

@@ -127,7 +127,7 @@ types:
       scale: Converts an SMD or a ratio of means.
       importantPer1000: The smallest important difference in a risk or a rate.
       importantDifference: The smallest important difference in means, in the unit of the analysis or of `scale`. For an SMD without a scale, in standard deviations.
-      outsideResultId: The synthesis of an outside result, in place of an analysis or a narrative.
+      outsideResultId: The synthesis of an outside result, which gives a narrative its estimate, studies and participants.
       narrative: The result in words, where nothing was pooled.
       studyCount: The studies of a narrative. Without any, there is no evidence to rate.
       participants: The participants of a narrative.

@@ -4,13 +4,15 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/level.h"
 #include "evidenced/workflow/analysis_plan.h"
+#include "evidenced/workflow/synthesis_set.h"
 
 struct edit {
     int64_t base_version;                    /* 0: a new table */
     struct evd_grade_definition *definition; /* NULL: delete */
     struct evd_grade_stored stored;
     const struct evd_analysis_plan *plan;
-    bool counts_studies; /* a long read, so this part writes nothing and the next one commits */
+    const struct evd_synthesis_set *syntheses; /* NULL: they are damaged */
+    bool counts_studies;                       /* a long read, so this part writes nothing and the next one commits */
     const int64_t *included_count;
 };
 
@@ -19,12 +21,16 @@ static const struct evd_grade_definition *stored_definition(const struct edit *e
 }
 
 static void edit_read(struct evd_call *call, struct edit request) {
+    static const struct evd_synthesis_set unread;
     struct edit *edit = EVD_CALL_STATE(call, edit);
     const struct evd_analysis_head *analyses = NULL;
     *edit = request;
     if (edit->definition != NULL) EVD_WANT(call, ANALYSIS_HEAD, call->ids.project, &analyses);
     evd_grade_stored_read(call, &edit->stored);
     edit->plan = evd_analysis_plan_at(call, analyses, INT64_MAX);
+    edit->syntheses = edit->definition != NULL && evd_grade_has_outside_result(edit->definition)
+                          ? evd_synthesis_set_read(call, INT64_MAX)
+                          : &unread;
     edit->counts_studies = call->parts.committed == 0 && edit->definition != NULL &&
                            evd_authority_has(call->membership, call->command->needs) &&
                            evd_grade_claims_more(edit->definition, stored_definition(edit));
@@ -47,7 +53,7 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
     const struct evd_grade_table *stored = edit->stored.table;
     struct evd_outcome outcome = evd_grade_stored_refuse(&edit->stored, edit->base_version > 0);
     if (outcome.code != EVD_OK) return outcome;
-    if (edit->plan == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+    if (edit->plan == NULL || edit->syntheses == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     if (stored != NULL && stored->version != edit->base_version)
         return evd_stale_number(call, "table", edit->base_version, stored->version);
     if (edit->definition == NULL) return evd_ok();
@@ -58,6 +64,7 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
     evd_errors_init(errors, evd_call_arena(call));
     evd_grade_definition_check(edit->definition, errors);
     evd_grade_references_check(edit->definition, stored_definition(edit), edit->plan, errors);
+    evd_grade_outside_results_check(edit->definition, stored_definition(edit), edit->syntheses, errors);
     if (edit->included_count != NULL)
         evd_grade_claims_check(edit->definition, stored_definition(edit), *edit->included_count, errors);
     if (errors->count == 0 && evd_grade_asks_overall_risk(edit->definition))

@@ -46,6 +46,14 @@ operations:
         rows: {label: Design, categories: [{label: Cohort, studyCount: 1}], overlaps: false}
         cells: [{row: 0, column: 0, studyCount: 1}]
         uncounted: []
+  UploadOutsideFigure:
+    tag: Syntheses
+    summary: Upload the figure of an outside result
+    description: |
+      The body is a PNG or JPEG file of at most 6,000 pixels a side, whose content shows its format. Anything else is
+      `ValidationFailed`. The receipt's id is the `figureId`, and is the same for the same bytes.
+    request: "PNG …"
+    response: *stored
   ExportSynthesisTable:
     tag: Syntheses
     summary: Download a synthesis's table
@@ -95,6 +103,7 @@ types:
       name: Its name.
       text: The authors' text about it.
       studies: Its studies.
+      figureId: The figure of an outside result.
   synthesis_summary:
     description: What a version stores of a synthesis, and what the changes compare.
     members:
@@ -117,6 +126,7 @@ types:
       figurePages: Its figure, as one SVG for each page. In a count, the `data-row` of a bar or bubble is an index into `cells`.
       counts: The result of a count.
       themes: The statements of a synthesis of themes. Each theme is one of the summary's groups.
+      outside: The state of an outside result.
 
   count_axis:
     description: What divides the studies. Give `questionId` or `publicationYear`.
@@ -229,3 +239,16 @@ types:
       participants: Its participants.
       figureId: Its figure.
       caption: The figure's caption.
+  outside_data:
+    description: The data that an export has at the cut.
+    members:
+      id: Their digest. Send it as `dataId`.
+      asOf: The cut. Download the export with it, and send it as `asOf`.
+      studyCount: The studies that have numbers or answers in it.
+  outside_result:
+    description: How an outside result relates to the review's data.
+    members:
+      data: Absent if the export cannot be made.
+      problem: Why it cannot.
+      outdated: The result has a `dataId`, and the export no longer has those data.
+      estimateText: The estimate and its interval, as the manuscript prints them.

@@ -61,6 +61,12 @@ bool evd_grade_asks_overall_risk(const struct evd_grade_definition *definition) 
     return false;
 }
 
+bool evd_grade_has_outside_result(const struct evd_grade_definition *definition) {
+    for (size_t i = 0; i < definition->rows.count; i++)
+        if (!evd_uuid_is_nil(definition->rows.items[i].outside)) return true;
+    return false;
+}
+
 void evd_grade_table_prune(struct evd_grade_table *table, struct evd_arena *arena) {
     struct evd_grade_rating *kept = EVD_NEW_ARRAY(arena, struct evd_grade_rating, table->ratings.count);
     size_t count = 0;
@@ -146,6 +152,9 @@ void evd_grade_definition_check(const struct evd_grade_definition *definition, s
             {!is_pooled && is_blank(row->narrative), "narrative", "Choose an analysis, or describe the result."},
             {is_pooled && (row->narrative.size_bytes > 0 || row->study_count > 0 || row->participants > 0), "narrative",
              "A row with an analysis takes its result, studies and participants from it."},
+            {!evd_uuid_is_nil(row->outside) && (is_pooled || row->study_count > 0 || row->participants > 0),
+             "outsideResultId",
+             "A row with an outside result has no analysis, and takes its studies and participants from it."},
             {!is_pooled && has_settings, "analysisId", "Subgroups and absolute effects need an analysis."},
             {!is_pooled && row->participants > 0 && row->study_count == 0, "studyCount",
              "Say how many studies these participants are in."},
@@ -196,6 +205,26 @@ void evd_grade_references_check(const struct evd_grade_definition *definition,
              "An assumed risk is below 1000 per 1000."},
         };
         check_rules(rules, sizeof rules / sizeof *rules, row_pointer(i, errors->arena), errors);
+    }
+}
+
+static bool is_outside_result(const struct evd_synthesis_set *set, evd_uuid id) {
+    for (size_t i = 0; i < set->syntheses.count; i++)
+        if (evd_uuid_equal(set->syntheses.items[i].id, id)) return set->syntheses.items[i].definition->outside != NULL;
+    return false;
+}
+
+void evd_grade_outside_results_check(const struct evd_grade_definition *definition,
+                                     const struct evd_grade_definition *stored, const struct evd_synthesis_set *set,
+                                     struct evd_errors *errors) {
+    for (size_t i = 0; i < definition->rows.count; i++) {
+        const struct evd_grade_row *row = &definition->rows.items[i],
+                                   *before = stored == NULL ? NULL : evd_grade_row_find(stored, row->id);
+        const bool is_new =
+            !evd_uuid_is_nil(row->outside) && (before == NULL || !evd_uuid_equal(before->outside, row->outside));
+        const struct rule rule = {is_new && !is_outside_result(set, row->outside), "outsideResultId",
+                                  "The review has no such outside result."};
+        check_rules(&rule, 1, row_pointer(i, errors->arena), errors);
     }
 }
 

@@ -47,6 +47,7 @@ static void compare_group(const struct evd_synthesis_group *before, const struct
     if (is_in_both && !evd_text_equal(before->name, after->name))
         evd_buffer_print(&out, " It was called " QUOTED ".", EVD_TEXT_ARG(before->name));
     if (is_in_both && !evd_text_equal(before->text, after->text)) evd_buffer_print(&out, " Its text has changed.");
+    if (is_in_both && !evd_uuid_equal(before->figure, after->figure)) evd_buffer_print(&out, " It is another image.");
     if (is_in_both && out.size_bytes == 0) return;
     const char *count = evd_count_studies(later->studies.count, arena), *state = " has changed";
     if (before == NULL)

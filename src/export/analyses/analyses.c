@@ -8,6 +8,7 @@
 #include "evidenced/formats/figures/meta_plots.h"
 #include "evidenced/formats/script/meta_script.h"
 #include "evidenced/formats/tables/meta_csv.h"
+#include "evidenced/formats/tables/network_csv.h"
 #include "evidenced/records/json.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/result_cache.h"
@@ -128,6 +129,22 @@ static void proposals_read(struct evd_call *call, const struct evd_export_stream
         file->content = json_of(&evd_type_analysis_proposals, &view, arena);
 }
 
+static void network_read(struct evd_call *call, const struct evd_export_stream *stream) {
+    struct file *file = EVD_CALL_STATE(call, file);
+    struct evd_arena *scratch = evd_call_arena(call), *arena = EVD_NEW(scratch, struct evd_arena);
+    const struct evd_report_analyses *analyses = read_analysis(call, file);
+    (void)stream;
+    if (analyses == NULL) return;
+    evd_arena_init_child(arena, scratch, EVD_LIMIT_CALL_ARENA_BYTES);
+    const struct evd_network network = evd_network_of(analyses->items, analyses->plan, &analyses->data, arena, scratch);
+    struct evd_buffer out;
+    evd_buffer_init(&out, scratch, 16 * EVD_KIB);
+    evd_network_write_csv(&network, &out);
+    file->content = evd_buffer_text(&out);
+    if (network.problem != NULL)
+        file->outcome = (struct evd_outcome){.code = EVD_NOT_FOUND, .detail = evd_text_from(network.problem)};
+}
+
 static struct evd_outcome file_refuse(struct evd_call *call, struct evd_export_stream *stream) {
     const struct file *file = call->state;
     (void)stream;
@@ -152,6 +169,7 @@ static bool file_write(struct evd_call *call, struct evd_export_stream *stream, 
     SOURCE(name)
 
 SOURCE(proposals);
+SOURCE(network);
 FILE_SOURCE(result, NULL, NULL);
 FILE_SOURCE(forest, evd_meta_write_forest, evd_meta_forest_pages);
 FILE_SOURCE(funnel, evd_meta_write_funnel, evd_meta_funnel_pages);

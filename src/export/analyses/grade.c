@@ -8,6 +8,7 @@
 #include "evidenced/workflow/grade_set.h"
 #include "evidenced/workflow/protocol.h"
 #include "export/analyses/analyses.h"
+#include "export/syntheses/syntheses.h"
 
 #include <assert.h>
 
@@ -16,6 +17,12 @@ enum { PARTS = EVD_REPORT_RESULTS | EVD_REPORT_INCLUDED_ONLY | EVD_REPORT_ANALYS
 static struct evd_grade_sources sources_of(const struct evd_report *report) {
     assert(report->analyses != NULL);
     return (struct evd_grade_sources){.plan = report->analyses->plan, .data = &report->analyses->data};
+}
+
+static bool has_outside_result(const struct evd_grade_set *set) {
+    for (size_t i = 0; set != NULL && i < set->tables.count; i++)
+        if (evd_grade_has_outside_result(set->tables.items[i].definition)) return true;
+    return false;
 }
 
 static struct evd_outcome summarise(struct evd_call *call, const struct evd_report *report,
@@ -29,6 +36,9 @@ static struct evd_outcome summarise(struct evd_call *call, const struct evd_repo
     sources.proposes_overall_risks = evd_call_level(call) >= EVD_LEVEL_MEANINGS;
     sources.included_count = included_count;
     if (sources.set == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+    const struct evd_outcome outcome =
+        has_outside_result(sources.set) ? evd_report_syntheses(report, &sources.syntheses) : evd_ok();
+    if (outcome.code != EVD_OK) return outcome;
     *ret_summary = evd_grade_summary_of(sources, evd_call_arena(call));
     return evd_ok();
 }
@@ -58,7 +68,8 @@ const int64_t *evd_grade_included_read(struct evd_call *call) {
 static struct evd_outcome visit_analysed(struct evd_call *call, const struct evd_report *report) {
     struct evd_outcome outcome = evd_ok();
     for (size_t i = 0; outcome.code == EVD_OK && i < report->form_count; i++)
-        if (evd_report_analyses_need(report, &report->forms[i].results))
+        if (evd_report_analyses_need(report, &report->forms[i].results) ||
+            evd_report_syntheses_need(report, report->forms[i].results.id))
             outcome = evd_report_visit(call, report, &report->forms[i], (struct evd_study_visitor){0});
     return outcome;
 }
@@ -66,9 +77,10 @@ static struct evd_outcome visit_analysed(struct evd_call *call, const struct evd
 struct evd_outcome evd_grade_result_read(struct evd_call *call, const struct evd_grade_table *table,
                                          const struct evd_grade_row *row, struct evd_grade_result **ret_result) {
     struct evd_grade_sources sources = {0};
-    if (!evd_uuid_is_nil(row->analysis)) {
+    const bool is_outside = !evd_uuid_is_nil(row->outside);
+    if (is_outside || !evd_uuid_is_nil(row->analysis)) {
         /* One attempt has one snapshot, so it needs no sealed cut. */
-        const struct evd_report_request request = {.parts = PARTS,
+        const struct evd_report_request request = {.parts = PARTS | (is_outside ? EVD_REPORT_SYNTHESES : 0),
                                                    .stamp = INT64_MAX - 1,
                                                    .flow_time = {.studies = UINT64_MAX, .searches = UINT64_MAX},
                                                    .arena = &call->parts.arenas[1]};
@@ -76,8 +88,9 @@ struct evd_outcome evd_grade_result_read(struct evd_call *call, const struct evd
         call->attempt_arena.cap_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES;
         struct evd_outcome outcome = evd_report_read(call, request, &report);
         if (outcome.code == EVD_OK) outcome = visit_analysed(call, report);
+        if (outcome.code == EVD_OK) sources = sources_of(report);
+        if (outcome.code == EVD_OK && is_outside) outcome = evd_report_syntheses(report, &sources.syntheses);
         if (outcome.code != EVD_OK) return outcome;
-        sources = sources_of(report);
     }
     *ret_result = evd_grade_result_of(sources, table, row, evd_call_arena(call));
     return evd_ok();
@@ -107,7 +120,8 @@ static void summary_read(struct evd_call *call, const struct evd_export_stream *
     struct evd_protocol protocol = {0};
     (void)stream;
     const int64_t *included = read_included_at_cut(call);
-    state->outcome = evd_export_report_read(call, PARTS, &report);
+    const bool has_outside = has_outside_result(evd_grade_set_read(call, call->cut.stamp));
+    state->outcome = evd_export_report_read(call, PARTS | (has_outside ? EVD_REPORT_SYNTHESES : 0), &report);
     if (state->outcome.code == EVD_OK) state->outcome = visit_analysed(call, report);
     if (state->outcome.code == EVD_OK)
         state->outcome = evd_protocol_read(call, report->request.stamp, EVD_PROTOCOL_STATEMENTS, &protocol);

@@ -56,5 +56,6 @@ const struct evd_synthesis_kind *evd_synthesis_kind_of(const struct evd_synthesi
 
 extern const struct evd_synthesis_kind evd_synthesis_counts;
 extern const struct evd_synthesis_kind evd_synthesis_themes;
+extern const struct evd_synthesis_kind evd_synthesis_outside;
 
 #endif

@@ -4,6 +4,7 @@
 const struct evd_synthesis_kind *const evd_synthesis_kinds[] = {
     &evd_synthesis_counts,
     &evd_synthesis_themes,
+    &evd_synthesis_outside,
     NULL,
 };
 

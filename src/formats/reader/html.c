@@ -1,6 +1,7 @@
 #include "formats/reader/html.h"
 
 #include "evidenced/base/printable.h"
+#include "evidenced/formats/figures/picture.h"
 
 #include <ctype.h>
 
@@ -59,7 +60,7 @@ static bool is_drawing(struct evd_text piece) {
                                         "svg",  "circle", "polygon", "polyline", "title", "desc"};
     for (size_t i = 0; i < sizeof names / sizeof *names; i++)
         if (is_tag(piece, names[i], false) || is_tag(piece, names[i], true)) return true;
-    return false;
+    return evd_text_starts_with(piece, EVD_TEXT(EVD_SVG_IMAGE_START));
 }
 
 /* SIZE_MAX unless the piece begins a row. */

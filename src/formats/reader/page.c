@@ -13,7 +13,7 @@ static const unsigned char style[] = {
 static void write_head(const struct evd_page_writer *writer) {
     evd_html_markup(writer->out, "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
                                  "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; "
-                                 "style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'\">\n"
+                                 "style-src 'unsafe-inline'; img-src data:; base-uri 'none'; form-action 'none'\">\n"
                                  "<meta http-equiv=\"X-DNS-Prefetch-Control\" content=\"off\">\n"
                                  "<meta name=\"referrer\" content=\"no-referrer\">\n"
                                  "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n");

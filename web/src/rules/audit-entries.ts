@@ -119,6 +119,7 @@ const ACTIONS: Record<string, string | null> = {
   CreateSynthesis: 'Created a synthesis',
   UpdateSynthesis: 'Changed a synthesis',
   DeleteSynthesis: 'Deleted a synthesis',
+  UploadOutsideFigure: 'Uploaded the figure of an outside result',
   RateCertainty: 'Rated the certainty of an outcome',
   ConfirmRating: 'Confirmed a rating',
   WithdrawRating: 'Withdrew a rating',

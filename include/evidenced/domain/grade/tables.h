@@ -42,4 +42,11 @@ bool evd_grade_claims_more(const struct evd_grade_definition *definition, const 
 void evd_grade_claims_check(const struct evd_grade_definition *definition, const struct evd_grade_definition *stored,
                             int64_t included_count, struct evd_errors *errors);
 
+bool evd_grade_has_outside_result(const struct evd_grade_definition *definition);
+
+/** Notes each row that newly names an outside result that the set lacks. `stored` may be NULL. */
+void evd_grade_outside_results_check(const struct evd_grade_definition *definition,
+                                     const struct evd_grade_definition *stored, const struct evd_synthesis_set *set,
+                                     struct evd_errors *errors);
+
 #endif

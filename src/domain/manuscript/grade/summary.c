@@ -1,5 +1,6 @@
 #include "evidenced/domain/manuscript/grade/summary.h"
 
+#include "domain/manuscript/grade/outside.h"
 #include "domain/manuscript/grade/text.h"
 #include "evidenced/domain/grade/certainty.h"
 #include "evidenced/domain/grade/conclusion.h"
@@ -124,6 +125,7 @@ static struct evd_grade_result *result_of_narrative(const struct evd_grade_row *
 
 struct evd_grade_result *evd_grade_result_of(struct evd_grade_sources sources, const struct evd_grade_table *table,
                                              const struct evd_grade_row *row, struct evd_arena *arena) {
+    if (!evd_uuid_is_nil(row->outside)) return evd_grade_outside_result(sources.syntheses, row, arena);
     if (evd_uuid_is_nil(row->analysis)) return result_of_narrative(row, arena);
     struct run run = {.sources = sources, .arena = arena};
     const struct evd_grade_row present = renamed(&run, table, *row);
@@ -242,6 +244,15 @@ static void show_narrative(const struct run *run, struct evd_grade_cells *cells,
     if (run->sources.protocol != NULL) suggest(row, EVD_CERTAINTY_VERY_LOW, uncertain_narrative);
 }
 
+static void show_outside(const struct run *run, struct evd_grade_cells *cells, const struct evd_grade_row *stored) {
+    struct evd_grade_row_view *row = cells->row;
+    evd_grade_show_outside(cells, run->sources.syntheses, stored);
+    if (row->result == NULL) return;
+    row->state = evd_name_of(evd_grade_state_of(row->rating, row->result));
+    show_size(run, cells, false);
+    if (run->sources.protocol != NULL) suggest(row, EVD_CERTAINTY_VERY_LOW, uncertain_narrative);
+}
+
 /* The effect and the studies, without the words for who was studied, which can change while the result does not. */
 static struct evd_text effect_in(struct evd_text result, struct evd_arena *arena) {
     const struct evd_text text = evd_text_copy(arena, result);
@@ -355,7 +366,9 @@ static void show_row(struct run *run, const struct evd_grade_table *table, struc
     if (evd_text_trim(stored->follow_up).size_bytes > 0)
         evd_grade_line(&cells, EVD_GRADE_COLUMN_OUTCOME,
                        EVD_META_PRINT(arena, "Follow-up: %s", evd_meta_name(stored->follow_up, "", arena)));
-    if (evd_uuid_is_nil(stored->analysis)) {
+    if (!evd_uuid_is_nil(stored->outside)) {
+        show_outside(run, &cells, stored);
+    } else if (evd_uuid_is_nil(stored->analysis)) {
         show_narrative(run, &cells, stored);
         if (run->sources.included_count != NULL && stored->study_count > *run->sources.included_count)
             row->request = evd_text_print(arena, "Correct the number of studies: the review includes only %lld.",

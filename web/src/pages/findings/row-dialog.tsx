@@ -33,6 +33,7 @@ function firstDraft(stored?: StoredRow): StoredRow {
 export function RowDialog({ table: latest, rowId, onClose }: Props) {
   const { api } = useProject();
   const list = useGet('/analyses', {});
+  const outside = (useGet('/syntheses', {}).value?.items ?? []).filter(({ definition }) => definition.outside);
   // After a refusal only what was changed here is applied to the latest table, so that a colleague's other changes stay.
   const [opened, setOpened] = useState(latest);
   const table = opened ?? latest;
@@ -63,9 +64,10 @@ export function RowDialog({ table: latest, rowId, onClose }: Props) {
     onClose();
   }
 
-  function chooseAnalysis(analysisId?: string) {
-    const name = analyses.find(({ id }) => id === analysisId)?.definition.name;
-    change({ analysisId, subgroup: undefined, outcome: row.outcome || (name ?? '') });
+  function chooseAnalysis(chosen?: string) {
+    const [pooled, computed] = [analyses, outside].map((items) => items.find(({ id }) => id === chosen));
+    const outcome = row.outcome || ((pooled ?? computed)?.definition.name ?? '');
+    change({ analysisId: pooled?.id, outsideResultId: computed?.id, subgroup: undefined, outcome });
   }
 
   const save = () => store(withRow(rows, rowToSend(row, analysis && measureOf(analysis.definition)), index));
@@ -77,8 +79,8 @@ export function RowDialog({ table: latest, rowId, onClose }: Props) {
             <Select
               label="Analysis"
               none="None: describe the result in words"
-              options={analyses.map(({ id, definition }) => [id, definition.name])}
-              value={row.analysisId ?? undefined}
+              options={[...analyses, ...outside].map(({ id, definition }) => [id, definition.name])}
+              value={row.analysisId ?? row.outsideResultId ?? undefined}
               onChange={chooseAnalysis}
             />
             <TextField
@@ -97,16 +99,18 @@ export function RowDialog({ table: latest, rowId, onClose }: Props) {
             />
             {analysis && <EffectFields analysis={analysis} row={row} onChange={change} />}
             {!row.analysisId && (
+              <Field label="What the studies found">
+                <textarea
+                  rows={3}
+                  required
+                  maxLength={600}
+                  value={row.narrative ?? ''}
+                  onInput={(event) => change({ narrative: event.currentTarget.value })}
+                />
+              </Field>
+            )}
+            {!row.analysisId && !row.outsideResultId && (
               <>
-                <Field label="What the studies found">
-                  <textarea
-                    rows={3}
-                    required
-                    maxLength={600}
-                    value={row.narrative ?? ''}
-                    onInput={(event) => change({ narrative: event.currentTarget.value })}
-                  />
-                </Field>
                 <TextField
                   label="Studies"
                   hint="0 if no study reported it. There is then nothing to rate."

@@ -13,10 +13,12 @@ export const hasScale = ({ assumption }: EffectMeasure) => assumption === 'scale
 export function rowToSend(row: StoredRow, measure?: EffectMeasure): StoredRow {
   const { id, outcome, followUp, analysisId, subgroup, risks, scale } = row;
   if (!analysisId) {
-    const { narrative, studyCount, participants } = row;
+    const { narrative, studyCount, participants, outsideResultId } = row;
+    if (outsideResultId) return { id, outcome, followUp, narrative, outsideResultId };
     return { id, outcome, followUp, narrative, studyCount, participants };
   }
-  if (!measure) return { ...row, narrative: undefined, studyCount: undefined, participants: undefined };
+  if (!measure)
+    return { ...row, outsideResultId: undefined, narrative: undefined, studyCount: undefined, participants: undefined };
   return {
     ...{ id, outcome, followUp, analysisId, subgroup },
     ...(hasRisks(measure) && { risks, importantPer1000: row.importantPer1000 }),

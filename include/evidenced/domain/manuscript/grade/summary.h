@@ -4,14 +4,16 @@
 
 #include "evidenced/domain/analysis/form_data.h"
 #include "evidenced/domain/grade/tables.h"
+#include "evidenced/domain/synthesis/views.h"
 
 /* Borrows everything. */
 struct evd_grade_sources {
     const struct evd_grade_set *set;
     const struct evd_analysis_plan *plan;
-    const struct evd_review_data *data; /* of all the plan's analyses */
-    const int64_t *included_count;      /* of studies; NULL: not known */
-    struct evd_text population;         /* the protocol's */
+    const struct evd_review_data *data;     /* of all the plan's analyses */
+    struct evd_synthesis_results syntheses; /* needed only if a row has an outside result */
+    const int64_t *included_count;          /* of studies; NULL: not known */
+    struct evd_text population;             /* the protocol's */
     /* Only for the people who rate. It adds proposals, suggested sentences and the facts of each domain. */
     const struct evd_protocol_statements *protocol;
     bool proposes_overall_risks; /* the store's level allows them */

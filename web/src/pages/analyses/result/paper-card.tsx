@@ -30,6 +30,9 @@ export function PaperCard({ result }: { result: Result }) {
         {result.funnelSvg && figure('Funnel plot', 'funnel')}
         {result.bubbleSvg && figure('Bubble plot', 'bubble')}
         {download('Numbers', 'csv', () => api.file('/analyses/{analysis}/exports/rows.csv', ids, { bom: true }))}
+        {result.comparator &&
+          !result.analysis.definition.subgroupsWithin &&
+          download('Network sheet', 'csv', () => api.file('/analyses/{analysis}/exports/network.csv', ids))}
         {download('Methods', 'txt', () => api.file('/analyses/{analysis}/exports/methods.txt', ids, { bom: true }))}
         {download('metafor script', 'R', () => api.file('/analyses/{analysis}/exports/metafor.R', ids))}
       </div>

@@ -1,0 +1,58 @@
+// A review of several interventions, and an outside result that is computed from it.
+import { crc32, deflateSync } from 'node:zlib';
+import type { Schemas } from './caller.js';
+import { trial } from './pooling.js';
+import type { Review } from './review.js';
+import { body } from './screening.js';
+
+/** Deaths in arms of 100 participants. */
+export const trialOf = (deaths: Record<string, number>) =>
+  trial(
+    { outcome: 'Death', format: 'events', direction: 'lower' },
+    Object.fromEntries(Object.entries(deaths).map(([arm, events]) => [arm, { events, participants: 100 }])),
+  );
+
+export const NETWORK = [
+  trialOf({ Alpha: 20, Placebo: 30 }),
+  trialOf({ Beta: 0, Alpha: 4, Placebo: 9 }),
+  trialOf({ Alpha: 12, Beta: 10 }),
+];
+
+/** Each name is an intervention, and the analysis compares the first with the last. Returns its id. */
+export async function analyse(review: Review, names: string[], settings: object = {}): Promise<string> {
+  const { version } = (await body(review.admin.get(`${review.path}/analyses`))).sorting;
+  const sorting = {
+    version,
+    interventions: names.map((name, at) => ({ id: `i${at}`, name })),
+    arms: names.map((arm, at) => ({ arm, interventionId: `i${at}` })),
+  };
+  const definition = {
+    ...{ name: 'Death', formId: review.form, outcomes: ['Death'], times: ['12 weeks'], measure: 'OR' },
+    ...{ interventionId: 'i0', comparatorId: `i${names.length - 1}`, ...settings },
+  };
+  return (await body(review.admin.post(`${review.path}/analyses`, { definition, sorting }))).id;
+}
+
+export const networkSheet = async (review: Review, analysis: string, query = ''): Promise<string> =>
+  (await review.admin.get(`${review.path}/analyses/${analysis}/exports/network.csv${query}`)).text;
+
+export const outsideResult = (review: Review, id: string): Promise<Schemas['SynthesisResult']> =>
+  body(review.admin.get(`${review.path}/syntheses/${id}/result`));
+
+function chunk(type: string, data: Buffer): Buffer {
+  const framed = Buffer.concat([Buffer.alloc(4), Buffer.from(type), data, Buffer.alloc(4)]);
+  framed.writeUInt32BE(data.length);
+  framed.writeUInt32BE(crc32(framed.subarray(4, -4)), framed.length - 4);
+  return framed;
+}
+
+/** Of one shade of grey. */
+export function png(width: number, height: number, shade = 90): Buffer {
+  const header = Buffer.from([0, 0, 0, 0, 0, 0, 0, 0, 8, 0, 0, 0, 0]);
+  header.writeUInt32BE(width);
+  header.writeUInt32BE(height, 4);
+  const line = Buffer.concat([Buffer.alloc(1), Buffer.alloc(width, shade)]);
+  const pixels = deflateSync(Buffer.concat(Array.from({ length: height }, () => line)));
+  const chunks = [chunk('IHDR', header), chunk('IDAT', pixels), chunk('IEND', Buffer.alloc(0))];
+  return Buffer.concat([Buffer.from('\x89PNG\r\n\x1a\n', 'latin1'), ...chunks]);
+}
