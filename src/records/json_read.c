@@ -2,6 +2,7 @@
  * JSON → struct, by jansson. Bounds on depth and number of values are checked on the text itself, before jansson
  * allocates: a megabyte of `{}` would otherwise cost fifty.
  */
+#include "evidenced/base/clock.h"
 #include "evidenced/base/arena.h"
 #include "evidenced/base/buffer.h"
 #include "evidenced/base/limits.h"
@@ -80,11 +81,17 @@ static bool read_stamp(const struct reading *reading, const struct place *place,
 }
 
 /* As evd_json_write gives it: 2026-03-01T09:30:00.000Z. */
+/* Only as evd_json_write gives it, so that no zone or impossible day is misread. */
 static bool read_time(const struct reading *reading, const struct place *place, const json_t *json, int64_t *ret_ms) {
     struct tm parts = {0};
+    char written[EVD_TIME_TEXT_BYTES + 1] = "";
     const char *rest = json_is_string(json) ? strptime(json_string_value(json), "%Y-%m-%dT%H:%M:%S.", &parts) : NULL;
-    if (rest == NULL || strspn(rest, "0123456789") != 3) return REFUSE(reading, place, "A time is expected here.");
-    *ret_ms = (int64_t)timegm(&parts) * 1000 + strtol(rest, NULL, 10);
+    const int64_t ms =
+        rest == NULL || strspn(rest, "0123456789") != 3 ? -1 : (int64_t)timegm(&parts) * 1000 + strtol(rest, NULL, 10);
+    if (ms >= 0) evd_time_format(ms, written);
+    if (ms < 0 || !evd_text_equal(string_of(json), evd_text_from(written)))
+        return REFUSE(reading, place, "A time such as 2026-03-01T09:30:00.000Z is expected here.");
+    *ret_ms = ms;
     return true;
 }
 
@@ -206,9 +213,7 @@ static bool read_member(const struct reading *reading, const struct place *place
     case EVD_KIND_STRINGS: return read_strings(reading, place, json, field->max, field->max_bytes, to);
     case EVD_KIND_UUIDS: return read_uuids(reading, place, json, field->max, to);
     case EVD_KIND_VALUE: return read_value(reading, place, json, to);
-    case EVD_KIND_TIME:
-        if (reading->is_stored) return read_time(reading, place, json, to);
-        break;
+    case EVD_KIND_TIME: return read_time(reading, place, json, to);
     case EVD_KIND_BYTES:
     case EVD_KIND_MEMBERS: break; /* only ever shown */
     }

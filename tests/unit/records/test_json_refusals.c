@@ -421,13 +421,17 @@ START_TEST(every_bound_holds_and_one_more_is_refused) {
 }
 END_TEST
 
-START_TEST(what_is_only_shown_is_not_taken) {
-    struct evd_json_fault fault;
-    arena_renew();
-    struct evd_text body = EVD_TEXT("{\"at\":\"2026-03-01T09:30:00.000Z\"}");
-    ck_assert_int_eq(answer_to(&evd_type_sample_view, body, &fault), NOT_READ);
-    ck_assert(evd_text_equal(fault.pointer, EVD_TEXT("/at")));
-    ck_assert(contains(fault.message, "not accepted"));
+START_TEST(a_time_is_taken_only_as_it_is_shown) {
+    static const struct evd_text bodies[] = {EVD_TEXT_INIT("{\"at\":\"2026-03-01T09:30:00.000+01:00\"}"),
+                                             EVD_TEXT_INIT("{\"at\":\"2026-02-30T09:30:00.000Z\"}"),
+                                             EVD_TEXT_INIT("{\"at\":\"2026-03-01\"}"), EVD_TEXT_INIT("{\"at\":1}")};
+    for (size_t i = 0; i < sizeof bodies / sizeof *bodies; i++) {
+        struct evd_json_fault fault;
+        arena_renew();
+        ck_assert_int_eq(answer_to(&evd_type_sample_view, bodies[i], &fault), NOT_READ);
+        ck_assert(evd_text_equal(fault.pointer, EVD_TEXT("/at")));
+        ck_assert(contains(fault.message, "A time such as"));
+    }
 }
 END_TEST
 
@@ -452,4 +456,4 @@ EVD_TEST_MAIN("records: what the JSON codec refuses", what_does_not_fit_is_refus
               what_is_not_json_is_refused_whole, a_member_that_comes_twice_is_refused_at_every_depth,
               a_number_nothing_can_hold_is_refused_as_such, the_need_says_what_may_be_missing_or_null,
               a_value_of_another_type_is_refused, every_bound_holds_and_one_more_is_refused,
-              what_is_only_shown_is_not_taken, nothing_of_a_refused_text_is_in_the_message)
+              a_time_is_taken_only_as_it_is_shown, nothing_of_a_refused_text_is_in_the_message)
