@@ -26050,6 +26050,83 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+  /v1/projects/{project}/outside-figures:
+    post:
+      operationId: uploadOutsideFigure
+      tags:
+        - Syntheses
+      summary: Upload the figure of an outside result
+      description: |-
+        The body is a PNG or JPEG file of at most 6,000 pixels a side, whose content shows its format. Anything else is
+        `ValidationFailed`. The receipt's id is the `figureId`, and is the same for the same bytes.
+
+        Needs the role `admin` or `reconciler`. The body has at most 2 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+            example: PNG …
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 7c2e3f4a-5b6c-8d7e-9f80-1a2b3c4d5e6f
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/RequestDisclosureConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: UploadOutsideFigure
+      x-capability: export
+      x-max-bytes: 2097152
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
   /v1/projects/{project}/stages/{stage}/change-requests:
     post:
       operationId: requestChange
@@ -33821,6 +33898,91 @@ paths:
         default:
           $ref: "#/components/responses/Transport"
       x-command: ExportAnalysisRows
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/analyses/{analysis}/exports/network.csv:
+    get:
+      operationId: exportAnalysisNetwork
+      tags:
+        - Analyses
+      summary: Download the sheet for a network meta-analysis
+      description: |-
+        Applies the analysis's outcome, times and rules to every pair of interventions, with a line for each comparison in each study,
+        as R's netmeta reads it. NotFound if the analysis compares nothing, has subgroups within studies, or exceeds a network's limits.
+        See docs/api/outside-results.md.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Analysis"
+        - name: bom
+          in: query
+          description: Start the file with a byte order mark, which Excel needs to recognise UTF-8.
+          schema:
+            type: boolean
+            default: false
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
+          schema:
+            type: string
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
+          content:
+            text/csv:
+              schema:
+                type: string
+              example: studlab,treat1,treat2,TE,seTE,sm
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/GetVersionContentConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportAnalysisNetwork
       x-capability: export
       x-outcomes:
         - RetryableConflict
@@ -45736,7 +45898,7 @@ components:
         outsideResultId:
           type: string
           format: uuid
-          description: The synthesis of an outside result, in place of an analysis or a narrative.
+          description: The synthesis of an outside result, which gives a narrative its estimate, studies and participants.
         subgroup:
           type: string
           maxLength: 2000
@@ -45817,7 +45979,7 @@ components:
             - string
             - "null"
           format: uuid
-          description: The synthesis of an outside result, in place of an analysis or a narrative.
+          description: The synthesis of an outside result, which gives a narrative its estimate, studies and participants.
         subgroup:
           type:
             - string
@@ -50504,6 +50666,27 @@ components:
         cause:
           $ref: "#/components/schemas/DecisionViewOrNull"
           description: "Null: a re-evaluation after the profile changed."
+    OutsideData:
+      type: object
+      description: The data that an export has at the cut.
+      required:
+        - id
+        - asOf
+        - studyCount
+      properties:
+        id:
+          type: string
+          format: uuid
+          description: Their digest. Send it as `dataId`.
+        asOf:
+          type: string
+          format: date-time
+          description: The cut. Download the export with it, and send it as `asOf`.
+        studyCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The studies that have numbers or answers in it.
     OutsideDefinition:
       type: object
       description: A result that another program computed.
@@ -50681,6 +50864,28 @@ components:
         - network
         - rows
         - results
+    OutsideResult:
+      type: object
+      description: How an outside result relates to the review's data.
+      required:
+        - outdated
+      properties:
+        data:
+          $ref: "#/components/schemas/OutsideData"
+          description: Absent if the export cannot be made.
+        problem:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Why it cannot.
+        outdated:
+          type: boolean
+          description: The result has a `dataId`, and the export no longer has those data.
+        estimateText:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The estimate and its interval, as the manuscript prints them.
     OutsideSource:
       type: object
       description: The export that an outside result was computed from.
@@ -59067,6 +59272,10 @@ components:
           items:
             $ref: "#/components/schemas/SynthesisStudy"
           description: Its studies.
+        figureId:
+          type: string
+          format: uuid
+          description: The figure of an outside result.
     SynthesisList:
       type: object
       description: A project's syntheses.
@@ -59106,6 +59315,9 @@ components:
         themes:
           $ref: "#/components/schemas/ThemeResult"
           description: The statements of a synthesis of themes. Each theme is one of the summary's groups.
+        outside:
+          $ref: "#/components/schemas/OutsideResult"
+          description: The state of an outside result.
     SynthesisStudy:
       type: object
       description: A study in a synthesis.

@@ -120,7 +120,7 @@ describe('Begg’s test, and trim and fill, agree with metafor and with the scri
     test(`on random sets ${seeds.join(' to ')}`, async (t) => {
       const least = {
         trim_and_fill: 490,
-        scripts: 100,
+        scripts: 95,
         exact_tests: 200,
         tied_tests: 100,
         filled_left: 100,

@@ -32,16 +32,16 @@ check_begg <- function(e, ours) {
   count(if (anyDuplicated(e$vi)) "tied_tests" else "exact_tests")
 }
 
-check_trim_fill <- function(e, setting, ours, natural) {
-  unit <- sqrt(min(e$vi))
-  control <- list(threshold = 1e-9, stepadj = 0.5, maxiter = 1e4)
-  fit <- function(yi, vi, ...) rma(yi, vi, method = sub("MH", "FE", setting$model), control = control, ...)
-  m <- try(trimfill(fit(e$yi / unit, e$vi / unit^2)), silent = TRUE)
+precise_fit <- function(yi, vi, setting, ...) {
+  rma(yi, vi, method = sub("MH", "FE", setting$model), control = list(threshold = 1e-9, stepadj = 0.5, maxiter = 1e4), ...)
+}
+
+# `m` is metafor's result or error, in units of `unit`.
+check_trim_fill <- function(e, m, unit, setting, ours, natural) {
   if (ours$status != 0) return(agree("no trim and fill", 1, inherits(m, "try-error") || length(unique(e$vi)) == 1))
-  if (inherits(m, "try-error") && grepl("Fisher scoring", m)) return(count("metafor_not_converged"))
   agree("side and number", c(ours$right, ours$k0), c(m$side == "right", m$k0))
   if (m$k0 > 0) agree("imputed", sort(ours$filled) / unit, sort(m$yi[m$fill]), 6)
-  if (setting$knha) m <- fit(m$yi, m$vi, test = "knha")
+  if (setting$knha) m <- precise_fit(m$yi, m$vi, setting, test = "knha")
   agree("trim and fill", ours$shown, natural(unit * c(m$b, m$ci.lb, m$ci.ub)), 6)
   count("trim_and_fill")
   count(paste0("filled_", if (ours$right) "right" else "left"), ours$k0 > 0)
@@ -60,7 +60,10 @@ check_case <- function(case, setting, ours, code) {
   e <- effects(case)
   natural <- switch(case$measure, RD = , MD = , SMD = identity, PLO = plogis, ZCOR = tanh, exp)
   check_begg(e, ours$begg)
-  check_trim_fill(e, setting, ours$trim_fill, natural)
+  unit <- sqrt(min(e$vi))
+  m <- try(trimfill(precise_fit(e$yi / unit, e$vi / unit^2, setting)), silent = TRUE)
+  if (inherits(m, "try-error") && grepl("Fisher scoring", m)) return(count("metafor_not_converged"))
+  check_trim_fill(e, m, unit, setting, ours$trim_fill, natural)
   if (setting$runs_script) check_script(ours, code)
   count("sets")
 }

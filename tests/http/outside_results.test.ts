@@ -157,7 +157,7 @@ test('a version keeps its figure, also after a change, a deletion and a dump', a
     { ...ENTERED, figureId, caption: 'Its <graph>' },
   );
   const manuscript = await manuscriptOf(review);
-  assert.match(textOf(manuscript, 'synthesis'), /For “The network”, we exported .* We used netmeta 3\.2\./);
+  assert.match(textOf(manuscript), /For “The network”, we exported .* We used netmeta 3\.2\./);
   assert.match(
     textOf(manuscript, 'outside'),
     /^Odds ratio 0\.55 \(95% CI 0\.31 to 0\.97\)\. .*\nBeta ranked <first>\.\nIts <graph>$/,
