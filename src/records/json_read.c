@@ -2,9 +2,9 @@
  * JSON → struct, by jansson. Bounds on depth and number of values are checked on the text itself, before jansson
  * allocates: a megabyte of `{}` would otherwise cost fifty.
  */
-#include "evidenced/base/clock.h"
 #include "evidenced/base/arena.h"
 #include "evidenced/base/buffer.h"
+#include "evidenced/base/clock.h"
 #include "evidenced/base/limits.h"
 #include "evidenced/records/dictionary.h"
 #include "evidenced/records/json.h"

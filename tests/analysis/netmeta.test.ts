@@ -39,7 +39,9 @@ const difference = (sheet: string, expected: string) =>
      parts <- c("TE.common", "seTE.common", "TE.random", "seTE.random")
      cat(ours$k, ours$n, max(sapply(parts, function(part) max(abs(ours[[part]] - theirs[[part]][order, order])))) < 1e-8)`,
     sheet,
-  );
+  )
+    .split('\n')
+    .at(-1);
 
 test('odds ratios of 24 trials of smoking cessation, with three arms and zero cells', { skip }, async () => {
   const arms = 'with(metadat::dat.hasselblad1998, data.frame(study, arm = trt, xi, ni))';

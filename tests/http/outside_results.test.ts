@@ -92,7 +92,7 @@ test('a study of three interventions that lacks one estimate has no effects, and
     lines.map((line) => line['TE'] && Number(line['TE']).toFixed(4)),
     ['-0.2231', '', '', ''],
   );
-  assert.equal(lines[1]!['note'], 'A study of three or more interventions needs an effect for each pair of them.');
+  assert.equal(lines.filter((line) => /needs an effect for each pair/.test(line['note']!)).length, 2);
 });
 
 test('a result is outdated, and a finding, when its export gets other data', async () => {
@@ -173,7 +173,7 @@ test('a version keeps its figure, also after a change, a deletion and a dump', a
   assert.deepEqual(changes.syntheses[0].details, ['“Figure” has changed. It is another image.']);
   const file = dump(review);
   deleteProject(review);
-  load(daemon, file);
+  load(daemon, file, 0, '--keep-members');
   await verified(review);
   assert.ok((await outsideResult(review, id)).figurePages![0]!.includes(second.toString('base64')));
   await post(review, `syntheses/${id}/delete`, { baseVersion: 3 });
