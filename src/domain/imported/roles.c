@@ -61,11 +61,13 @@ void evd_imported_role_propose(struct evd_imported_roles *roles, const struct ev
     const bool repeats = repeats_results(&roles->results, pooling, scratch), has_subgroups = given->subgroup_count > 1;
     enum evd_analysis_role role = EVD_ANALYSIS_OTHER;
     assert(given >= review->analyses && given < review->analyses + review->analysis_count);
-    if (mentions(given->comparison, sensitivity) || mentions(given->definition.name, sensitivity))
-        role = EVD_ANALYSIS_SENSITIVITY;
-    else if (mentions(given->comparison, subgroup) || (has_subgroups && (repeats || extends_title(review, given))))
+    const bool says_sensitivity =
+        mentions(given->comparison, sensitivity) || mentions(given->definition.name, sensitivity);
+    const bool is_by_subgroups =
+        mentions(given->comparison, subgroup) || (has_subgroups && (repeats || extends_title(review, given)));
+    if (is_by_subgroups && !says_sensitivity)
         role = EVD_ANALYSIS_SUBGROUP;
-    else if (repeats)
+    else if (says_sensitivity || repeats)
         role = EVD_ANALYSIS_SENSITIVITY;
     else if (is_in_findings(review, pooling))
         role = EVD_ANALYSIS_MAIN;
