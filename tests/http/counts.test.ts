@@ -75,7 +75,7 @@ test('two questions: choices overlap, and a total counts each study once', async
 });
 
 test('answers about different arms are not paired', async () => {
-  const arms = [
+  const arms: Tree[] = [
     { arm: 'Pill', route: 'oral', daily: true },
     { arm: 'Cream', route: 'topical', daily: false },
     { arm: 'Syrup', route: 'oral' },
@@ -104,7 +104,7 @@ test('split options count like others, and pair only with the answers under them
     { id: 'tools', label: 'Tools', kind: 'multichoice', split: true, options: options('Diary', 'App') },
     { id: 'worked', label: 'Worked', kind: 'boolean', parent: { questionId: 'tools' } },
   ];
-  const instances = [
+  const instances: Tree[] = [
     { $id: 'diary', tools: true, worked: false },
     { $id: 'app', tools: true },
   ];
@@ -117,7 +117,7 @@ test('decimals fall in half-open ranges, and a date counts as its year', async (
     { id: 'change', label: 'Change', kind: 'decimal' },
     { id: 'ended', label: 'Ended', kind: 'date' },
   ];
-  const studies = [
+  const studies: Tree[] = [
     { change: '-0.5', ended: '2020-12-31' },
     { change: '5.0', ended: '2020-01-01' },
     { change: '5', ended: '2021-01-01' },
