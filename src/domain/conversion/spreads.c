@@ -6,7 +6,7 @@
 #include <assert.h>
 #include <math.h>
 
-enum { SMALLEST_SAMPLE = 5, HALVINGS = 64 };
+enum { SMALLEST_SAMPLE = 5 };
 
 /* Medians. */
 
@@ -72,15 +72,10 @@ const char *evd_mean_from_median(struct evd_five_numbers given, double n, struct
 
 /* Tests. */
 
-/* Without degrees of freedom, on the normal distribution. It searches by p itself, because 1 - p loses a small one. */
-static double statistic_of(double p, int64_t degrees) {
-    double low = -50, high = 50; /* logarithms */
-    for (int i = 0; i < HALVINGS; i++) {
-        const double middle = (low + high) / 2;
-        const double tail = degrees == 0 ? evd_normal_p_value(exp(middle)) : evd_t_p_value(exp(middle), degrees);
-        *(tail > p ? &low : &high) = middle;
-    }
-    return exp((low + high) / 2);
+/* Without degrees of freedom, a p value is read on the normal distribution. */
+static double statistic_of(struct evd_reported_test test, int64_t degrees) {
+    if (!isnan(test.t)) return test.t;
+    return degrees == 0 ? evd_normal_of_p_value(test.p) : evd_t_of_p_value(test.p, degrees);
 }
 
 static const char *se_of(double effect, struct evd_reported_test test, int64_t degrees, double *ret_se) {
@@ -90,7 +85,7 @@ static const char *se_of(double effect, struct evd_reported_test test, int64_t d
     if (isnan(test.t) && (test.p == 0 || test.p == 1)) return "a p value of 0 or 1 gives no standard error";
     if (test.t == 0) return "a t value of 0 gives no standard error";
     if (effect == 0) return "a test gives no standard error where there is no difference";
-    *ret_se = fabs(effect / (isnan(test.t) ? statistic_of(test.p, degrees) : test.t));
+    *ret_se = fabs(effect / statistic_of(test, degrees));
     return NULL;
 }
 

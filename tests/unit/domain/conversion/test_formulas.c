@@ -76,6 +76,20 @@ START_TEST(a_test_gives_the_sd_of_two_arms) {
 }
 END_TEST
 
+/* The t values are those of R's qt. Summing the series for the last would take minutes. */
+START_TEST(a_p_value_gives_the_sd_of_huge_arms) {
+    static const struct {
+        double n, p, t;
+    } cases[] = {{501, 1e-12, 7.223955}, {502, 1e-12, 7.223766}, {1e9, 0.05, 1.959964}};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        const struct evd_meta_arm a = {.mean = 1, .n = cases[i].n}, b = {.n = cases[i].n};
+        double sd = 0;
+        ck_assert_ptr_null(evd_sd_from_test(a, b, p_of(cases[i].p), &sd));
+        NEAR(1 / sd / sqrt(2 / cases[i].n), cases[i].t);
+    }
+}
+END_TEST
+
 START_TEST(an_impossible_test_is_named) {
     double se = -1;
     ck_assert_str_eq(evd_se_from_test(2, p_of(1.2), &se), "the p value is not between 0 and 1");
@@ -169,7 +183,7 @@ START_TEST(the_means_of_single_groups_are_pooled) {
 END_TEST
 
 EVD_TEST_MAIN("domain: conversions", a_median_gives_a_mean_and_an_sd, an_impossible_median_is_named,
-              a_test_gives_a_standard_error, a_test_gives_the_sd_of_two_arms, an_impossible_test_is_named,
-              a_correlation_gives_the_sd_of_a_change, odds_ratios_smds_and_correlations_convert,
-              ratios_convert_at_a_stated_risk, an_effect_that_cannot_be_converted_is_named,
-              the_means_of_single_groups_are_pooled)
+              a_test_gives_a_standard_error, a_test_gives_the_sd_of_two_arms, a_p_value_gives_the_sd_of_huge_arms,
+              an_impossible_test_is_named, a_correlation_gives_the_sd_of_a_change,
+              odds_ratios_smds_and_correlations_convert, ratios_convert_at_a_stated_risk,
+              an_effect_that_cannot_be_converted_is_named, the_means_of_single_groups_are_pooled)
