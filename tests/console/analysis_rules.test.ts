@@ -47,6 +47,11 @@ test('another unit drops the factors, and each scale keeps its direction', () =>
   );
 });
 
+test('another scale drops the signs of converted results', () => {
+  const conversions = { otherMeasures: true, signs: [{ reversed: true }] };
+  assert.deepEqual(unitChange({ ...base, conversions }, 'KOOS').conversions, { otherMeasures: true, signs: undefined });
+});
+
 test('a factor is not combined with a colleague’s other unit', () => {
   const mine = { ...base, scales: [{ unit: 'inches', factor: '25.4' }] };
   assert.deepEqual(combined(base, mine, { ...base, unit: 'cm', name: 'Theirs' }), { ...mine, name: 'Theirs' });

@@ -17,7 +17,7 @@ import {
 import { Daemon } from './support/daemon.js';
 import { summaryOf } from './support/grade.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
-import { reviewOf } from './support/outcome-form.js';
+import { ask, choice, reviewOf } from './support/outcome-form.js';
 import { cells, exported, type Tree } from './support/results.js';
 import type { Review } from './support/review.js';
 import { body } from './support/screening.js';
@@ -96,6 +96,18 @@ test('medians are offered, converted only by choice, marked and cited, beside th
   const page = (await get(review, `versions/${saved.id}/review.html`)).text;
   assert.match(page, /without converted results/);
   assert.match(page, /mean 5\.7078 \(calculated\)/);
+});
+
+test('medians on the analysis’s own scale give its direction, as means do', async () => {
+  const opposite = trialOf([atWeek8([mean(8, 4), mean(6, 4)], { scale: 'KOOS', direction: 'higher' })]);
+  const review = await extracted(opposite, MEDIANS);
+  const changes = { measure: 'SMD', unit: 'VAS', better: undefined, conversions: { medians: true } };
+  const { better, rows } = await analysed(review, changes);
+  assert.equal(better, 'lower');
+  assert.deepEqual(
+    rows.map(({ reversed }) => Boolean(reversed)),
+    [true, false],
+  );
 });
 
 test('impossible numbers are named and not converted', async () => {
@@ -203,6 +215,22 @@ test('counts join an SMD once somebody has said which way they run, and never di
   assert.equal(result.studies[2]!.explanation, 'Converted from its odds ratio of 0.391.');
   assert.doesNotMatch(result.forestSvg, /estimate that the study reports/);
   assert.deepEqual(result.withoutConverted, listed.pooled);
+});
+
+test('the summary of findings says that a converted cluster trial counts with its effective size', async () => {
+  const questions = [
+    choice('design', undefined, 'parallel', 'cluster'),
+    ...['clusterSize', 'icc'].map((id) => ask(id, 'decimal')),
+    ...CONVERSION_QUESTIONS.filter(({ id }) => id !== 'design'),
+  ] as Schemas['QuestionInput'][];
+  const clustered = () => ({ ...RESPONDERS(), design: 'cluster', clusterSize: '11', icc: '0.1' });
+  const review = await reviewOf(daemon, [...REPORTED, clustered], questions);
+  const conversions = { otherMeasures: true, signs: [{ reversed: false }] };
+  const { rows } = await analysed(review, { measure: 'SMD', conversions });
+  assert.equal(rows[2]!.intervention!.n, '61.5');
+  const { definition } = (await summaryOf(review)).proposals[0]!;
+  await body(review.admin.post(`${review.path}/grade-tables`, { definition }));
+  assert.match(JSON.stringify(await summaryOf(review)), /Cluster trials count with their effective sample size/);
 });
 
 test('other ratios are pooled under a stated assumption', async () => {

@@ -1,6 +1,7 @@
 #include "domain/analysis/direction.h"
 
 #include "domain/analysis/candidate.h"
+#include "domain/conversion/candidates.h"
 
 /* Events. */
 
@@ -84,6 +85,12 @@ bool evd_subgroup_is_opposed(const struct evd_analysis_rules *rules, evd_uuid st
     return better != NULL && *better != rules->better;
 }
 
+/* As it is, or as a median that becomes a mean. */
+static bool gives_measure(const struct evd_analysis_rules *rules, const struct evd_study_result *result) {
+    return evd_study_result_gives(result, rules->definition->measure.value) ||
+           evd_conversion_source(result, rules) == rules->measure;
+}
+
 /*
  * The first direction that a result states. Results on the analysis's own scale are pooled as they are, so another
  * scale gives it only if there are none. A change gives it last, because it may be printed as an improvement.
@@ -99,9 +106,7 @@ static int first_direction(const struct evd_analysis_rules *rules, const struct 
             const struct evd_study_result *result = &study->results[i];
             if (rules->event.value != 0 && !evd_terms_equal(own_name(rules, result->outcome), rules->event_outcome))
                 continue;
-            if (!evd_study_result_gives(result, rules->definition->measure.value) ||
-                !evd_analysis_has_outcome(rules, study->id, result->outcome))
-                continue;
+            if (!gives_measure(rules, result) || !evd_analysis_has_outcome(rules, study->id, result->outcome)) continue;
             if (rules->event.value != 0 && result->states_better) {
                 if (of_reviewer != evd_direction_of_event(rules->event.value)) of_reviewer = result->better;
                 continue;

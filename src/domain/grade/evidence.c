@@ -103,7 +103,9 @@ static void count_studies(struct evd_evidence *evidence, struct evd_arena *arena
         const bool is_new = is_new_in(&all, row->study_id);
         evidence->study_count += is_new;
         evidence->retracted_count += is_new && evd_uuids_contain(evidence->pooling->retracted, row->study_id);
-        evidence->has_clusters |= row->data.design_effect > 1 && row->data.kind != EVD_META_ESTIMATE;
+        /* A converted row is an estimate that keeps its effective sizes. */
+        evidence->has_clusters |=
+            row->data.design_effect > 1 && (row->data.kind != EVD_META_ESTIMATE || row->data.intervention.n > 0);
         if (row->data.intervention.n > 0 && (!compares || row->data.comparator.n > 0))
             evidence->participants += row->data.intervention.n + (compares ? row->data.comparator.n : 0);
         else if (stated_size_of(evidence, &evidence->rows[i]) > 0)

@@ -12,7 +12,7 @@ import {
 } from '../../rules/analysis';
 import { EFFECT_MEASURES, type EffectMeasure } from '../../rules/effect-measures';
 import { readNumber } from '../../rules/numbers';
-import { applicableConversions } from './conversions/conversions';
+import { applicableConversions, withoutSigns } from './conversions/conversions';
 
 export type Analysis = Schemas['Analysis'];
 export type Definition = Schemas['AnalysisDefinition'];
@@ -207,13 +207,14 @@ export function scaleChange(definition: Definition, unit: string, change: Scale)
 export const directionChange = (definition: Definition, unit: string, better?: Direction): Partial<Definition> =>
   sameName(unit, definition.unit) ? { better } : scaleChange(definition, unit, { better });
 
-/** Factors into the previous unit would be wrong now. Each scale keeps its direction. */
+/** Factors into the previous unit, and signs that were stated for it, would be wrong now. Each scale keeps its direction. */
 export function unitChange(definition: Definition, unit: string): Partial<Definition> {
   const others = definition.scales?.filter((each) => !sameName(each.unit, definition.unit)) ?? [];
   const scales = [definition, ...others]
     .filter((each) => each.better && !sameName(each.unit, unit))
     .map((each) => ({ unit: each.unit, better: each.better }));
-  return { unit: unit || undefined, better: scaleOf(definition, unit)?.better, scales };
+  const signs = definition.conversions && withoutSigns(definition);
+  return { unit: unit || undefined, better: scaleOf(definition, unit)?.better, scales, ...signs };
 }
 
 export const withoutStudy = <T extends { studyId: string }>(items: T[] | undefined, study: string): T[] =>

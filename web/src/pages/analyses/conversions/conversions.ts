@@ -91,7 +91,7 @@ export function signChange(definition: Definition, reversed?: boolean, studyId?:
   return conversionsChange(definition, { signs: reversed === undefined ? others : [...others, { studyId, reversed }] });
 }
 
-/** A sign is stated for one outcome and measure. */
+/** A sign is stated for one outcome, measure and scale. */
 export const withoutSigns = (definition: Definition): Partial<Definition> => ({
   conversions: definition.conversions && { ...definition.conversions, signs: undefined },
 });
