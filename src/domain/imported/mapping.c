@@ -3,7 +3,6 @@
 #include "domain/forms/answer_bound.h"
 #include "evidenced/domain/analysis/plan.h"
 #include "evidenced/domain/forms/elements.h"
-#include "evidenced/domain/results/bias_table.h"
 
 #include <assert.h>
 
@@ -95,11 +94,11 @@ const struct evd_imported_mapping *evd_imported_mapping_new(const struct evd_imp
                                                             const struct evd_definition *definition,
                                                             struct evd_arena *arena) {
     const struct evd_form_version *version = evd_definition_version(definition);
-    const struct evd_bias_form bias = evd_bias_form_of(definition, arena);
     struct evd_imported_mapping *mapping = EVD_NEW(arena, struct evd_imported_mapping);
     *mapping = (struct evd_imported_mapping){
         .review = review,
         .definition = definition,
+        .bias = evd_bias_form_of(definition, arena),
         .measuring = EVD_NEW_ARRAY(arena, struct evd_mapped_question, version->questions.count),
         .characteristics = EVD_NEW_ARRAY(arena, const struct evd_question *, review->characteristic_count),
         .domains = EVD_NEW_ARRAY(arena, const struct evd_question *, review->bias_domain_count),
@@ -112,7 +111,7 @@ const struct evd_imported_mapping *evd_imported_mapping_new(const struct evd_imp
     for (size_t i = 0; i < review->characteristic_count; i++)
         map_characteristic(mapping, i);
     for (size_t i = 0; i < review->bias_domain_count; i++) {
-        mapping->domains[i] = domain_question(&bias, &review->bias_domains[i]);
+        mapping->domains[i] = domain_question(&mapping->bias, &review->bias_domains[i]);
         mapping->supports[i] = support_question(definition, mapping->domains[i]);
     }
     return mapping;
@@ -120,11 +119,19 @@ const struct evd_imported_mapping *evd_imported_mapping_new(const struct evd_imp
 
 /* Values. */
 
+/* Beside a checklist, "High" may be a high quality or a high risk. There only an option's own name counts. */
+static bool takes_risk_names(const struct evd_bias_form *bias, const struct evd_question *question) {
+    if (!evd_question_judges_bias(question)) return false;
+    for (const struct evd_bias_tool *tool = bias->tools; tool < bias->tools + bias->count; tool++)
+        if (evd_text_equal(tool->id, question->tool_id)) return evd_bias_aspect(tool) != EVD_RATES_QUALITY;
+    return false;
+}
+
 static const struct evd_question_option *find_option(const struct evd_imported_mapping *mapping,
                                                      const struct evd_question *question, struct evd_text text,
                                                      struct evd_arena *scratch) {
     const struct evd_question_option *found = evd_uuid_map_get(&mapping->options, option_key(question, text, scratch));
-    const enum evd_judgement judgement = evd_question_judges_bias(question)
+    const enum evd_judgement judgement = takes_risk_names(&mapping->bias, question)
                                              ? evd_judgement_of(&(struct evd_question_option){.label = text})
                                              : EVD_JUDGEMENT_NONE;
     const bool lists_outcomes = evd_question_measure(question) == EVD_MEASURE_LISTED_OUTCOME;

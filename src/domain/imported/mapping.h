@@ -4,7 +4,7 @@
 
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/imported/answers.h"
-#include "evidenced/domain/results/measure.h"
+#include "evidenced/domain/results/bias_table.h"
 
 struct evd_mapped_question {
     const struct evd_question *question; /* NULL: the form has none */
@@ -14,6 +14,7 @@ struct evd_mapped_question {
 struct evd_imported_mapping {
     const struct evd_imported_review *review;
     const struct evd_definition *definition;
+    struct evd_bias_form bias;
     struct evd_mapped_question *measuring; /* neither units nor judgements, in the form's order */
     size_t measuring_count;
     const struct evd_question *first[EVD_END_OF_measure]; /* of those, by measure */

@@ -123,6 +123,21 @@ START_TEST(characteristics_and_judgements_find_their_questions_and_options) {
 }
 END_TEST
 
+START_TEST(high_in_a_file_is_not_taken_for_a_low_quality) {
+    static const char checklist[] = "[{'id':'q','label':'D1','kind':'choice','measures':'biasDomain','toolId':'own',"
+                                    "'tool':{'name':'Own','rates':'quality'},'options':["
+                                    "{'id':'a','label':'High quality','rating':{'countsAs':'low'}},"
+                                    "{'id':'b','label':'Low quality','rating':{'countsAs':'high'}}]}]";
+    begin();
+    lund.judgements = &(struct evd_imported_judgement){.outcome = NONE, .judgement = EVD_TEXT("High")};
+    lund.judgement_count = 1;
+    ck_assert_ptr_null(strstr(shown(answers_to(checklist)), "q="));
+    lund.judgements->judgement = EVD_TEXT("High quality");
+    ck_assert_ptr_nonnull(strstr(shown(answers_to(checklist)), "q=a "));
+    end();
+}
+END_TEST
+
 START_TEST(what_the_form_would_refuse_or_does_not_ask_is_an_omission) {
     begin();
     results[0].numbers[EVD_MEASURE_EVENTS] = EVD_TEXT("5.5");
@@ -160,5 +175,5 @@ EVD_TEST_MAIN("imported answers", tables_get_the_names_that_a_reviewer_would_typ
               an_unlisted_outcome_is_another_outcome_and_states_its_direction,
               a_form_that_nests_outcomes_in_arms_takes_the_same_numbers,
               characteristics_and_judgements_find_their_questions_and_options,
-              what_the_form_would_refuse_or_does_not_ask_is_an_omission,
+              high_in_a_file_is_not_taken_for_a_low_quality, what_the_form_would_refuse_or_does_not_ask_is_an_omission,
               a_total_differs_beyond_a_thousandth_of_its_interval_or_when_it_is_not_computed)
