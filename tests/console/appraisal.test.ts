@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { unzipSync } from 'fflate';
 import type { Page } from 'playwright-core';
 import { toolQuestions } from '../../web/src/rules/appraisal.js';
-import { linesOf, toolsOf, withItems } from '../../web/src/pages/forms/appraisal/tools.js';
+import { linesOf, toolsOf, withItems, withTool } from '../../web/src/pages/forms/appraisal/tools.js';
 import { remove } from '../../web/src/pages/forms/edit.js';
 import type { Schemas } from '../http/support/caller.js';
 import { approve } from '../http/support/gold.js';
@@ -148,4 +148,11 @@ story('removing a tool’s first item keeps its description, and a new item gets
     edited.questions.map(({ id }) => id.replace(/^new:.*/, 'new')),
     ['quadas.reference', 'quadas.reference.support', 'new'],
   );
+});
+
+story('the judgements of an earlier release become the shipped tool whose items they are', async () => {
+  const questions = toolQuestions(shipped('rob2')).map((each) => ({ ...each, toolId: undefined, tool: undefined }));
+  const [tool] = toolsOf(questions, [shipped('rob2')]);
+  const edited = withTool(questions, withItems(tool!, ['Funding']), tool);
+  assert.deepEqual([...new Set(edited.map(({ toolId }) => toolId))], ['rob2']);
 });

@@ -146,6 +146,17 @@ test('a checklist without cut-offs, and applicability, give analyses no risk of 
   }
 });
 
+test('the manuscript does not call a completed checklist unfinished', async () => {
+  const review = await mixedReview({});
+  await confirm(review);
+  assert.match(textOf(await manuscriptOf(review), 'analysis-'), /“High” for 1, and was not determined for 2\./);
+});
+
+test('a form with only a checklist does not claim to judge the risk of bias', async () => {
+  const review = await reviewOf(daemon, [() => ({ a: 'yes', b: 'no', c: 'yes' })], checklist({}, {}));
+  assert.match(textOf(await manuscriptOf(review)), /asked for an appraisal of each study\./);
+});
+
 test('cut-offs in percent leave out the items that do not apply', async () => {
   const cutOffs = [{ ...CUT_OFFS[0], atLeast: 51 }, { ...CUT_OFFS[1], atLeast: 50 }, CUT_OFFS[2]];
   const review = await mixedReview({ cutOffs, cutOffsInPercent: true });

@@ -45,6 +45,13 @@ test('below ten studies they run only on request, and leave the main result as i
   assert.equal(funnelSvg!.match(/<circle [^>]*fill="#fff"/g)!.length, 2);
 });
 
+test('the methods do not claim a minimum of ten studies that one analysis waives', async () => {
+  const { review, result } = await analysed({ smallStudyTests: true });
+  const definition = { ...result.analysis.definition, name: 'Odds', measure: 'OR', smallStudyTests: false };
+  await post(review, 'analyses', { definition });
+  assert.match(textOf(await manuscriptOf(review)), /no funnel plot, because we otherwise required at least 10 studies/);
+});
+
 test('they reach the facts of GRADE, the script, the manuscript, a version and its page', async () => {
   const { review, id } = await analysed({ smallStudyTests: true });
   await post(review, 'grade-tables', { definition: (await summaryOf(review)).proposals[0]!.definition });

@@ -336,18 +336,21 @@ static void add_measures(struct evd_written_analyses analyses, struct evd_builde
 
 static void add_reporting_bias_methods(struct evd_written_analyses analyses, struct evd_builder *builder) {
     size_t funnels = 0;
-    for (size_t i = 0; i < analyses.count; i++)
-        funnels += analyses.items[i].funnel.count > 0;
+    bool has_exception = false;
+    for (const struct evd_written_analysis *each = analyses.items; each < analyses.items + analyses.count; each++) {
+        funnels += each->funnel.count > 0;
+        has_exception |= each->funnel.count > 0 && each->with_rows < EVD_META_FUNNEL_MIN_STUDIES;
+    }
     evd_prose_section(builder, 2, "reporting-bias-methods", "Assessment of reporting bias");
     evd_builder_print(
         builder, "For each analysis, we counted the included studies in which its outcome was sought and not found. ");
     (void)add_topic(analyses, EVD_META_SMALL_STUDIES, OF_ALL, true, builder);
     if (funnels < analyses.count)
-        evd_builder_print(builder, "%s, because we required at least %d studies pooled in one model. ",
+        evd_builder_print(builder, "%s, because we %srequired at least %d studies pooled in one model. ",
                           funnels == 0                    ? "No funnel plot was drawn"
                           : funnels + 1 == analyses.count ? "The other analysis has no funnel plot"
                                                           : "The other analyses have no funnel plot",
-                          EVD_META_FUNNEL_MIN_STUDIES);
+                          has_exception ? "otherwise " : "", EVD_META_FUNNEL_MIN_STUDIES);
 }
 
 void evd_analyses_write_methods(struct evd_written_analyses analyses, struct evd_builder *builder) {

@@ -153,7 +153,10 @@ void evd_methods_add_items(const struct evd_methods_form *form, struct evd_build
             evd_builder_print(builder, "%s" EVD_TEXT_FMT, count++ == 0 ? "these items: " : "; ",
                               EVD_TEXT_ARG(version->questions.items[i].label));
     if (count == 0)
-        evd_builder_print(builder, "%s", results->bias.count > 0 ? "judgements of the risk of bias" : "study results");
+        evd_builder_print(builder, "%s",
+                          evd_bias_form_rates_bias(&results->bias) ? "judgements of the risk of bias"
+                          : results->bias.count > 0                ? "an appraisal of each study"
+                                                                   : "study results");
     evd_builder_print(builder, ". ");
     add_outcomes(form, "It collected numerical results for these outcomes: ", builder);
 }

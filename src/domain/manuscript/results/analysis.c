@@ -230,8 +230,9 @@ static void add_risks(const struct writing *writing, const struct evd_analysis_r
                          evd_judgement_name((enum evd_judgement)each), counts[each]);
         if (at++ == 0) evd_buffer_print(writing->out, " result%s", counts[each] == 1 ? "" : "s");
     }
+    /* Their judgements are incomplete, or are of a checklist without an overall rating. */
     if (counts[EVD_JUDGEMENT_NONE] > 0)
-        evd_buffer_print(writing->out, ", and was not fully judged for %zu", counts[EVD_JUDGEMENT_NONE]);
+        evd_buffer_print(writing->out, ", and was not determined for %zu", counts[EVD_JUDGEMENT_NONE]);
     evd_buffer_print(writing->out, ".");
 }
 

@@ -8,6 +8,8 @@ import { containerOf, inOrder, provisionalId, remove } from '../edit';
 export type Tool = {
   /** Empty for judgements that belong to no tool yet. */
   id: string;
+  /** The shipped tool whose items those are. They take its id, by which the methods tell an adapted tool. */
+  shippedId?: string;
   about: Schemas['AppraisalTool'];
   /** Its items, their reasons and the overall judgement. */
   questions: Question[];
@@ -68,6 +70,7 @@ export function toolsOf(questions: Question[], catalogue: ShippedTool[]): Tool[]
     const { parent } = judgements[0]!;
     return {
       id,
+      shippedId: shipped?.id,
       about: own.find(({ tool }) => tool)?.tool ?? shipped?.tool ?? { name: '', rates: 'bias' },
       questions: own,
       unit: containerOf(tree, judgements[0]!) || undefined,
@@ -216,7 +219,7 @@ export function toolProblem(tool: Tool): string | undefined {
 
 /** The form with this tool in place of the one that it had under that id. A new one comes last in its group. */
 export function withTool(questions: Question[], tool: Tool, before?: Tool): Question[] {
-  const toolId = tool.id || freeToolId('own', questions);
+  const toolId = tool.id || freeToolId(tool.shippedId ?? 'own', questions);
   const old = new Set(before?.questions);
   const first = before?.questions[0];
   const isMoved = !before || !isSame(tool.condition, before.condition);
