@@ -80,6 +80,7 @@ static void take_row(const struct run *run, const struct evd_pooling *pooling, e
     comparison->has_row = true;
     comparison->has_arms = row->experiment_count < 2 && row->data.kind != EVD_META_ESTIMATE;
     comparison->data = row->data;
+    comparison->conversions = row->conversions;
     comparison->effect = pooling->meta.row_results[at].effect;
     comparison->time = evd_text_copy(run->arena, pooling->view.rows.items[at].time);
 }

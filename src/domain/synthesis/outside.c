@@ -127,7 +127,8 @@ void evd_outside_finish(struct evd_synthesis_result *result, const struct evd_ou
 
 int64_t evd_outside_study_count(const struct evd_synthesis_result *result) {
     const int64_t stated = result->synthesis->definition->outside->study_count;
-    return stated > 0 || result->outside->data == NULL ? stated : result->outside->data->study_count;
+    const struct evd_outside_result *outside = result->outside;
+    return stated > 0 || outside->data == NULL || outside->is_outdated ? stated : outside->data->study_count;
 }
 
 void evd_outside_add_findings(const struct evd_synthesis_result *result, struct evd_checks *checks) {

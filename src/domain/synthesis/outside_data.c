@@ -66,8 +66,11 @@ static void add_row(struct evd_buffer *fact, const struct evd_pooling *pooling, 
     add_number(fact, pooling->meta.row_results[at].effect.estimate);
     add_number(fact, pooling->meta.row_results[at].effect.variance);
     evd_buffer_print(fact, " " EVD_TEXT_FMT, EVD_TEXT_ARG(row->subgroup));
-    for (size_t i = 0; row->moderators != NULL && i < pooling->meta.settings.moderator_count; i++)
-        evd_buffer_print(fact, "\n" EVD_TEXT_FMT, EVD_TEXT_ARG(row->moderators[i].choice));
+    for (size_t i = 0; row->moderators != NULL && i < pooling->meta.settings.moderator_count; i++) {
+        const struct evd_meta_value *value = &row->moderators[i];
+        evd_buffer_print(fact, "\n" EVD_TEXT_FMT, EVD_TEXT_ARG(value->choice));
+        if (value->is_present && pooling->meta.settings.moderators[i].is_numeric) add_number(fact, value->number);
+    }
     evd_buffer_print(fact, "\n" EVD_TEXT_FMT, EVD_TEXT_ARG(pooling->view.rows.items[at].risk));
 }
 

@@ -1,6 +1,8 @@
 /* The columns have the names of the arguments of netmeta. */
 #include "evidenced/formats/tables/network_csv.h"
 
+#include "evidenced/domain/analysis/plan.h"
+#include "evidenced/domain/conversion/choices.h"
 #include "evidenced/formats/csv_write.h"
 
 #include <math.h>
@@ -23,6 +25,15 @@ static void put_arm(struct evd_csv_writer *writer, const struct evd_network_comp
     put_number(writer, kind == EVD_META_PERSON_TIME, arm->time);
 }
 
+static void put_conversions(struct evd_csv_writer *writer, unsigned conversions) {
+    struct evd_arena *arena = writer->buffer->arena;
+    const struct evd_texts names = evd_conversion_names(conversions, arena);
+    struct evd_text all = EVD_TEXT("");
+    for (size_t i = 0; i < names.count; i++)
+        all = evd_names_join(all, "; ", names.items[i], arena);
+    evd_csv_write_cell(writer, all);
+}
+
 static void put_line(struct evd_csv_writer *writer, const struct evd_network *network,
                      const struct evd_network_study *study, const struct evd_network_comparison *comparison) {
     const struct evd_meta_measure_info *measure = evd_meta_measure_info(network->measure);
@@ -40,13 +51,15 @@ static void put_line(struct evd_csv_writer *writer, const struct evd_network *ne
     evd_csv_write_cell(writer, comparison->time);
     evd_csv_write_cell(writer, comparison->note);
     evd_csv_write_cell(writer, evd_text_from(id));
+    put_conversions(writer, comparison->conversions);
     evd_csv_write_end(writer);
 }
 
 void evd_network_write_csv(const struct evd_network *network, struct evd_buffer *out) {
-    static const char *const columns[] = {"studlab", "treat1", "treat2",   "TE",        "seTE",   "sm",      "event1",
-                                          "n1",      "mean1",  "sd1",      "time1",     "event2", "n2",      "mean2",
-                                          "sd2",     "time2",  "reversed", "follow_up", "note",   "study_id"};
+    static const char *const columns[] = {"studlab", "treat1",   "treat2",     "TE",    "seTE",     "sm",
+                                          "event1",  "n1",       "mean1",      "sd1",   "time1",    "event2",
+                                          "n2",      "mean2",    "sd2",        "time2", "reversed", "follow_up",
+                                          "note",    "study_id", "conversions"};
     struct evd_csv_writer writer;
     evd_csv_writer_init(&writer, out, true);
     writer.is_printable = true;

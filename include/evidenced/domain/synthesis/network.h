@@ -18,6 +18,7 @@ struct evd_network_comparison {
     bool has_arms;                           /* `data` holds two arms of one experiment */
     struct evd_meta_data data;
     struct evd_meta_effect effect;
+    unsigned conversions; /* as in its row */
     struct evd_text time;
     struct evd_text note; /* why it has no effect; empty if it has one */
 };

@@ -30,7 +30,7 @@ void evd_outside_data_add_study(struct evd_outside_data *data, const struct evd_
 void evd_outside_finish(struct evd_synthesis_result *result, const struct evd_outside_data *data, const char *problem,
                         struct evd_arena *arena);
 
-/** The stated number of studies, or else that of the export. */
+/** The stated number of studies, or else that of the export. 0 if it is unknown, because the export has changed. */
 int64_t evd_outside_study_count(const struct evd_synthesis_result *result);
 
 /** A finding if it is outdated. */

@@ -12,7 +12,9 @@ static const struct evd_synthesis_result *find(struct evd_synthesis_results all,
 static const char *problem_of(const struct evd_synthesis_result *found) {
     if (found == NULL) return "The outside result of this outcome was deleted.";
     if (!evd_outside_is_entered(found->synthesis->definition->outside)) return "Its outside result is not entered yet.";
-    return evd_outside_study_count(found) == 0 ? "Its outside result has no studies." : NULL;
+    if (evd_outside_study_count(found) == 0 && !found->outside->is_outdated)
+        return "Its outside result has no studies.";
+    return NULL;
 }
 
 /* It is stored, so what goes into it must not change. */
@@ -37,11 +39,12 @@ struct evd_grade_result *evd_grade_outside_result(struct evd_synthesis_results a
     const struct evd_synthesis_result *found = find(all, row->outside);
     if (problem_of(found) != NULL) return NULL;
     const struct evd_text narrative = evd_text_trim(row->narrative), estimate = found->outside->estimate;
+    const int64_t count = evd_outside_study_count(found);
     const struct evd_grade_result result = {
         .id = digest_of(found, row, arena),
-        .text = evd_text_print(arena, EVD_TEXT_FMT "%s“" EVD_TEXT_FMT "”, from %s%s", EVD_TEXT_ARG(estimate),
-                               estimate.size_bytes > 0 ? ", " : "", EVD_TEXT_ARG(narrative),
-                               evd_count_studies((size_t)evd_outside_study_count(found), arena),
+        .text = evd_text_print(arena, EVD_TEXT_FMT "%s“" EVD_TEXT_FMT "”%s%s%s", EVD_TEXT_ARG(estimate),
+                               estimate.size_bytes > 0 ? ", " : "", EVD_TEXT_ARG(narrative), count > 0 ? ", from " : "",
+                               count > 0 ? evd_count_studies((size_t)count, arena) : "",
                                found->outside->is_outdated ? ", computed from data that have since changed" : "")};
     return evd_arena_copy(arena, &result, sizeof result);
 }

@@ -156,7 +156,8 @@ static void show_size(const struct run *run, struct evd_grade_cells *cells, bool
     const char *participants = evd_count_rounded((double)row->participants, cells->arena);
     if (is_partial) participants = EVD_META_PRINT(cells->arena, "At least %s", participants);
     evd_grade_line(cells, EVD_GRADE_COLUMN_PARTICIPANTS, row->participants > 0 ? participants : "Not stated");
-    evd_grade_line(cells, EVD_GRADE_COLUMN_PARTICIPANTS, EVD_META_PRINT(cells->arena, "(%s)", studies));
+    if (row->study_count > 0)
+        evd_grade_line(cells, EVD_GRADE_COLUMN_PARTICIPANTS, EVD_META_PRINT(cells->arena, "(%s)", studies));
 }
 
 /* The reason, if all rows without an estimate have the same. */
