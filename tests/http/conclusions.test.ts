@@ -77,6 +77,25 @@ test('a changed threshold, size, certainty or sentence changes the conclusion', 
   assert.deepEqual(await parts(small), [['certainty']]);
 });
 
+test('a conclusion without a size or a direction is compared by its sentence', async () => {
+  const published = await Published.of(daemon, [30, 33, 36], { model: 'inverseVariance' });
+  await stateKind(published.review);
+  const rated = await Rated.of(published, {});
+  const version = await published.save('Published');
+  const compared = async () => {
+    const { conclusions, unchangedConclusions } = await published.changes(version);
+    return [conclusions?.map(({ parts }) => parts), unchangedConclusions];
+  };
+  assert.deepEqual(await compared(), [undefined, 1]);
+
+  await rated.rate({ size: 'trivial' });
+  assert.deepEqual(await compared(), [[['statement']], undefined]);
+
+  await published.add(90);
+  await rated.rate();
+  assert.deepEqual(await compared(), [[['statement']], undefined]);
+});
+
 test('a conclusion whose row is removed is no longer drawn', async () => {
   const { published, rated, section } = await updating();
   await published.post(`grade-tables/${rated.table}/delete`, { baseVersion: 1 });

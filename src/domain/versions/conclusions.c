@@ -162,16 +162,36 @@ static struct evd_text effect_text(const struct evd_grade_conclusion *conclusion
                           directions[direction]);
 }
 
-/* Its sentence, or else its parts, and then its certainty. */
+/* Its sentence, or else its parts. May be empty. */
+static struct evd_text claim_of(const struct evd_grade_conclusion *conclusion, struct evd_arena *arena) {
+    return conclusion->statement.size_bytes > 0 ? conclusion->statement : effect_text(conclusion, arena);
+}
+
 static struct evd_text text_of(const struct evd_grade_conclusion *conclusion, struct evd_arena *arena) {
     if (conclusion == NULL) return (struct evd_text){0};
-    const struct evd_text claim =
-        conclusion->statement.size_bytes > 0 ? conclusion->statement : effect_text(conclusion, arena);
     const struct evd_text certainty =
         conclusion->certainty.value == 0
             ? EVD_TEXT("The rating of its certainty is outdated.")
             : evd_text_print(arena, "%s certainty.", evd_certainty_name(conclusion->certainty.value));
-    return joined(claim, certainty, arena);
+    return joined(claim_of(conclusion, arena), certainty, arena);
+}
+
+/* Of two whose parts do not differ: is that because they agree, and not because a part is unknown? */
+static bool parts_agree(const struct evd_grade_conclusion *was, const struct evd_grade_conclusion *is) {
+    return is->certainty.value == EVD_CERTAINTY_VERY_LOW ||
+           (was->size.value == EVD_CONCLUDES_TRIVIAL && is->size.value == EVD_CONCLUDES_TRIVIAL) ||
+           (was->direction.value != 0 && was->direction.value == is->direction.value);
+}
+
+/* Of two current ratings whose parts do not differ. Returns whether they are known to conclude the same. */
+static bool compare_claims(struct evd_conclusion_change *change, struct evd_arena *arena) {
+    assert(change->parts.count == 0);
+    if (parts_agree(change->before, change->after)) return true;
+    const struct evd_text was = claim_of(change->before, arena), is = claim_of(change->after, arena);
+    if (was.size_bytes == 0 || is.size_bytes == 0) return false;
+    if (evd_text_equal(was, is)) return true;
+    change->parts.items[change->parts.count++] = EVD_TEXT("statement");
+    return false;
 }
 
 static void add_conclusion(struct evd_review_changes *changes, const struct evd_version_rating *earlier,
@@ -188,7 +208,7 @@ static void add_conclusion(struct evd_review_changes *changes, const struct evd_
     if (change.before != NULL && change.after != NULL) {
         find_parts(&change, arena);
         const bool are_rated = change.before->certainty.value != 0 && change.after->certainty.value != 0;
-        changes->unchanged_conclusions += change.parts.count == 0 && are_rated;
+        if (change.parts.count == 0 && are_rated) changes->unchanged_conclusions += compare_claims(&change, arena);
         if (change.parts.count == 0) return;
     }
     change.before_text = text_of(change.before, arena);

@@ -25,7 +25,8 @@ void evd_summary_add_conclusions(struct evd_version_summary *stored, const struc
 
 /**
  * Set the conclusions and ratings of `changes`, whose `from` is set. A part that is unknown at either time does not
- * differ. If the earlier time has no summary of findings, a note says so and nothing is compared.
+ * differ; where the parts cannot tell, the sentences are compared. If the earlier time has no summary of findings, a
+ * note says so and nothing is compared.
  */
 void evd_conclusions_compare(const struct evd_version_summary *before, const struct evd_version_summary *after,
                              struct evd_review_changes *changes, struct evd_arena *arena);
