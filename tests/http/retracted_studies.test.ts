@@ -161,6 +161,18 @@ test('a title and year propose a match, and only a person marks the study', asyn
   await verified(review);
 });
 
+test('a confirmed match by title survives a merge into a record whose DOI the list lacks', async (context) => {
+  const daemon = await start(context);
+  const review = await Review.create(daemon);
+  await review.addStudies([{ title: TITLE }, { title: 'Another record of it', doi: '10.5555/unlisted' }]);
+  const [matched, primary] = review.studies as [string, string];
+  const mark = 'Retraction Watch: retracted on 2023-07-12, matched by title';
+  await correct(review, matched, { set: { retraction: mark } });
+  await merge(review, matched, primary);
+  await compare(daemon, review, [{ title: TITLE, pmid: '71' }]);
+  assert.equal(await markOf(review, primary), mark);
+});
+
 test('a PMID marks no study whose DOI contradicts it', async (context) => {
   const daemon = await start(context);
   const review = await Review.create(daemon);

@@ -26,7 +26,7 @@ unsigned evd_listed_study_foreign_marks(const struct evd_listed_study *listed, s
     unsigned foreign = 0;
     for (size_t i = 0; i < sizeof marks / sizeof *marks; i++) {
         const bool is_given = marks[i].by_doi.size_bytes > 0 || (marks[i].by_pmid.size_bytes > 0 && !is_mistyped);
-        if (is_given || !evd_mark_is_listed(marks[i].own)) continue;
+        if (is_given || !evd_mark_is_listed(marks[i].own) || evd_mark_is_by_title(marks[i].own)) continue;
         if ((borrowed & marks[i].field) != 0 || evd_text_equal(marks[i].own, marks[i].by_pmid))
             foreign |= marks[i].field;
     }

@@ -11,6 +11,7 @@
 
 #define MARK_PREFIX "Retraction Watch: "
 #define REPLACED    "retracted and replaced"
+#define BY_TITLE    ", matched by title"
 
 enum { EXPECTED_ROWS = 65536, FEWEST_TITLE_WORDS = 4, SHORT_NAME_BYTES = 100 };
 
@@ -248,7 +249,7 @@ struct evd_retraction_match *evd_listed_match(const struct evd_retraction_shard 
     }
     if (found == NULL) return NULL;
     const struct evd_text mark =
-        evd_text_print(arena, "%s, matched by title", mark_of(found, NULL, retraction_name(found), arena).bytes);
+        evd_text_print(arena, "%s" BY_TITLE, mark_of(found, NULL, retraction_name(found), arena).bytes);
     const struct evd_retraction_match match = {.mark = evd_text_cut(mark, EVD_LIMIT_NAME_BYTES),
                                                .doi = found->paper_doi,
                                                .first_author = found->first_author,
@@ -259,6 +260,12 @@ struct evd_retraction_match *evd_listed_match(const struct evd_retraction_shard 
 
 bool evd_mark_is_replacement(struct evd_text mark) {
     return evd_text_starts_with(mark, EVD_TEXT(MARK_PREFIX REPLACED));
+}
+
+bool evd_mark_is_by_title(struct evd_text mark) {
+    const size_t size_bytes = strlen(BY_TITLE);
+    return evd_mark_is_listed(mark) && mark.size_bytes > size_bytes &&
+           memcmp(mark.bytes + mark.size_bytes - size_bytes, BY_TITLE, size_bytes) == 0;
 }
 
 bool evd_mark_is_listed(struct evd_text mark) {

@@ -91,6 +91,9 @@ struct evd_retraction_match *evd_listed_match(const struct evd_retraction_shard 
 /** Does the list say that a corrected version replaced the paper with this `retraction`? */
 bool evd_mark_is_replacement(struct evd_text mark);
 
+/** Did a person confirm this `retraction`, after a match by title? No identifier has to support it. */
+bool evd_mark_is_by_title(struct evd_text mark);
+
 /** Did this `retraction` or `concern` come from the list? */
 bool evd_mark_is_listed(struct evd_text mark);
 
