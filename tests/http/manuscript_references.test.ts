@@ -97,3 +97,16 @@ test('the checklist has the 42 rows of PRISMA 2020', async () => {
     ],
   );
 });
+
+test('the checklist claims no subgroup or sensitivity analysis that was not made, and finds those that were', async () => {
+  const published = await Published.of(daemon, [30]);
+  const rows = async () => {
+    const { checklist } = await manuscriptOf(published.review);
+    return [...checklist[12]!.parts!.slice(4), ...checklist[19]!.parts!.slice(2)].map(({ sectionIds }) => sectionIds);
+  };
+  assert.deepEqual(await rows(), [[], [], [], []]);
+
+  const { definition } = (await published.get('analyses')).items[0];
+  await published.post('analyses', { definition: { ...definition, name: 'Again', role: 'sensitivity' } });
+  assert.deepEqual(await rows(), [[], ['synthesis'], [], ['analyses', 'further-sensitivity']]);
+});

@@ -10,6 +10,8 @@ struct item {
     const char *topic, *sections[MOST_SECTIONS];
 };
 
+#define SYNTHESES "analyses", "counts", "themes", "outside-results"
+
 static const struct item review_items[] = {
     {"A title that names the kind of review", {NULL}},
     {"A structured abstract", {NULL}},
@@ -23,14 +25,14 @@ static const struct item review_items[] = {
     {"Which outcomes and other data were sought", {"items"}},
     {"How the risk of bias was judged", {"bias-methods"}},
     {"How results were expressed", {"measures"}},
-    {"How results were combined", {"synthesis"}},
+    {"How results were combined", {"synthesis", "other-syntheses"}},
     {"How missing results were looked for", {"reporting-bias-methods"}},
     {"How certainty was rated", {"certainty-methods"}},
     {"Which records were included and excluded", {"flow", "excluded"}},
     {"What the included studies were like", {"characteristics"}},
     {"Each study's risk of bias", {"bias"}},
     {"Each study's results", {"analyses", "not-pooled"}},
-    {"The combined results", {"analyses"}},
+    {"The combined results", {SYNTHESES}},
     {"Signs of missing results", {"reporting-bias"}},
     {"The certainty of each finding", {"certainty"}},
     {"What the findings mean, and their limits", {NULL}},
@@ -43,29 +45,30 @@ static const struct item review_items[] = {
 /* The lettered rows of those items, in order. */
 static const struct part {
     int number;
+    unsigned needs; /* evd_checklist_work: its sections are there also if nobody did this */
     struct item item;
 } review_parts[] = {
-    {10, {"Which outcomes were sought", {"items"}}},
-    {10, {"Which other data were sought", {"items"}}},
-    {13, {"Which studies went into each synthesis", {"synthesis"}}},
-    {13, {"How data were prepared or converted", {"synthesis"}}},
-    {13, {"How results were tabulated and plotted", {"synthesis"}}},
-    {13, {"How results were combined, and with which software", {"synthesis", "software"}}},
-    {13, {"How causes of heterogeneity were explored", {"synthesis"}}},
-    {13, {"Which sensitivity analyses were run", {"synthesis"}}},
-    {16, {"How many records were found, screened and included", {"flow"}}},
-    {16, {"Which near misses were excluded, and why", {"excluded"}}},
-    {20, {"The studies behind each synthesis, and their risk of bias", {"analyses"}}},
-    {20, {"Each combined result, with its precision and heterogeneity", {"analyses"}}},
-    {20, {"What explained heterogeneity", {"analyses"}}},
-    {20, {"The results of sensitivity analyses", {"analyses"}}},
-    {23, {"What the findings mean beside other evidence", {NULL}}},
-    {23, {"The limits of the evidence", {NULL}}},
-    {23, {"The limits of the review's methods", {NULL}}},
-    {23, {"What follows for practice, policy and research", {NULL}}},
-    {24, {"Where the review was registered, if it was", {"registration"}}},
-    {24, {"Where its protocol is, if it had one", {"registration"}}},
-    {24, {"What was amended, and why", {"amendments"}}},
+    {10, 0, {"Which outcomes were sought", {"items"}}},
+    {10, 0, {"Which other data were sought", {"items"}}},
+    {13, 0, {"Which studies went into each synthesis", {"synthesis"}}},
+    {13, 0, {"How data were prepared or converted", {"synthesis"}}},
+    {13, 0, {"How results were tabulated and plotted", {"synthesis"}}},
+    {13, 0, {"How results were combined, and with which software", {"synthesis", "other-syntheses", "software"}}},
+    {13, EVD_EXPLORED_HETEROGENEITY, {"How causes of heterogeneity were explored", {"synthesis"}}},
+    {13, EVD_TESTED_SENSITIVITY, {"Which sensitivity analyses were run", {"synthesis"}}},
+    {16, 0, {"How many records were found, screened and included", {"flow"}}},
+    {16, 0, {"Which near misses were excluded, and why", {"excluded"}}},
+    {20, 0, {"The studies behind each synthesis, and their risk of bias", {SYNTHESES}}},
+    {20, 0, {"Each combined result, with its precision and heterogeneity", {SYNTHESES}}},
+    {20, EVD_EXPLORED_HETEROGENEITY, {"What explained heterogeneity", {"analyses", "further-subgroup"}}},
+    {20, EVD_TESTED_SENSITIVITY, {"The results of sensitivity analyses", {"analyses", "further-sensitivity"}}},
+    {23, 0, {"What the findings mean beside other evidence", {NULL}}},
+    {23, 0, {"The limits of the evidence", {NULL}}},
+    {23, 0, {"The limits of the review's methods", {NULL}}},
+    {23, 0, {"What follows for practice, policy and research", {NULL}}},
+    {24, 0, {"Where the review was registered, if it was", {"registration"}}},
+    {24, 0, {"Where its protocol is, if it had one", {"registration"}}},
+    {24, 0, {"What was amended, and why", {"amendments"}}},
 };
 
 static const struct item scoping_items[] = {
@@ -192,7 +195,8 @@ static void add_row(int64_t number, const struct evd_checklist_part *item, struc
 }
 
 /* Writes the item's row, or its lettered rows. */
-static struct evd_checklist_item add_item(const struct guideline *guideline, size_t at, struct evd_builder *builder) {
+static struct evd_checklist_item add_item(const struct guideline *guideline, size_t at, unsigned done,
+                                          struct evd_builder *builder) {
     struct evd_arena *arena = evd_builder_arena(builder);
     const struct evd_manuscript *manuscript = evd_builder_so_far(builder);
     struct evd_checklist_part whole = row_of(manuscript, &guideline->items[at], arena);
@@ -203,6 +207,10 @@ static struct evd_checklist_item add_item(const struct guideline *guideline, siz
     for (size_t i = 0; i < guideline->part_count; i++) {
         if (guideline->parts[i].number != item.number) continue;
         struct evd_checklist_part part = row_of(manuscript, &guideline->parts[i].item, arena);
+        if ((guideline->parts[i].needs & ~done) != 0) {
+            part.sections.count = 0;
+            part.status.value = EVD_CHECKLIST_NOT_APPLICABLE;
+        }
         part.letter = evd_text_print(arena, "%c", 'a' + (int)item.parts.count);
         EVD_LIST_PUT(arena, item.parts, NULL, &part);
         add_row(item.number, &part, builder);
@@ -212,7 +220,7 @@ static struct evd_checklist_item add_item(const struct guideline *guideline, siz
     return item;
 }
 
-void evd_checklist_write(struct evd_builder *builder) {
+void evd_checklist_write(unsigned done, struct evd_builder *builder) {
     struct evd_arena *arena = evd_builder_arena(builder);
     struct evd_manuscript *manuscript = evd_builder_so_far(builder);
     const struct guideline *guideline = evd_builder_scope(builder)->kind == EVD_REVIEW_SCOPING ? &prisma_scr : &prisma;
@@ -225,5 +233,5 @@ void evd_checklist_write(struct evd_builder *builder) {
     evd_builder_print(builder, " are reported");
     evd_builder_headings(builder, (const char *const[]){"Item", "Topic", "Section", NULL});
     for (size_t i = 0; i < guideline->count; i++)
-        manuscript->checklist.items[i] = add_item(guideline, i, builder);
+        manuscript->checklist.items[i] = add_item(guideline, i, done, builder);
 }

@@ -269,6 +269,17 @@ static void write_results(const struct evd_manuscript_reading *reading) {
     if (report->changes != NULL) evd_changes_write_section(report->changes, builder);
 }
 
+static unsigned checklist_work_of(struct evd_written_analyses analyses) {
+    unsigned done = 0;
+    for (const struct evd_written_analysis *each = analyses.items; each < analyses.items + analyses.count; each++) {
+        if (each->role == EVD_ANALYSIS_SUBGROUP || each->topics[EVD_META_GROUPING].size_bytes > 0)
+            done |= EVD_EXPLORED_HETEROGENEITY;
+        if (each->role == EVD_ANALYSIS_SENSITIVITY || each->topics[EVD_META_SENSITIVITY].size_bytes > 0)
+            done |= EVD_TESTED_SENSITIVITY;
+    }
+    return done;
+}
+
 /* The references come last, because the appendices cite too. */
 static void write_rest(const struct evd_manuscript_reading *reading) {
     const struct evd_report *report = reading->report;
@@ -278,7 +289,7 @@ static void write_rest(const struct evd_manuscript_reading *reading) {
     evd_methods_write_strategies(&report->methods, builder);
     evd_studies_write_excluded(&reading->exclusions, builder);
     evd_bias_write_tables(reading->forms, report->form_count, builder);
-    evd_checklist_write(builder);
+    evd_checklist_write(checklist_work_of(reading->analyses), builder);
     evd_prose_section(builder, 1, "references", "References");
     evd_builder_references(builder);
 }

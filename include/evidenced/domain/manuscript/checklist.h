@@ -5,10 +5,15 @@
 
 #include "evidenced/domain/manuscript/builder.h"
 
+/* Work that a review may leave undone, and that has no section of its own. */
+enum evd_checklist_work { EVD_EXPLORED_HETEROGENEITY = 1, EVD_TESTED_SENSITIVITY = 2 };
+
 /**
  * Set the manuscript's checklist, and add it as a section. Call it after the sections that it judges. An item is filled
- * only if all its sections are there, with content and without a gap.
+ * if the sections that the manuscript has for it have content and no gap.
+ *
+ * done   the bits of evd_checklist_work
  */
-void evd_checklist_write(struct evd_builder *builder);
+void evd_checklist_write(unsigned done, struct evd_builder *builder);
 
 #endif

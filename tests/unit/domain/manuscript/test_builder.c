@@ -92,7 +92,7 @@ START_TEST(a_gap_in_a_cell_of_a_subsection_keeps_an_item_from_being_filled) {
     evd_builder_print(builder, "Text.");
     evd_prose_section(builder, 2, "certainty", "Three");
     evd_builder_gap(builder, EVD_PLACE_FINDINGS, "Rate it. ");
-    evd_checklist_write(builder);
+    evd_checklist_write(0, builder);
     const struct evd_checklist_item *items = evd_builder_document(builder)->checklist.items;
     ck_assert_int_eq(items[SYNTHESES - 1].status.value, EVD_CHECKLIST_PARTIAL);
     ck_assert_int_eq(items[REPORTING_BIAS - 1].status.value, EVD_CHECKLIST_FILLED);
