@@ -39956,8 +39956,8 @@ components:
             type: string
             maxLength: 40
             x-max-bytes: 40
-          description: Which of `direction`, `size`, `certainty` and the authors' own `wording` differ. Empty unless both times
-            have a conclusion.
+          description: Which of `direction`, `size`, `certainty` and the authors' own `wording` differ, or else `statement` if
+            only the sentences can tell. Empty unless both times have a conclusion.
         before:
           $ref: "#/components/schemas/GradeConclusion"
           description: Absent if the row had no rating or no result.
