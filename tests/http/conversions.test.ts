@@ -1,6 +1,7 @@
 // Conversions by the lead's choice, from final answers to the plot, the manuscript and a version's changes.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { Amending } from './support/amending.js';
 import { confirm, pooled, proposed } from './support/analyses.js';
 import { asOperator, type Schemas } from './support/caller.js';
 import {
@@ -190,6 +191,49 @@ test('changes are calculated with the stated correlation, for both arms or for n
   const mixed = await edited(review, result, { measure: 'MD' });
   assert.deepEqual(marks(mixed), ['changeCorrelation', '']);
   assert.equal(mixed.rows[1]!.estimate, '-6');
+});
+
+test('final scores do not stand in while a baseline waits for a new comparison', async () => {
+  const made = await Amending.of(daemon, 2, 'Baseline');
+  const final = { measure: 'MD', times: ['12 weeks'] };
+  const change = { ...final, name: 'Change', score: 'change', conversions: { changeCorrelation: '0.5' } };
+  const analyses = await made.analyse(final, change);
+  const plots = () => Promise.all(analyses.map((id) => made.plotted(id)));
+  assert.deepEqual(marks(await pooled(made.review, analyses[1]!)), ['changeCorrelation', 'changeCorrelation']);
+  await made.change('mean', '30', '31');
+  assert.deepEqual(await plots(), ['plotted', 'noGold']);
+});
+
+test('one sign does not serve two converted outcomes of a study', async () => {
+  const counts = [4, 9].map((events) => ({ events, participants: 50 }));
+  const both = (pain: Tree, relief: Tree) =>
+    trialOf([atWeek8(counts, pain), atWeek8(counts, { outcome: 'Relief', ...relief })]);
+  const questions = CONVERSION_QUESTIONS.filter(({ id }) => id !== 'listed');
+  const unlisted = (study: () => Tree) => (): Tree =>
+    JSON.parse(JSON.stringify(study()).replaceAll('"listed":"pain",', ''));
+  const studies = [REPORTED[0]!, both({}, {}), both({ direction: 'lower' }, { direction: 'higher' })];
+  const review = await reviewOf(daemon, studies.map(unlisted), questions);
+  const signs = review.studies.slice(1).map((studyId) => ({ studyId, reversed: false }));
+  const apart = await analysed(review, {
+    measure: 'SMD',
+    better: 'lower',
+    outcomes: ['Pain', 'Relief'],
+    subgroupsWithin: 'outcome',
+    conversions: { otherMeasures: true, signs },
+  });
+  assert.deepEqual(reasons(apart), ['pooled', 'unknownSign', 'pooled']);
+  assert.match(apart.studies[1]!.explanation!, /several converted outcomes, which may run opposite ways/);
+  const answered = apart.rows.filter(({ studyId }) => studyId === review.studies[2]);
+  assert.deepEqual(
+    answered.map(({ subgroup, reversed }) => `${subgroup} ${Boolean(reversed)}`).sort(),
+    ['Pain false', 'Relief true'],
+  );
+
+  const rivals = await edited(review, apart, { subgroupsWithin: undefined });
+  const choices = [{ studyId: review.studies[1], results: [rivals.studies[1]!.options![0]] }];
+  const { reason, needsAttention, explanation } = (await edited(review, rivals, { choices })).studies[1]!;
+  assert.deepEqual([reason, needsAttention], [undefined, true]);
+  assert.match(explanation!, /Check that its sign is that of/);
 });
 
 test('counts join an SMD once somebody has said which way they run, and never displace means', async () => {

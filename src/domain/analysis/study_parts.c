@@ -1,5 +1,7 @@
 #include "domain/analysis/study_parts.h"
 
+#include "domain/conversion/candidates.h"
+
 #include <assert.h>
 
 enum { MOST_SUBGROUPS = 200 }; /* of one study, whose results are searched again for each */
@@ -175,6 +177,7 @@ struct evd_study_parts evd_study_parts_of(const struct evd_analysis_rules *rules
             (struct evd_study_parts){.items = evd_arena_copy(rules->arena, &part, sizeof part), .count = 1};
         obstacle = part.selected.obstacle;
     }
+    if (obstacle.reason == EVD_POOLED) obstacle = evd_study_parts_check_signs(&division.parts, rules, view);
     if (obstacle.reason != EVD_POOLED) {
         evd_analysis_study_omit(view, obstacle, rules->arena);
         return (struct evd_study_parts){0};

@@ -1,4 +1,5 @@
 /* A candidate whose result is of another measure than the analysis's. */
+#include "domain/analysis/study_parts.h"
 #include "domain/conversion/candidates.h"
 
 #include <assert.h>
@@ -103,17 +104,74 @@ static struct evd_obstacle unknown_sign(const struct evd_candidate *candidate, s
  * The direction in the review's list does not count: responders may be entered under Pain, where lower is better. Nor
  * does a direction of benefit say what a correlation's sign means.
  */
+static bool has_answered_sign(const struct evd_study_result *result, const struct evd_analysis_rules *rules) {
+    return result->states_better && result->better != 0 && evd_analysis_favoured_side(rules) != 0 &&
+           (conversions_between(evd_conversion_source(result, rules), rules->measure) & EVD_META_BY_POINT_BISERIAL) ==
+               0;
+}
+
+static bool needs_sign(const struct evd_study_result *result, const struct evd_analysis_rules *rules) {
+    if (evd_study_result_suits(result, rules)) return false;
+    const struct evd_meta_measure_info *from = evd_conversion_source(result, rules);
+    return from != NULL && from != rules->measure && is_by_smd(from, rules->measure);
+}
+
+/* Of two results that need a sign. */
+static bool may_run_opposite(const struct evd_study_result *a, const struct evd_study_result *b,
+                             const struct evd_analysis_rules *rules) {
+    return !evd_terms_equal(a->outcome, b->outcome) || !evd_terms_equal(a->unit, b->unit) ||
+           evd_conversion_source(a, rules)->kind != evd_conversion_source(b, rules)->kind;
+}
+
+/* The study's other outcomes and scales that this analysis would convert. */
+enum siblings { NO_SIBLINGS, ANSWERED_SIBLINGS, UNANSWERED_SIBLINGS };
+
+static enum siblings siblings_of(const struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
+    const struct evd_study_data *study = candidate->of_study;
+    enum siblings found = NO_SIBLINGS;
+    for (const struct evd_study_result *each = study->results; each < study->results + study->result_count; each++) {
+        if (!needs_sign(each, rules) || !may_run_opposite(each, candidate->first, rules) ||
+            !evd_study_result_is_of_outcome(rules, study->id, each) ||
+            evd_analysis_time(rules, study->id, each->time).status != EVD_TIME_COUNTS)
+            continue;
+        if (!has_answered_sign(each, rules)) return UNANSWERED_SIBLINGS;
+        found = ANSWERED_SIBLINGS;
+    }
+    return found;
+}
+
 struct evd_obstacle evd_candidate_align_sign(struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
     const struct evd_study_result *result = candidate->first;
     const struct evd_conversion_sign *stated = evd_uuid_map_get(&rules->signs, candidate->study);
-    const int favoured = evd_analysis_favoured_side(rules);
-    if (stated == NULL && result->states_better && result->better != 0 && favoured != 0 &&
-        (candidate->conversions & EVD_META_BY_POINT_BISERIAL) == 0) {
-        candidate->data.is_reversed = (result->better != favoured) != candidate->is_opposed;
+    if (has_answered_sign(result, rules) && (stated == NULL || siblings_of(candidate, rules) != NO_SIBLINGS)) {
+        candidate->data.is_reversed = (result->better != evd_analysis_favoured_side(rules)) != candidate->is_opposed;
+        if (stated != NULL)
+            candidate->conversion_note = evd_names_join(
+                candidate->conversion_note, " ",
+                EVD_TEXT("It has several converted outcomes, so the extracted direction decides its sign."),
+                rules->arena);
         return none;
     }
     if (stated == NULL) stated = evd_uuid_map_get(&rules->signs, evd_uuid_nil());
     if (stated == NULL) return unknown_sign(candidate, rules->arena);
     candidate->data.is_reversed = stated->is_reversed;
+    return none;
+}
+
+struct evd_obstacle evd_study_parts_check_signs(const struct evd_study_parts *parts,
+                                                const struct evd_analysis_rules *rules,
+                                                struct evd_analysis_study *view) {
+    const struct evd_candidate *first = NULL; /* of those that take their sign from the definition */
+    for (const struct evd_study_part *part = parts->items; part < parts->items + parts->count; part++)
+        for (size_t i = 0; i < part->selected.count; i++) {
+            const struct evd_candidate *each = part->selected.items[i];
+            if ((each->conversions & EVD_CONVERTS_MEASURES) == 0 || has_answered_sign(each->first, rules)) continue;
+            if (first == NULL) first = each;
+            if (may_run_opposite(first->first, each->first, rules))
+                return (struct evd_obstacle){.reason = EVD_UNPOOLED_SHARED_SIGN};
+        }
+    if (first != NULL && siblings_of(first, rules) == UNANSWERED_SIBLINGS)
+        evd_analysis_study_warn(
+            view, "It has several converted outcomes. Check that its sign is that of:", first->label, rules->arena);
     return none;
 }

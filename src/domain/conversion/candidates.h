@@ -35,4 +35,14 @@ struct evd_obstacle evd_candidate_convert(struct evd_candidate *candidate, const
  */
 struct evd_obstacle evd_candidate_align_sign(struct evd_candidate *candidate, const struct evd_analysis_rules *rules);
 
+struct evd_study_parts;
+
+/**
+ * A definition has one sign for a study. Refuses a study in which that sign would serve two outcomes, and warns where
+ * it may have been stated for another outcome than the selected one.
+ */
+struct evd_obstacle evd_study_parts_check_signs(const struct evd_study_parts *parts,
+                                                const struct evd_analysis_rules *rules,
+                                                struct evd_analysis_study *view);
+
 #endif

@@ -19,7 +19,7 @@ export class Amending {
   ) {}
 
   /** The first reviewer also reconciles. In S0, the drug's means are 31 at 8 weeks and 32 at 12 weeks. */
-  static async of(daemon: Daemon, target: number): Promise<Amending> {
+  static async of(daemon: Daemon, target: number, firstTime = '8 weeks'): Promise<Amending> {
     const review = await Review.create(daemon);
     await review.addForm({ target }, QUESTIONS);
     await review.addStudies([{ customId: 'S0' }, { customId: 'S1' }]);
@@ -27,7 +27,7 @@ export class Amending {
     if (target === 2) reviewers.push(await review.member('reviewer'));
     for (const [at, study] of review.studies.entries()) {
       const trial = trialWith(
-        { '8 weeks': [31 + 2 * at, 40], '12 weeks': [32 + 2 * at, 41] },
+        { [firstTime]: [31 + 2 * at, 40], '12 weeks': [32 + 2 * at, 41] },
         { study: { children: false } },
       );
       for (const reviewer of reviewers) await complete(review, reviewer, study, trial());
