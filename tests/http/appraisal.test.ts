@@ -213,6 +213,50 @@ test('other cut-offs are a change since a version, also where nothing is pooled'
   assert.match((await review.admin.get(`${review.path}/versions/${id}/manuscript.md`)).text, /1 of 2 +\| Poor/);
 });
 
+test('an option of a quality tool is not read by its label', async () => {
+  const { admin, path } = await Review.create(daemon);
+  const form = (rates: string) => {
+    const questions = [domain('rigour', { toolId: 'own', tool: { name: 'Own', rates } })];
+    return admin.post(`${path}/forms`, { name: rates, capacity: { target: 1 }, questions });
+  };
+  const { errors = [] } = (await form('quality')).problem;
+  assert.deepEqual(
+    errors.map(({ pointer, code }) => `${pointer} ${code}`),
+    [0, 1].map((at) => `/questions/0/options/${at}/rating unknownJudgement`),
+  );
+  assert.match(errors[0]!.message, /rates quality, each option needs a rating/);
+  await body(form('bias'));
+});
+
+test('a completed checklist without an overall rating is not called unjudged', async () => {
+  const questions = [...RESULTS, ...trialTool, ...checklist({})];
+  const review = await stateKind(await reviewOf(daemon, [...MIXED, study(20, { design: 'other' })], questions));
+  const { definition } = (await pooled(review, await confirm(review))).analysis;
+  const [proposal] = (await summaryOf(review)).proposals;
+  await body(review.admin.post(`${review.path}/grade-tables`, { definition: proposal!.definition }));
+  assert.match(JSON.stringify(await summaryOf(review)), /Not determined: 3 of 5 results/);
+
+  const sound = { definition: { ...definition, name: 'Sound', withoutHighRisk: true } };
+  const { studies } = await pooled(review, (await body(review.admin.post(`${review.path}/analyses`, sound))).id);
+  assert.equal(studies[2]!.reason, 'notJudged');
+  assert.match(studies[2]!.explanation!, /completed appraisal has no overall rating/);
+  assert.match(studies[4]!.explanation!, /is not judged/);
+});
+
+test('a second copy of a shipped tool is called adapted if its items differ', async () => {
+  const copy = domain('own', { toolId: 'rob2_2', tool: { name: 'RoB 2', rates: 'bias' } });
+  const review = await reviewOf(daemon, [study(20, { own: 'Low' })], [...RESULTS, copy]);
+  assert.match(textOf(await manuscriptOf(review), 'bias-methods'), /domains adapted from RoB 2/);
+});
+
+test('an appraisal form that is new since a version is a change', async () => {
+  const review = await reviewOf(daemon, [study(20, {})], RESULTS);
+  const { id } = await body(review.admin.post(`${review.path}/versions`, { name: 'First' }));
+  await review.addForm({ target: 1 }, checklist({}, {}));
+  const changes = await body(review.admin.get(`${review.path}/versions/${id}/changes`));
+  assert.deepEqual(changes.appraisals, ['Cohort list: newly used.']);
+});
+
 test('tools wait for the activation, and the templates work without them', async (context) => {
   const held = await Daemon.start({ activation: 'hold' });
   context.after(() => held.done());

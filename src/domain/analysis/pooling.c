@@ -49,7 +49,9 @@ static struct evd_candidates candidates_of(const struct run *run, const struct e
     if (found.count > 0 && (needs_waiting_trait(run, study) || needs_waiting_risk(run, study, risk)))
         return (struct evd_candidates){.obstacle = evd_obstacle_of_gold(EVD_OMITTED_OUTDATED)};
     if (found.count == 0 || !run->rules.definition->without_high_risk) return found;
-    if (risk.judgements == NULL) return (struct evd_candidates){.obstacle.reason = EVD_UNPOOLED_NOT_JUDGED};
+    if (risk.judgements == NULL)
+        return (struct evd_candidates){.obstacle.reason =
+                                           risk.is_appraised ? EVD_UNPOOLED_NOT_RATED : EVD_UNPOOLED_NOT_JUDGED};
     return evd_risk_is_high(risk) ? ((struct evd_candidates){.obstacle.reason = EVD_UNPOOLED_HIGH_RISK}) : found;
 }
 

@@ -43,13 +43,16 @@ struct evd_risk evd_risk_of(const struct evd_analysis_rules *rules, const struct
     for (size_t i = 0; judged != NULL && i < judged->bias_count; i++) {
         const struct evd_appraised_result *row = &judged->bias_rows[i];
         if (applies(rules, study, row->name, pooled))
-            worst = evd_risk_worse(worst, (struct evd_risk){.judgements = row->judgements, .overall = row->risk});
+            worst = evd_risk_worse(
+                worst, (struct evd_risk){.judgements = row->judgements, .overall = row->risk, .is_appraised = true});
     }
     return worst;
 }
 
 struct evd_risk evd_risk_worse(struct evd_risk a, struct evd_risk b) {
-    return evd_judgement_severity(b.overall) > evd_judgement_severity(a.overall) ? b : a;
+    struct evd_risk worse = evd_judgement_severity(b.overall) > evd_judgement_severity(a.overall) ? b : a;
+    worse.is_appraised = a.is_appraised || b.is_appraised;
+    return worse;
 }
 
 bool evd_risk_is_high(struct evd_risk risk) {

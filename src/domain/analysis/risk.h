@@ -6,8 +6,9 @@
 #include "evidenced/domain/analysis/meta_row.h"
 
 struct evd_risk {
-    const enum evd_judgement *judgements; /* NULL: not judged */
+    const enum evd_judgement *judgements; /* NULL: not determined */
     enum evd_judgement overall;
+    bool is_appraised; /* some assessment is complete, if only a checklist without an overall rating */
 };
 
 /**

@@ -23,16 +23,16 @@ struct evd_tool_catalogue evd_tool_catalogue_load(struct evd_arena *arena) {
     return catalogue;
 }
 
-const struct evd_catalogue_tool *evd_tool_catalogue_find(const struct evd_tool_catalogue *catalogue,
-                                                         struct evd_text id) {
-    for (size_t i = 0; i < catalogue->tools.count; i++)
-        if (evd_text_equal(catalogue->tools.items[i].id, id)) return &catalogue->tools.items[i];
-    return NULL;
-}
-
 static bool is_copy_of(struct evd_text id, struct evd_text original) {
     return evd_text_starts_with(id, original) &&
            (id.size_bytes == original.size_bytes || id.bytes[original.size_bytes] == '_');
+}
+
+const struct evd_catalogue_tool *evd_tool_catalogue_find(const struct evd_tool_catalogue *catalogue,
+                                                         struct evd_text id) {
+    for (size_t i = 0; i < catalogue->tools.count; i++)
+        if (is_copy_of(id, catalogue->tools.items[i].id)) return &catalogue->tools.items[i];
+    return NULL;
 }
 
 bool evd_catalogue_tool_matches(const struct evd_catalogue_tool *shipped, const struct evd_bias_tool *tool) {

@@ -131,7 +131,9 @@ struct evd_texts evd_appraisal_changes(const struct evd_review_pair *pair, struc
                                     .arena = arena,
                                     .scratch = scratch};
     for (const struct evd_form_data *form = pair->before.data->forms; form != NULL; form = form->next)
-        if (evd_review_data_form(pair->after.data, form->id) != NULL) compare_form(&comparison, pair, form->id);
+        compare_form(&comparison, pair, form->id);
+    for (const struct evd_form_data *form = pair->after.data->forms; form != NULL; form = form->next)
+        if (evd_review_data_form(pair->before.data, form->id) == NULL) compare_form(&comparison, pair, form->id);
     if (comparison.count <= EVD_MOST_APPRAISAL_CHANGES)
         return (struct evd_texts){.items = comparison.sentences, .count = comparison.count};
     comparison.sentences[EVD_MOST_APPRAISAL_CHANGES] =

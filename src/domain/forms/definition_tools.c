@@ -86,6 +86,24 @@ static bool are_ordered(const struct evd_appraisal_tool *about, int64_t most_poi
     return above == 0;
 }
 
+/* "High" may be a high quality or a high risk. evd_measures_check reports the options whose names say nothing. */
+static void require_ratings(const struct check *check, uint32_t at) {
+    const struct evd_question *question = &check->index->questions[at];
+    for (size_t i = 0; i < question->options.count; i++) {
+        const struct evd_question_option *option = &question->options.items[i];
+        if (option->rating != NULL || evd_judgement_of(option) == EVD_JUDGEMENT_NONE) continue;
+        const struct evd_finding finding = {
+            .code = EVD_ERROR_UNKNOWN_JUDGEMENT,
+            .message = "In a tool that rates quality, each option needs a rating: the risk of bias that it counts as.",
+            .question = question->id,
+            .rule = "measures",
+            .found = option->label};
+        evd_finding_note(&finding,
+                         evd_text_print(check->errors->arena, "/questions/%u/options/%zu/rating", (unsigned)at, i),
+                         check->errors);
+    }
+}
+
 static void check_tool(const struct check *check, const struct tool *tool) {
     if (tool->description == EVD_NOT_THERE || tool->first_judgement == EVD_NOT_THERE) {
         note(check, tool->first, "toolId", EVD_ERROR_TOOL_UNDESCRIBED);
@@ -93,6 +111,11 @@ static void check_tool(const struct check *check, const struct tool *tool) {
     }
     const struct evd_appraisal_tool *about = check->index->questions[tool->description].tool;
     if (evd_text_trim(about->name).size_bytes == 0) note(check, tool->description, "tool", EVD_ERROR_TOOL_UNDESCRIBED);
+    for (uint32_t at = 0; about->rates.value == EVD_RATES_QUALITY && at < check->index->count; at++) {
+        const struct evd_question *question = &check->index->questions[at];
+        if (evd_text_equal(question->tool_id, tool->id) && evd_question_judges_bias(question))
+            require_ratings(check, at);
+    }
     if (about->cut_offs.count == 0) return;
     if (tool->most_points == 0 || tool->overall != EVD_NOT_THERE)
         note(check, tool->description, "tool", EVD_ERROR_CUT_OFFS_UNUSABLE);

@@ -35,6 +35,7 @@ static void write_path(const struct evd_path_step *path, size_t count, struct ev
 void evd_finding_note(const struct evd_finding *finding, struct evd_text pointer, struct evd_errors *errors) {
     struct evd_error *error = evd_errors_note(errors, pointer, finding->code);
     if (error == NULL) return;
+    if (finding->message != NULL) error->message = evd_text_from(finding->message);
     struct evd_buffer members;
     evd_buffer_init(&members, errors->arena, MEMBERS_BYTES);
     write_text("question", finding->question, &members);

@@ -11,6 +11,7 @@ struct evd_path_step;
 
 struct evd_finding {
     enum evd_error_code code;
+    const char *message;      /* static; NULL: that of the code */
     struct evd_text question; /* its id */
     const struct evd_path_step *path;
     size_t path_count;

@@ -8,7 +8,7 @@
 /** In the arena. */
 struct evd_tool_catalogue evd_tool_catalogue_load(struct evd_arena *arena);
 
-/** NULL if it has none of this id. */
+/** The tool of this id, or of which this is a copy such as `rob2_2`. NULL if it has none. */
 const struct evd_catalogue_tool *evd_tool_catalogue_find(const struct evd_tool_catalogue *catalogue,
                                                          struct evd_text id);
 

@@ -83,14 +83,14 @@ static void add_risk_of_bias(struct facts *facts) {
     if (counts[EVD_JUDGEMENT_NONE] == evidence->row_count) {
         bool has_form = !evd_uuid_is_nil(evidence->pooling->view.analysis->definition->bias_form);
         ADD(facts, "%s",
-            has_form ? "None of these results has a judgement of its risk of bias."
+            has_form ? "None of these results has a complete judgement of bias, or a checklist with an overall rating."
                      : "The analysis names no form that judges the risk of bias.");
         return;
     }
     for (size_t pass = EVD_JUDGEMENT_LOW; pass <= EVD_JUDGEMENTS; pass++) {
         size_t risk = pass % EVD_JUDGEMENTS;
         if (counts[risk] == 0) continue;
-        const char *name = risk == EVD_JUDGEMENT_NONE ? "Not judged" : evd_judgement_name((enum evd_judgement)risk);
+        const char *name = risk == EVD_JUDGEMENT_NONE ? "Not determined" : evd_judgement_name((enum evd_judgement)risk);
         const char *share =
             EVD_META_PRINT(facts->arena, ", with %s%% of the weight", evd_meta_fixed(weights[risk], 0, facts->arena));
         ADD(facts, "%s: %zu of %zu results%s.", name, counts[risk], evidence->row_count, is_fitted(facts) ? share : "");

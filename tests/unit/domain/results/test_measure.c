@@ -6,6 +6,7 @@
 #define LOW     "'kind':'choice','options':[{'id':'low'}]"
 #define WHEN(x) "'parent':{'questionId':'b','anyOf':['" x "']}"
 
+#define RATED      "'kind':'choice','options':[{'id':'good','rating':{'countsAs':'low'}}]"
 #define SCORED     "'kind':'choice','measures':'biasDomain','options':[{'id':'yes','rating':{'countsAs':'low','points':2}}]"
 #define TOOL(more) "'toolId':'t','tool':{'name':'T','rates':'quality'" more "}"
 #define CUT_OFFS(a, b)                                                                                                 \
@@ -46,7 +47,7 @@ START_TEST(a_measure_needs_the_right_kind_and_frame) {
         {"[{'id':'a','kind':'choice','options':[{'id':'low'},{'id':'x','label':'High quality'}],"
          "'measures':'biasDomain'}]",
          "/questions/0/options/1/label unknownJudgement"},
-        {"[{'id':'u','kind':'unit'},{'id':'a'," LOW ",'measures':'biasOverall'},{'id':'b','unit':'u'," LOW
+        {"[{'id':'u','kind':'unit'},{'id':'a'," LOW ",'measures':'biasOverall'},{'id':'b','unit':'u'," RATED
          ",'measures':'biasOverall'," TOOL("") "}]",
          ""},
         {"[{'id':'a'," LOW ",'measures':'biasOverall'},{'id':'b'," LOW ",'measures':'biasOverall'}]",
@@ -59,8 +60,9 @@ START_TEST(a_measure_needs_the_right_kind_and_frame) {
         {"[{'id':'a'," SCORED "," TOOL(CUT_OFFS(3, 0)) "}]", "/questions/0/tool cutOffsUnordered"},
         {"[{'id':'a'," SCORED "," TOOL(CUT_OFFS(2, 1)) "}]", "/questions/0/tool cutOffsUnordered"},
         {"[{'id':'a'," SCORED "," TOOL(CUT_OFFS(0, 0)) "}]", "/questions/0/tool cutOffsUnordered"},
-        {"[{'id':'a'," LOW ",'measures':'biasDomain'," TOOL(CUT_OFFS(1, 0)) "}]", "/questions/0/tool cutOffsUnusable"},
-        {"[{'id':'a'," SCORED "," TOOL(CUT_OFFS(2, 0)) "},{'id':'b'," LOW ",'measures':'biasOverall','toolId':'t'}]",
+        {"[{'id':'a'," RATED ",'measures':'biasDomain'," TOOL(CUT_OFFS(1, 0)) "}]",
+         "/questions/0/tool cutOffsUnusable"},
+        {"[{'id':'a'," SCORED "," TOOL(CUT_OFFS(2, 0)) "},{'id':'b'," RATED ",'measures':'biasOverall','toolId':'t'}]",
          "/questions/0/tool cutOffsUnusable"},
     };
     begin();

@@ -27,6 +27,9 @@ export function QuestionSettings({ draft, question }: { draft: FormDraft; questi
         title="Options"
         options={question.options ?? []}
         hasPoints={question.measures === 'biasDomain' && Boolean(question.toolId)}
+        ratesQuality={draft.questions.some(
+          ({ toolId, tool }) => toolId === question.toolId && tool?.rates === 'quality',
+        )}
         onChange={(options) => set({ options }, `options ${options.map((option) => option.id).join()}`)}
       />
     );

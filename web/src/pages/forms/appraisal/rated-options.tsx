@@ -4,9 +4,16 @@ import type { Option } from '../../../rules/tree';
 import { provisionalId } from '../edit';
 import { JudgementSelect } from './judgement-select';
 
-type Props = { title: string; options: Option[]; hasPoints: boolean; onChange: (options: Option[]) => void };
+type Props = {
+  title: string;
+  options: Option[];
+  hasPoints: boolean;
+  /** A label then says nothing about the risk of bias: "High" may be a high quality. */
+  ratesQuality: boolean;
+  onChange: (options: Option[]) => void;
+};
 
-export function RatedOptions({ title, options, hasPoints, onChange }: Props) {
+export function RatedOptions({ title, options, hasPoints, ratesQuality, onChange }: Props) {
   const set = (option: Option, changes: Partial<Option>) =>
     onChange(options.map((other) => (other === option ? { ...option, ...changes } : other)));
   return (
@@ -16,7 +23,7 @@ export function RatedOptions({ title, options, hasPoints, onChange }: Props) {
       </legend>
       {options.map((option, at) => {
         const name = `Option ${at + 1}`;
-        const judgement = countsAs(option);
+        const judgement = ratesQuality ? option.rating?.countsAs : countsAs(option);
         return (
           <div key={option.id} class="rating-row">
             <input

@@ -100,6 +100,7 @@ export function ToolFields({ start, isNew, others, questions, onSave }: Props) {
         title="Options of the items"
         options={sharedOptions(tool)}
         hasPoints={hasPoints}
+        ratesQuality={about.rates === 'quality'}
         onChange={(options) => setTool(withSharedOptions(tool, options))}
       />
       <Choice checked={hasPoints} onChange={() => (setHasPoints(!hasPoints), setTool(withPoints(tool, !hasPoints)))}>
