@@ -224,6 +224,26 @@ POOLED_VERB(rows, ROWS, "Export an analysis's rows as CSV.");
 POOLED_VERB(network, NETWORK, "Export an analysis's outcome for netmeta, as CSV.");
 POOLED_VERB(metafor, METAFOR, "Export an R script that repeats an analysis.");
 
+static enum evd_ctl_exit synthesis_table(struct evd_ctl *ctl) {
+    return stream_csv(ctl, EVD_CTL_PATH_SYNTHESIS_TABLE);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_export_synthesis_table = {
+    EVD_CTL_PROJECT_VERB("export synthesis-table", "SYNTHESIS", ID, 1, EXPORTING, 0),
+    .summary = "Export a synthesis's table as CSV.",
+    .run = synthesis_table,
+};
+
+static enum evd_ctl_exit synthesis_figure(struct evd_ctl *ctl) {
+    return stream_figure(ctl, EVD_CTL_PATH_SYNTHESIS_FIGURE);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_export_synthesis_figure = {
+    EVD_CTL_PROJECT_VERB("export synthesis-figure", "SYNTHESIS", ID, 1, DRAWING, 0),
+    .summary = "Draw a synthesis's figure as SVG.",
+    .run = synthesis_figure,
+};
+
 static enum evd_ctl_exit stream_references(struct evd_ctl *ctl, enum evd_ctl_path csv, enum evd_ctl_path xlsx,
                                            enum evd_ctl_path ris) {
     if (!wants_format(ctl, EVD_CTL_OPTION_RIS, ".ris")) return stream_table(ctl, csv, xlsx);

@@ -7,6 +7,7 @@ import { unzipSync } from 'fflate';
 import type { Caller } from './support/caller.js';
 import { by, cellsOf, Charted, CHARTED, options, totalsOf } from './support/counts.js';
 import { Daemon } from './support/daemon.js';
+import { ctl, dataOf } from './support/integrity.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
 import { republish, settled } from './support/publishing.js';
 import { cells, complete, type Tree } from './support/results.js';
@@ -304,4 +305,23 @@ test('nothing is stored until the upgrade is activated', async (context) => {
   const definition = made.definition(by('design'));
   assert.equal(await refusal(made.review.admin.post(`${made.review.path}/syntheses`, { definition })), 'Refused');
   assert.deepEqual((await made.get('syntheses')).items, []);
+});
+
+test('evidencectl stores, shows, exports and deletes a synthesis', async () => {
+  const made = await Charted.of(daemon, STUDIES);
+  const [token, file] = ['token', 'count.json'].map((name) => join(dataOf(daemon), name)) as [string, string];
+  writeFileSync(token, made.review.admin.token, { mode: 0o600 });
+  const run = (...words: string[]) =>
+    ctl([...words, '--token-file', token, '--server', daemon.api, '--project', made.review.project]);
+  writeFileSync(file, JSON.stringify({ definition: made.definition(by('country')) }));
+  const id = run('synthesis', 'create', file).trim();
+  const definition = made.definition(by('design', undefined, 'bars'), 'Designs');
+  writeFileSync(file, JSON.stringify({ baseVersion: 1, definition }));
+  run('synthesis', 'update', id, file);
+  assert.match(run('synthesis', 'list'), new RegExp(`${id} +2 +counts +Designs`));
+  assert.match(run('synthesis', 'show', id), /Designs.*STUDIES +GROUP\n2 +Trial\n1 +Cohort\n/s);
+  assert.equal(run('export', 'synthesis-table', id), await made.text(`syntheses/${id}/exports/table.csv`));
+  assert.equal(run('export', 'synthesis-figure', id), await made.text(`syntheses/${id}/exports/figure.svg`));
+  run('synthesis', 'delete', id, '--base-version', '2');
+  assert.equal(run('synthesis', 'list'), '');
 });

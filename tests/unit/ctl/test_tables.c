@@ -196,8 +196,8 @@ static const struct {
     {"evidencectl _", "project blinding member invitation whoami sign-in-link person protocol import retractions "
                       "search duplicates study retrieval files profile highlights conflict form policy definition "
                       "stage change claim batch session history draft task query "
-                      "prisma overview checks agreement analysis grade version update changes export bulk-update "
-                      "adoption operation fence backup restore access recovery upgrade "
+                      "prisma overview checks agreement analysis synthesis grade version update changes export "
+                      "bulk-update adoption operation fence backup restore access recovery upgrade "
                       "verify integrity audit store indexes lock homes key token"},
     {"evidencectl fo", "form"},
     {"evidencectl form _", "create publish list show edit diff preview rename delete"},
