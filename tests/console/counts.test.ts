@@ -19,6 +19,9 @@ story('a scoping review with an evidence map reaches Word', async () => {
     for (const person of [ben, cleo]) await complete(review, person, review.studies[at]!, answers);
   await approve(review);
   await lead.reload();
+  await visit(lead, 'Protocol');
+  await lead.getByRole('heading', { name: 'Declarations' }).waitFor();
+  assert.doesNotMatch(await lead.locator('main').innerText(), /outcome tables|tables for outcomes/);
   await visit(lead, 'Overview');
   await sees(lead, 'Optional: tables, charts and an evidence map');
   assert.doesNotMatch(await lead.locator('main').innerText(), /forest|pool|bias|GRADE|Summary of findings/i);
@@ -41,6 +44,7 @@ story('a scoping review with an evidence map reaches Word', async () => {
   await lead.getByRole('heading', { name: 'The trial of Baker' }).first().waitFor();
 
   await visit(lead, 'Analyses');
+  await lead.getByRole('link', { name: 'Summary of findings' }).waitFor({ state: 'detached' });
   await click(lead, 'New analysis');
   await click(lead, 'Count the studies');
   await question(lead, 'Count by').getByRole('combobox').selectOption({ label: 'Country' });

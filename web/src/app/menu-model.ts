@@ -11,6 +11,8 @@ export type Review = {
   hasForms: boolean;
   /** One vote decides a study in every stage. */
   isScreenedAlone: boolean;
+  /** A scoping review without an analysis or a table of findings. */
+  hasNothingToRate: boolean;
 };
 export type Need = (review: Review) => boolean;
 

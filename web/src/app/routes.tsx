@@ -62,6 +62,7 @@ const UNBLINDED: Roles = ['admin', 'reconciler'];
 const screens: Need = ({ hasScreening, hasRole }) => hasScreening && hasRole('admin', 'reconciler', 'reviewer');
 const extracts: Need = ({ hasForms, hasRole }) => hasForms && hasRole('admin', 'reconciler', 'reviewer');
 const hasForms: Need = (review) => review.hasForms;
+const mayRate: Need = (review) => review.hasForms && !review.hasNothingToRate;
 const hasTwoVotes: Need = (review) => review.hasScreening && !review.isScreenedAlone;
 
 /** In the order of the work. A path is never removed, because bookmarks and emails have it. */
@@ -198,7 +199,7 @@ export const MENU: MenuEntry[] = [
           { path: 'times', page: TimeSortingPage },
         ],
       },
-      { name: 'Summary of findings', path: 'findings', page: FindingsPage, roles: UNBLINDED, isNeeded: hasForms },
+      { name: 'Summary of findings', path: 'findings', page: FindingsPage, roles: UNBLINDED, isNeeded: mayRate },
       { name: 'Checks', path: 'checks', page: ChecksPage, roles: UNBLINDED },
       { name: 'Agreement', path: 'agreement', page: AgreementPage, roles: UNBLINDED },
     ],

@@ -10,6 +10,7 @@ type Props = { forms: FormOutcomes[]; scope: Scope; plan?: Schemas['AnalysisList
 export function OutcomesSection({ forms, scope, plan }: Props) {
   const definitions = plan?.items.map(({ definition }) => definition) ?? [];
   const listing = forms.filter(({ question }) => question);
+  if (listing.length === 0 && scope.kind === 'scoping') return null;
   return (
     <Section id="outcomes" title="Outcomes">
       {listing.length === 0 && <NoOutcomeTables forms={forms} />}
