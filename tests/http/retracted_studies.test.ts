@@ -110,6 +110,20 @@ test('a saved version is given without all studies that were retracted since', a
   );
 });
 
+test('a saved version loses both rows of a retracted study that was merged since', async (context) => {
+  const published = await Published.of(await start(context), [30, 32, 34, 39], { model: 'inverseVariance' });
+  const { review } = published;
+  const [primary, duplicate, other] = review.studies as [string, string, string];
+  await published.save('Published');
+  await merge(review, duplicate, primary);
+  for (const study of [primary, other]) await correct(review, study, { set: { retraction: 'By the journal' } });
+  const { studies, together }: Schemas['ProjectRetractions'] = await read(review, 'retractions');
+  const alone = studies.find(({ studyId }) => studyId === primary)!.impacts.find(({ version }) => version)!;
+  assert.equal(alone.label, 'Author0 2000 / Author1 2001');
+  assert.match(alone.analyses[0]!.without.text, /^−3\.50 .* 2 studies/);
+  assert.match(together!.find(({ version }) => version)!.analyses[0]!.without.text, /^−1\.00 /);
+});
+
 test('a retracted report that is linked to a study counts against that study', async (context) => {
   const published = await Published.of(await start(context), [30, 38, 36], { model: 'inverseVariance' });
   const { review } = published;

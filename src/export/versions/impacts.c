@@ -38,13 +38,16 @@ static struct wanted wanted_of(struct evd_call *call, evd_uuid id) {
     return wanted;
 }
 
-/* Without a list, the primary. */
-static const struct evd_study *included_record(const struct wanted *wanted, const struct evd_uuids *included) {
+/* Without a list, only the primary. A version has several records if they were merged after it was saved. */
+static bool is_included(const struct wanted *wanted, size_t at, const struct evd_uuids *included) {
+    if (included == NULL) return at == 0;
+    return wanted->records[at] != NULL && evd_uuids_contain(*included, wanted->records[at]->base.id);
+}
+
+static bool has_included(const struct wanted *wanted, const struct evd_uuids *included) {
     for (size_t i = 0; i < wanted->count; i++)
-        if (wanted->records[i] != NULL &&
-            (included == NULL || evd_uuids_contain(*included, wanted->records[i]->base.id)))
-            return wanted->records[i];
-    return NULL;
+        if (is_included(wanted, i, included)) return true;
+    return false;
 }
 
 /* As in the plots, with the letter that tells namesakes apart. */
@@ -78,14 +81,34 @@ static evd_uuid study_of(const struct evd_report *report, const struct evd_study
     return evd_uuid_is_nil(main) ? record->base.id : main;
 }
 
+/* The studies that the records were at the time of a report. */
+struct counted {
+    struct evd_uuids studies;
+    struct evd_text label;
+};
+
+static struct counted counted_in(const struct evd_report *report, const struct wanted *wanted,
+                                 const struct evd_uuids *included, struct evd_arena *arena) {
+    struct counted counted = {0};
+    for (size_t i = 0; i < wanted->count; i++) {
+        if (!is_included(wanted, i, included)) continue;
+        const evd_uuid study = study_of(report, wanted->records[i]);
+        if (evd_uuids_contain(counted.studies, study)) continue;
+        const struct evd_text label = label_of(report, wanted->records[i], study, arena);
+        counted.label = counted.studies.count == 0 ? label
+                                                   : evd_text_print(arena, EVD_TEXT_FMT " / " EVD_TEXT_FMT,
+                                                                    EVD_TEXT_ARG(counted.label), EVD_TEXT_ARG(label));
+        EVD_LIST_PUT(arena, counted.studies, NULL, &study);
+    }
+    return counted;
+}
+
 static struct evd_study_impact impact_of(struct evd_call *call, const struct evd_report *report,
-                                         const struct evd_study *record) {
-    struct evd_arena *arena = evd_call_arena(call);
-    evd_uuid study = study_of(report, record);
-    struct evd_study_impact impact = {.label = label_of(report, record, study, arena),
-                                      .analyses.items =
-                                          EVD_NEW_ARRAY(arena, struct evd_analysis_impact, report->analyses->count)};
-    impact.analyses.count = analyse_without(call, report, (struct evd_uuids){&study, 1}, impact.analyses.items);
+                                         struct counted counted) {
+    struct evd_study_impact impact = {
+        .label = counted.label,
+        .analyses.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_analysis_impact, report->analyses->count)};
+    impact.analyses.count = analyse_without(call, report, counted.studies, impact.analyses.items);
     return impact;
 }
 
@@ -95,10 +118,13 @@ struct retracted {
     struct evd_joint_impact impact;
 };
 
-static void add_retracted(struct retracted *retracted, evd_uuid study, const struct evd_study_impact *impact,
+static void add_retracted(struct retracted *retracted, struct evd_uuids studies, const struct evd_study_impact *impact,
                           struct evd_arena *arena) {
-    if (impact->analyses.count == 0 || evd_uuids_contain(retracted->studies, study)) return;
-    EVD_LIST_PUT(arena, retracted->studies, NULL, &study);
+    const size_t known = retracted->studies.count;
+    if (impact->analyses.count == 0) return;
+    for (const evd_uuid *study = studies.items; study < studies.items + studies.count; study++)
+        if (!evd_uuids_contain(retracted->studies, *study)) EVD_LIST_PUT(arena, retracted->studies, NULL, study);
+    if (retracted->studies.count == known) return;
     EVD_LIST_PUT(arena, retracted->impact.labels, NULL, &impact->label);
     retracted->impact.version = impact->version;
 }
@@ -119,19 +145,19 @@ static struct evd_outcome add_impacts(struct search *search, const struct evd_fl
     struct evd_report *report = NULL;
     struct retracted retracted = {0};
     for (size_t i = 0; i < search->count; i++) {
-        const struct evd_study *record = included_record(&search->wanted[i], included);
-        if (record == NULL) continue;
+        if (!has_included(&search->wanted[i], included)) continue;
         const struct evd_outcome outcome =
             report != NULL ? evd_ok() : evd_analysed_report_read(search->call, request, &report);
         if (outcome.code != EVD_OK) return outcome;
-        struct evd_study_impact impact = impact_of(search->call, report, record);
+        const struct counted counted = counted_in(report, &search->wanted[i], included, evd_call_arena(search->call));
+        struct evd_study_impact impact = impact_of(search->call, report, counted);
         impact.study = search->wanted[i].id;
         impact.version = evd_version_view_read(search->call, version);
         search->impacts.items[search->impacts.count++] = impact;
         if (evd_study_is_retracted(search->wanted[i].records[0]))
-            add_retracted(&retracted, study_of(report, record), &impact, evd_call_arena(search->call));
+            add_retracted(&retracted, counted.studies, &impact, evd_call_arena(search->call));
     }
-    if (retracted.studies.count > 1) add_joint(search, report, retracted);
+    if (retracted.impact.labels.count > 1) add_joint(search, report, retracted);
     return evd_ok();
 }
 
