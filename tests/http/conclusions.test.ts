@@ -48,6 +48,9 @@ test('a changed direction comes first, before and after the rating is confirmed'
   );
   assert.equal(outdated.analyses[0]!.status, 'changed');
   assert.match(outdated.analyses[0]!.warning!, /^Higher values now count as better/);
+  const [{ summary, before, after }] = outdated.amendments as [Schemas['Amendment']];
+  assert.match(summary, /was changed in its direction of benefit\.$/);
+  assert.deepEqual([before, after], ['Better: lower', 'Better: higher']);
 
   await rated.rate();
   const text = await section();

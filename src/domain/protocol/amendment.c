@@ -424,7 +424,7 @@ static struct evd_text setting_lines(const struct evd_analysis_definition *defin
 
 /* The bits of an analysis's settings, after one for each aspect. A switch is tried apart from the rest of its aspect.
  */
-enum { INTERVAL = 1 << ASPECT_COUNT, HIGH_RISK = INTERVAL << 1, EXISTENCE = INTERVAL << 2 };
+enum { INTERVAL = 1 << ASPECT_COUNT, HIGH_RISK = INTERVAL << 1, EXISTENCE = INTERVAL << 2, SIDE = INTERVAL << 3 };
 
 static unsigned settings_between(struct evd_analysis_definition was, struct evd_analysis_definition is,
                                  enum aspect aspect, struct evd_arena *arena) {
@@ -436,15 +436,33 @@ static unsigned settings_between(struct evd_analysis_definition was, struct evd_
     return evd_bson_equal(&evd_type_analysis_definition, &was, &is, arena) ? settings : settings | 1U << aspect;
 }
 
+/* Stating the better side or the event for the first time reverses nothing. */
+static bool is_reversed(const struct evd_analysis_definition *before, const struct evd_analysis_definition *after) {
+    if (before->event != NULL || after->event != NULL)
+        return before->event != NULL && after->event != NULL && before->event->is.value != after->event->is.value;
+    return before->better.value != 0 && after->better.value != 0 && before->better.value != after->better.value;
+}
+
+static void add_better_side(struct evd_buffer *out, const struct evd_analysis_definition *definition) {
+    const int side = definition->event != NULL ? direction_of(definition->event) : definition->better.value;
+    add_line(out, "Better: ", side == EVD_BENEFIT_LOWER ? EVD_TEXT("lower") : EVD_TEXT("higher"));
+}
+
 static void compare_analyses(struct wording *wording, const struct evd_analysis_definition *before,
                              const struct evd_analysis_definition *after) {
     struct evd_arena *arena = wording->summary.arena;
-    const char *changed[ASPECT_COUNT];
+    const char *changed[ASPECT_COUNT + 1];
     size_t count = 0;
     for (enum aspect aspect = 0; aspect < ASPECT_COUNT; aspect++) {
         const unsigned settings = settings_between(aspect_of(before, aspect), aspect_of(after, aspect), aspect, arena);
         if (settings != 0) changed[count++] = aspect_names[aspect];
         wording->settings |= settings;
+    }
+    if (is_reversed(before, after)) {
+        changed[count++] = "direction of benefit";
+        wording->settings |= SIDE;
+        add_better_side(&wording->before, before);
+        add_better_side(&wording->after, after);
     }
     if (count == 0) return;
     evd_buffer_print(&wording->summary, "The analysis “" EVD_TEXT_FMT "” was changed in its ",
