@@ -12,6 +12,7 @@ import { manuscriptOf, partsOf, textOf, type Manuscript } from './support/manusc
 import { reviewOf } from './support/outcome-form.js';
 import { read } from './support/publishing.js';
 import { Review } from './support/review.js';
+import { importFile, revManFile } from './support/revman.js';
 import { body } from './support/screening.js';
 import { TRIAL_QUESTIONS, trialWith } from './support/trials.js';
 
@@ -196,9 +197,35 @@ test('the main analyses of a published review are the six of its own table', { s
   assertNothingLost(await manuscriptOf(review), parts);
   assert.equal(analysesIn(parts.paper).length, 6);
   assert.doesNotMatch(textOf(parts.paper, 'synthesis'), /\(analys/, 'the six share their methods');
-  assert.match(textOf(parts.paper, 'reporting-bias'), /Not every outcome was sought in every study/);
+  assert.match(textOf(parts.paper, 'reporting-bias'), /It is not known for every study whether it reported/);
   assert.equal(textOf(parts.paper, 'reporting-bias-methods').match(/\(analyses /g)!.length, 1);
   assert.equal(parts.paper.references.filter(({ studyId }) => studyId).length, 28);
+});
+
+test('rare outcomes with the same counts by chance are no repetition', async () => {
+  const file = revManFile([
+    { drug: 'Drug', name: 'Death', rows: { Ames: [1, 0], Berg: [0, 1] } },
+    { drug: 'Drug', name: 'Stroke', rows: { Ames: [1, 0], Berg: [0, 1] } },
+    { drug: 'Drug', name: 'Relapse', rows: { Ames: [1, 0], Berg: [9, 14] } },
+    { drug: 'Drug', name: 'Confirmed relapse', rows: { Ames: [1, 0], Berg: [9, 14] } },
+  ]);
+  const analyses: Schemas['Analysis'][] = (await (await importFile(daemon, file)).get('/analyses')).items;
+  assert.deepEqual(
+    analyses.map(({ definition }) => definition.role),
+    ['main', 'main', 'main', 'sensitivity'],
+  );
+});
+
+test('the people of a trial without events are not counted once for each scenario', async () => {
+  const row = (study: string, events: number) =>
+    `<DICH_DATA STUDY_ID="${study}" EVENTS_1="${events}" TOTAL_1="100" EVENTS_2="${2 * events}" TOTAL_2="100"/>`;
+  const scenario = (name: string, events: number) =>
+    `<DICH_SUBGROUP NO="${events}"><NAME>${name}</NAME>${row('Ames', events)}${row('Berg', 0)}</DICH_SUBGROUP>`;
+  const file = revManFile([{ drug: 'Drug', rows: { Ames: [1, 2], Berg: [0, 0] } }])
+    .replace('TOTALS="YES"', 'TOTALS="SUB" SUBGROUPS="YES"')
+    .replace(/(<DICH_DATA [^>]*>)+/, scenario('Best case', 1) + scenario('Worst case', 2));
+  const { review } = await importFile(daemon, file);
+  assert.match(textOf(await manuscriptOf(review), 'analysis-'), /Another 2 comparisons had no events/);
 });
 
 const amyloid = testData('reviews/amyloid-data-package.zip');

@@ -11,10 +11,18 @@ static bool mentions(struct evd_text text, struct evd_text words) {
     return false;
 }
 
-/* Have most of its results, and at least two, been in an earlier analysis? Adds them to `seen`. */
+static bool has_zero_cell(const struct evd_meta_data *data) {
+    return evd_meta_kind_has_counts(data->kind) && (data->intervention.events == 0 || data->comparator.events == 0);
+}
+
+/*
+ * Have most of its results, and at least two, been in an earlier analysis? Adds them to `seen`.
+ * One of them must lack a zero cell: rare outcomes of a trial often have the same counts, such as 1 and 0.
+ */
 static bool repeats_results(struct evd_uuid_map *seen, const struct evd_pooling *pooling, struct evd_arena *scratch) {
     struct evd_analysis_definition *own = pooling->view.analysis->definition;
     size_t count = 0, repeated = 0;
+    bool is_distinctive = false;
     for (size_t i = 0; i < pooling->meta.row_count; i++) {
         const struct evd_meta_row_result *row = &pooling->meta.row_results[i];
         /* Trials without events look alike for every outcome. */
@@ -24,10 +32,12 @@ static bool repeats_results(struct evd_uuid_map *seen, const struct evd_pooling 
         const evd_uuid key = evd_uuid_derive("result", parts, sizeof parts / sizeof *parts);
         const void *first = evd_uuid_map_get(seen, key);
         count++;
-        repeated += first != NULL && first != own;
+        const bool is_repeated = first != NULL && first != own;
+        repeated += is_repeated;
+        is_distinctive |= is_repeated && !has_zero_cell(&pooling->meta.rows[i].data);
         if (first == NULL) evd_uuid_map_put(seen, key, own);
     }
-    return repeated > 1 && 2 * repeated > count;
+    return is_distinctive && repeated > 1 && 2 * repeated > count;
 }
 
 /* As "Pain: adults and children" follows "Pain". */

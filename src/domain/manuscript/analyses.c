@@ -460,7 +460,8 @@ static void add_missing_outcomes(struct evd_written_analyses analyses, struct ev
                           analyses.count > 1 && most > 1 ? "up to " : "",
                           evd_prose_count(builder, most, "included study", "included studies"));
     else if (has_unsought)
-        evd_builder_print(builder, "Not every outcome was sought in every study, so results may be missing");
+        evd_builder_print(
+            builder, "It is not known for every study whether it reported each outcome, so results may be missing");
     else
         evd_builder_print(builder, "No included study was found to lack %s outcome",
                           analyses.count > 1 ? "an analysed" : "the");

@@ -109,7 +109,9 @@ static void add_left_out(const struct writing *writing) {
     else
         evd_buffer_print(writing->out, " Another %zu %s", rows->row_count,
                          found.are_whole_studies ? "studies" : evd_meta_row_noun(result, 2));
-    evd_buffer_print(writing->out, "%s %s.", with_participants(writing, rows->participants, !found.are_whole_studies),
+    /* Rows of one study may be of the same people, as under a best-case and a worst-case scenario. */
+    const double people = rows->row_count > rows->study_count ? 0 : rows->participants;
+    evd_buffer_print(writing->out, "%s %s.", with_participants(writing, people, !found.are_whole_studies),
                      found.are_eventless ? "had no events, and gave no estimate" : "gave no estimate");
 }
 
