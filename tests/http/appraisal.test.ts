@@ -257,6 +257,29 @@ test('an appraisal form that is new since a version is a change', async () => {
   assert.deepEqual(changes.appraisals, ['Cohort list: newly used.']);
 });
 
+test('the methods do not claim a tool with which no study was judged', async () => {
+  const review = await reviewOf(daemon, MIXED.slice(0, 2), [...RESULTS, ...trialTool, ...checklist()]);
+  const methods = textOf(await manuscriptOf(review), 'bias-methods');
+  assert.match(methods, /was judged for each study in the domains of Trial tool/);
+  assert.match(methods, /No included study was fully judged with the form's tool “Cohort list”\./);
+  assert.doesNotMatch(methods, /the quality was judged/);
+});
+
+test('a result that other cut-offs moved is not put down to corrected data', async () => {
+  const review = await mixedReview();
+  await confirm(review, { withoutHighRisk: true, biasFormId: review.form });
+  const { id } = await body(review.admin.post(`${review.path}/versions`, { name: 'First' }));
+  const cutOffs = [CUT_OFFS[0], { ...CUT_OFFS[1], atLeast: 1 }, CUT_OFFS[2]];
+  await republish(review, [...RESULTS, ...trialTool, ...checklist({ cutOffs })], {
+    policy: { completed: 'keepCounted' },
+  });
+  const { analyses }: Schemas['ReviewChanges'] = await body(review.admin.get(`${review.path}/versions/${id}/changes`));
+  assert.deepEqual(
+    analyses[0]!.steps.map(({ title }) => title),
+    ['With the current data and risks of bias'],
+  );
+});
+
 test('tools wait for the activation, and the templates work without them', async (context) => {
   const held = await Daemon.start({ activation: 'hold' });
   context.after(() => held.done());

@@ -94,6 +94,8 @@ test('medians are offered, converted only by choice, marked and cited, beside th
   const changes: Schemas['ReviewChanges'] = await body(get(review, `versions/${version.id}/changes`));
   assert.match(changes.analyses[0]!.after!.text, /3 studies\), or −2\.\d\d .*2 studies\) without converted results$/);
   const saved = await body(review.admin.post(`${review.path}/versions`, { name: 'Second' }));
+  const since: Schemas['ReviewChanges'] = await body(get(review, `versions/${saved.id}/changes`));
+  assert.equal(since.analyses[0]!.before!.text, changes.analyses[0]!.after!.text);
   const page = (await get(review, `versions/${saved.id}/review.html`)).text;
   assert.match(page, /without converted results/);
   assert.match(page, /mean 5\.7078 \(calculated\)/);
@@ -259,6 +261,20 @@ test('counts join an SMD once somebody has said which way they run, and never di
   assert.equal(result.studies[2]!.explanation, 'Converted from its odds ratio of 0.391.');
   assert.doesNotMatch(result.forestSvg, /estimate that the study reports/);
   assert.deepEqual(result.withoutConverted, listed.pooled);
+});
+
+test('an SMD is called Hedges’ g only if some row is one', async () => {
+  const review = await extracted(RESPONDERS, RESPONDERS, ...REPORTED);
+  const conversions = { otherMeasures: true, signs: [{ reversed: false }] };
+  const mixed = await analysed(review, { measure: 'SMD', outcomes: ['Pain'], conversions });
+  assert.match(mixed.methods, /Hedges' g/);
+  assert.match(textOf(await manuscriptOf(review), 'measures'), /as Hedges' g/);
+
+  const exclusions = mixed.studies.slice(2).map(({ id }) => ({ studyId: id, reason: 'Means' }));
+  const converted = await edited(review, mixed, { exclusions });
+  assert.deepEqual(marks(converted), ['otherMeasures', 'otherMeasures']);
+  assert.doesNotMatch(converted.methods, /Hedges' g/);
+  assert.doesNotMatch(textOf(await manuscriptOf(review), 'measures'), /Hedges' g/);
 });
 
 test('the summary of findings says that a converted cluster trial counts with its effective size', async () => {

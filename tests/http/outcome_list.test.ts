@@ -4,6 +4,7 @@ import { after, before, test } from 'node:test';
 import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { analyseAll, judgement, seen, summaryOf } from './support/grade.js';
+import { manuscriptOf, textOf } from './support/manuscript.js';
 import { operate } from './support/merging.js';
 import { QUESTIONS, reviewOf } from './support/outcome-form.js';
 import { trial } from './support/pooling.js';
@@ -140,4 +141,12 @@ test('a new name, rank and event outdate no final answers and no rating', async 
     assert.equal((await publish(review, [{ ...DEATH, ...changed }])).status, 200);
     assert.deepEqual([await numbers(), await findings(), (await row()).result?.id], earlier);
   }
+});
+
+test('the table of characteristics has a renamed outcome’s new name', async () => {
+  const review = await reviewOf(daemon, [deaths(20, 30)], FORM);
+  await publish(review, [{ ...DEATH, label: 'All-cause mortality' }]);
+  const table = textOf(await manuscriptOf(review), 'characteristics');
+  assert.match(table, /All-cause mortality/);
+  assert.doesNotMatch(table, /Death/);
 });

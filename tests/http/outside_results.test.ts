@@ -138,6 +138,8 @@ test('an outdated result is not credited with the studies of the present export'
 
   await add(review, [trialOf({ Beta: 5, Placebo: 8 })]);
   assert.match(await certainty(), /Death \| 700 \| Odds ratio 0\.55/);
+  const finding = /<li><h4>Death<.*/.exec((await get(review, 'exports/review.html')).text)![0];
+  assert.match(finding, /which another program computed from data that have since changed/);
 
   await post(review, `analyses/${analysisId}/delete`, { baseVersion: 1 });
   assert.match(await certainty(), /Death \| 700 \| Odds ratio 0\.55/);

@@ -44,8 +44,14 @@ static void compare_group(const struct evd_synthesis_group *before, const struct
     add_missing("Added", later, earlier, &out);
     add_missing("Removed", earlier, later, &out);
     const bool is_in_both = before != NULL && after != NULL;
-    if (is_in_both && !evd_text_equal(before->name, after->name))
-        evd_buffer_print(&out, " It was called " QUOTED ".", EVD_TEXT_ARG(before->name));
+    const bool is_renamed = is_in_both && !evd_text_equal(before->name, after->name);
+    if (is_renamed && out.size_bytes == 0 && evd_text_equal(before->text, after->text) &&
+        evd_uuid_equal(before->figure, after->figure)) {
+        details->items[details->count++] = evd_text_print(arena, QUOTED " was called " QUOTED ".",
+                                                          EVD_TEXT_ARG(after->name), EVD_TEXT_ARG(before->name));
+        return;
+    }
+    if (is_renamed) evd_buffer_print(&out, " It was called " QUOTED ".", EVD_TEXT_ARG(before->name));
     if (is_in_both && !evd_text_equal(before->text, after->text)) evd_buffer_print(&out, " Its text has changed.");
     if (is_in_both && !evd_uuid_equal(before->figure, after->figure)) evd_buffer_print(&out, " It is another image.");
     if (is_in_both && out.size_bytes == 0) return;

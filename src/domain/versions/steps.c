@@ -23,6 +23,8 @@ struct run {
     struct evd_change_formats *formats;
     struct stop last;
     int earlier_better;
+    bool uses_ratings; /* its rows or subgroups follow the risk of bias, which new cut-offs change without a correction
+                        */
     struct evd_arena *arena, *scratch;
 };
 
@@ -183,6 +185,8 @@ static void add_step(struct run *run, enum evd_change_step_kind kind, struct sto
                                          [EVD_CHANGE_DEFINITION] = "With the changed definition"};
     struct evd_change_step step = {
         .kind = evd_name_of(kind), .title = evd_text_from(titles[kind]), .totals = next.totals};
+    if (kind == EVD_CHANGE_CORRECTED && run->uses_ratings)
+        step.title = EVD_TEXT("With the current data and risks of bias");
     add_studies(run, &step, next.result);
     if (step.studies.count > 0 || !evd_pooled_totals_agree(run->last.totals, next.totals) ||
         (kind == EVD_CHANGE_DEFINITION && changes_sides(run, next))) {
@@ -264,6 +268,7 @@ struct evd_analysis_change evd_analysis_change_of(const struct evd_review_pair *
     run.change.name = recomputed.name;
     if (later == NULL) return run.change;
     run.earlier_better = recomputed.better;
+    run.uses_ratings = earlier->definition->subgroups_by_bias || earlier->definition->without_high_risk;
     add_steps(&run, earlier, later, recomputed);
     const struct evd_shift shift = evd_shift_of(run.change.before, run.last.totals, arena);
     run.change.after = run.last.totals;

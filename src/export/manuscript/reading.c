@@ -74,7 +74,7 @@ void evd_manuscript_add_study(void *self, const struct evd_result_form *form, co
     for (size_t i = 0; i < reading->report->form_count; i++) {
         struct evd_described_form *described = &reading->forms[i];
         if (described->form == form) evd_described_form_add(described, study, evd_call_arena(reading->call));
-        reading->report->methods.forms[i].has_judgements = described->judged_count > 0;
+        reading->report->methods.forms[i].used_tools = described->used_tools;
         size_bytes += described->size_bytes;
     }
     if (size_bytes > EVD_MANUSCRIPT_BYTES) reading->outcome = too_long(reading->call);

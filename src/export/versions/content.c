@@ -71,6 +71,7 @@ static struct evd_analysis_result numbers_of(const struct evd_analysis_result *w
     struct evd_analysis_result result = {.analysis = whole->analysis,
                                          .rows = whole->rows,
                                          .pooled = whole->pooled,
+                                         .unconverted = whole->unconverted,
                                          .subgroups = whole->subgroups,
                                          .measure_name = whole->measure_name};
     result.rows.items = EVD_NEW_ARRAY(arena, struct evd_analysis_row, whole->rows.count);

@@ -28,6 +28,25 @@ static void write_without_retracted(struct evd_buffer *out, const struct evd_pag
         evd_html_text(out, "<p class=\"notice\">", analysis->result->retractions->text, "</p>");
 }
 
+static bool is_outside(const struct evd_grade_table_view *table, const struct evd_grade_row_view *row) {
+    for (size_t i = 0; i < table->definition->rows.count; i++) {
+        const struct evd_grade_row *stored = &table->definition->rows.items[i];
+        if (evd_text_equal(stored->id, row->id)) return !evd_uuid_is_nil(stored->outside);
+    }
+    return false;
+}
+
+/* An outside result's footnote says where it comes from, and whether its data have changed since. */
+static void write_origin(struct evd_buffer *out, const struct evd_grade_table_view *table,
+                         const struct evd_grade_row_view *row) {
+    if (!is_outside(table, row) || row->cells.count <= EVD_GRADE_COLUMN_RELATIVE) return;
+    const struct evd_texts marks = row->cells.items[EVD_GRADE_COLUMN_RELATIVE].marks;
+    for (size_t i = 0; i < table->footnotes.count; i++)
+        for (size_t at = 0; at < marks.count; at++)
+            if (evd_text_equal(table->footnotes.items[i].mark, marks.items[at]))
+                evd_html_text(out, "<p class=\"note\">", table->footnotes.items[i].text, "</p>");
+}
+
 static void write_finding(const struct evd_page_writer *writer, const struct evd_grade_table_view *table,
                           const struct evd_grade_row_view *row) {
     struct evd_buffer *out = writer->out;
@@ -46,6 +65,7 @@ static void write_finding(const struct evd_page_writer *writer, const struct evd
     write_cell(out, table, row, EVD_GRADE_COLUMN_DIFFERENCE);
     write_cell(out, table, row, EVD_GRADE_COLUMN_PARTICIPANTS);
     evd_html_text(out, "<div><dt>Certainty</dt><dd>", row->certainty_text, "</dd></div></dl>");
+    write_origin(out, table, row);
     write_without_retracted(out, analysis);
     evd_html_markup(out, "</li>\n");
 }

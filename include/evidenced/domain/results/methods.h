@@ -36,7 +36,7 @@ struct evd_methods_screening {
 
 struct evd_methods_form {
     const struct evd_result_form *results;
-    bool has_judgements;          /* of bias, in any current gold. Only the manuscript sets it */
+    uint32_t used_tools;          /* a bit for each tool with a complete judgement. Only the manuscript sets it */
     struct evd_methods_team team; /* of the studies whose data were not imported */
     int64_t imported, imported_and_extracted;
     int64_t imported_and_revised; /* among the `imported` */

@@ -136,12 +136,25 @@ static void add_tool(const struct evd_bias_form *form, const struct evd_bias_too
     if (origin.about == NULL) evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Name the tool, or say that none was used. ");
 }
 
+/* As when it joined the form late, or no study has its design. */
+static void add_unused(struct origin origin, struct evd_builder *builder) {
+    evd_builder_print(builder, "No included study was fully judged with ");
+    if (origin.about == NULL)
+        evd_builder_print(builder, "the form's unnamed tool. ");
+    else
+        evd_builder_print(builder, "the form's tool “" EVD_TEXT_FMT "”. ", EVD_TEXT_ARG(origin.about->name));
+}
+
 static void add_form(const struct evd_methods_form *form, const struct evd_tool_catalogue *catalogue,
                      struct evd_builder *builder) {
     const struct evd_bias_form *bias = &form->results->bias;
     for (size_t i = 0; i < bias->count; i++) {
         if (i > 0) evd_builder_paragraph(builder);
-        add_tool(bias, &bias->tools[i], origin_of(&bias->tools[i], catalogue), builder);
+        const struct origin origin = origin_of(&bias->tools[i], catalogue);
+        if (form->used_tools & UINT32_C(1) << i)
+            add_tool(bias, &bias->tools[i], origin, builder);
+        else
+            add_unused(origin, builder);
     }
     evd_builder_begin_supplement(builder);
     evd_builder_print(builder, "The judgements were part of the form “" EVD_TEXT_FMT "”, and were %s as “",
@@ -164,7 +177,7 @@ void evd_methods_write_bias(const struct evd_methods *methods, struct evd_builde
     evd_prose_section(builder, 2, "bias-methods", rates_bias ? "Assessment of the risk of bias" : "Critical appraisal");
     for (const struct evd_methods_form *form = methods->forms; form < end; form++) {
         if (form->results->bias.count == 0) continue;
-        if (form->has_judgements)
+        if (form->used_tools != 0)
             add_form(form, &catalogue, builder);
         else
             evd_builder_gap(builder, EVD_PLACE_OVERVIEW,

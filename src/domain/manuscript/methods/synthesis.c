@@ -1,6 +1,7 @@
 /* The methods paragraph names only what the analysis did. */
 #include "evidenced/domain/manuscript/methods/synthesis.h"
 #include "evidenced/base/ascii.h"
+#include "evidenced/domain/conversion/unconverted.h"
 #include "evidenced/domain/manuscript/meta_sentences.h"
 #include "evidenced/domain/manuscript/meta_text.h"
 #include "evidenced/domain/manuscript/methods/conversions.h"
@@ -19,7 +20,8 @@ static void write_question(const struct evd_meta_report *report, struct evd_buff
     if (info->is_of_one_side)
         evd_buffer_print(out, " (%s)", evd_meta_name(report->intervention, "one group", out->arena));
     evd_buffer_print(out, ", the %s was the %s", words.measure, info->name);
-    if (info->estimator != NULL) evd_buffer_print(out, " (%s)", info->estimator);
+    const char *estimator = evd_meta_used_estimator(report->result);
+    if (estimator != NULL) evd_buffer_print(out, " (%s)", estimator);
     evd_buffer_print(out, ".");
     evd_meta_add_if(evd_meta_times_differ(report, true), "The forest plot gives the time of each result.", out);
 }

@@ -1,5 +1,6 @@
 /* The result of an analysis in words. Its numbers are rounded as in the plots. */
 #include "evidenced/domain/analysis/plan.h"
+#include "evidenced/domain/conversion/unconverted.h"
 #include "evidenced/domain/manuscript/analyses.h"
 #include "evidenced/domain/manuscript/meta_sentences.h"
 #include "evidenced/domain/manuscript/meta_size.h"
@@ -481,9 +482,9 @@ static void keep_subject(struct keeping keeping, const struct evd_meta_report *r
     written->outcome = keep(keeping, evd_text_print(scratch, "%s%s%s", evd_meta_name(report->outcome, "", scratch),
                                                     times[0] != '\0' ? " at " : "", times));
     const struct evd_meta_measure_info *info = evd_meta_measure_info(measure);
-    written->measure =
-        keep(keeping, info->estimator == NULL ? evd_text_from(info->name)
-                                              : evd_text_print(scratch, "%s as %s", info->name, info->estimator));
+    const char *estimator = evd_meta_used_estimator(report->result);
+    written->measure = keep(keeping, estimator == NULL ? evd_text_from(info->name)
+                                                       : evd_text_print(scratch, "%s as %s", info->name, estimator));
     const struct evd_meta_settings *settings = &report->result->settings;
     written->method = keep(
         keeping, evd_text_print(scratch, "%d %d %d", (int)measure, (int)settings->model, (int)settings->conventions));

@@ -1,11 +1,13 @@
 /* The table of characteristics, and the excluded reports. */
 #include "evidenced/domain/manuscript/results/studies.h"
 
+#include "domain/results/reported.h"
 #include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/domain/results/characteristics.h"
 #include "evidenced/domain/wording/counts.h"
 #include "evidenced/domain/wording/lists.h"
 
+#include <assert.h>
 #include <math.h>
 #include <stdlib.h>
 
@@ -77,6 +79,12 @@ static bool has_namesake(const struct evd_text *sorted, size_t count, size_t at)
            (at + 1 < count && evd_text_equal(sorted[at + 1], sorted[at]));
 }
 
+/* A listed outcome has the name that the list gives it now, as in the analyses. */
+static struct evd_text name_of(const struct evd_element *element) {
+    const struct evd_dataset_option *listed = evd_element_listed_outcome(element);
+    return listed == NULL ? element->name : listed->label;
+}
+
 /* Sorted, because the order of a study's arms or outcomes is that of their random ids. */
 static struct evd_text names_of(struct evd_described_form *described, const struct evd_result_study *study,
                                 const struct evd_dataset_question *unit, struct evd_arena *scratch) {
@@ -85,10 +93,11 @@ static struct evd_text names_of(struct evd_described_form *described, const stru
     struct evd_buffer out;
     size_t count = 0;
     for (size_t i = 0; i < elements->count; i++)
-        if (elements->items[i].question == unit) names[count++] = elements->items[i].name;
+        if (elements->items[i].question == unit) names[count++] = name_of(&elements->items[i]);
     qsort(names, count, sizeof *names, compare_names);
     evd_buffer_init(&out, scratch, 64);
     for (size_t i = 0; i < count; i++) {
+        if (unit->measure == EVD_MEASURE_OUTCOME && i > 0 && evd_text_equal(names[i - 1], names[i])) continue;
         bool is_arm = unit->measure == EVD_MEASURE_ARM && !has_namesake(names, count, i);
         const struct evd_text size = is_arm ? arm_size(&study->effects, names[i], scratch) : EVD_TEXT("");
         evd_buffer_print(&out, "%s" EVD_TEXT_FMT EVD_TEXT_FMT, i > 0 ? "; " : "", EVD_TEXT_ARG(names[i]),
@@ -168,6 +177,9 @@ static void add_judgements(struct evd_described_form *described, const struct ev
     for (size_t i = 0; i < study->bias_count; i++)
         if (is_partly_judged(study, i, &described->form->bias))
             kept->judged[kept->judged_count + kept->partial_count++] = keep_judged(described, study, i);
+    static_assert(EVD_MOST_TOOLS <= 32, "used_tools has a bit for each");
+    for (size_t i = 0; i < kept->judged_count; i++)
+        described->used_tools |= UINT32_C(1) << kept->judged[i].tool;
     described->judged_count += kept->judged_count;
     described->partial_count += kept->partial_count;
 }

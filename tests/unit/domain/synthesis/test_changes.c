@@ -39,6 +39,13 @@ START_TEST(an_exchange_of_studies_is_a_change_although_their_number_stays) {
 }
 END_TEST
 
+START_TEST(a_new_name_alone_is_not_called_a_change_of_the_group) {
+    const struct evd_synthesis_change change = change_of(group_of("k", "Ache", "AB"), group_of("k", "Pain", "AB"));
+    ck_assert_uint_eq(change.details.count, 1);
+    ck_assert_str_eq(change.details.items[0].bytes, "“Pain” was called “Ache”.");
+}
+END_TEST
+
 START_TEST(groups_are_matched_by_key_and_long_lists_are_cut) {
     const struct evd_synthesis_change change =
         change_of(group_of("k", "Pain", "A"), group_of("l", "Pain", "ABCDEFGHIJKL"));
@@ -62,4 +69,5 @@ END_TEST
 
 EVD_TEST_MAIN("domain: changes of syntheses", the_order_of_studies_is_no_change,
               an_exchange_of_studies_is_a_change_although_their_number_stays,
-              groups_are_matched_by_key_and_long_lists_are_cut, deleted_syntheses_follow_the_new_ones)
+              a_new_name_alone_is_not_called_a_change_of_the_group, groups_are_matched_by_key_and_long_lists_are_cut,
+              deleted_syntheses_follow_the_new_ones)

@@ -62,7 +62,7 @@ export function AnalysesPage({ id }: { id?: string }) {
                     aria-current={each === shown && 'page'}
                   >
                     {nameText(each.definition)} <small>{comparisonText(each.definition, sorting)}</small>
-                    {roleOf(each.definition) !== 'main' && <small>{ROLE_NAMES[roleOf(each.definition)]}</small>}
+                    {roleOf(each.definition) !== 'main' && <small> · {ROLE_NAMES[roleOf(each.definition)]}</small>}
                   </a>
                 ))}
                 {syntheses.map((each) => (

@@ -46,7 +46,8 @@ struct evd_described_form {
     struct evd_described_study *studies, *last;
     size_t judged_count, partial_count;
     bool has_arm_sizes;
-    size_t size_bytes; /* past EVD_MANUSCRIPT_BYTES no study is added, and the form must not be used */
+    uint32_t used_tools; /* a bit for each tool with a complete judgement */
+    size_t size_bytes;   /* past EVD_MANUSCRIPT_BYTES no study is added, and the form must not be used */
 };
 
 /** Borrows the form. False if it has too many columns. */

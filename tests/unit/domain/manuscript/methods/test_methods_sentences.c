@@ -367,16 +367,16 @@ START_TEST(the_items_and_the_tool_are_those_of_the_form) {
     ck_assert_ptr_null(strstr(text_now(), "was judged"));
     adds("has no complete, final judgement of the risk of bias yet.");
     set_questions("[" ROB_2 "]");
-    review.form.has_judgements = true;
+    review.form.used_tools = 1;
     expect("were made and settled as “Data collection process” describes.", true);
     adds("judged for each study in the domains of RoB 2 [1]: rob.randomisation; rob.deviations;");
     set_questions("[" ROB_2 "," DOMAIN("more") "]");
-    review.form.has_judgements = true;
+    review.form.used_tools = 1;
     ck_assert_ptr_null(strstr(text_now(), "RoB 2"));
     adds("more. No overall judgement was recorded. Where a result is given one risk of bias, that is the worst "
          "judgement in any domain. [Name the tool");
     set_questions("[" ROB_2 ",{'id':'all','kind':'choice','measures':'biasOverall'}]");
-    review.form.has_judgements = true;
+    review.form.used_tools = 1;
     ck_assert_ptr_null(strstr(text_now(), "worst judgement"));
     adds("Each also had an overall judgement.");
     review.statements.author_contact = EVD_TEXT("We wrote to all authors.");
