@@ -19,21 +19,29 @@ after(() => daemon.done());
 const FILES = ['content', 'manuscript.md', 'manuscript.md?part=supplement', 'manuscript-parts.json', 'review.html'];
 
 test('no route tells an Include from an Exclude, even after the lead has filled the cache', async () => {
-  async function seenAfter(verdict: 'include' | 'exclude') {
-    const { review, ada, study, earlier, version, post } = await hiddenVote(daemon, verdict);
+  async function seenAfter(verdict: 'include' | 'exclude', hasEarlier: boolean) {
+    const { review, ada, study, earlier, version, post } = await hiddenVote(daemon, verdict, { hasEarlier });
     await post('update', { versionId: version });
     await settled(review);
     await until('the search index', async () => !(await read(review, '/search?q=aspirin')).indexing);
     await until('the stored totals', async () => (await read(review, '/overview')).complete);
-    const ids = [earlier, version].map((id) => ({ project: review.project, study, version: id, report: id }));
+    const ids = (earlier ? [earlier, version] : [version]).map((id) => ({
+      project: review.project,
+      study,
+      version: id,
+      report: id,
+    }));
     await walk(daemon, review.admin, ids);
     return walk(daemon, ada, ids);
   }
-  assert.deepEqual(differences(await seenAfter('include'), await seenAfter('exclude')), []);
+  for (const hasEarlier of [false, true])
+    assert.deepEqual(differences(await seenAfter('include', hasEarlier), await seenAfter('exclude', hasEarlier)), []);
 });
 
 test('a version is hidden until the reader has voted, and her vote is independent', async () => {
-  const { review, screening, study, ada, earlier, version, get } = await hiddenVote(daemon, 'include');
+  const { review, screening, study, ada, earlier, version, get } = await hiddenVote(daemon, 'include', {
+    hasEarlier: true,
+  });
   const paths = FILES.map((file) => `versions/${version}/${file}`);
   for (const path of paths) {
     assert.match((await get(review.admin, path)).text, AMENDMENT);
@@ -83,11 +91,12 @@ test('a blinded author reads her own version, which lacks the amendment', async 
   assert.doesNotMatch(JSON.stringify(await body(get(ada, `versions/${id}/content`))), AMENDMENT);
 });
 
-test('the changes list the amendment only for those who see the vote', async () => {
-  const { review, ada, earlier, version, get } = await hiddenVote(daemon, 'include');
-  for (const query of ['', `?to=${version}`]) {
-    assert.match((await get(review.admin, `versions/${earlier}/changes${query}`)).text, AMENDMENT);
-    assert.deepEqual((await get(ada, `versions/${earlier}/changes${query}`)).json.amendments, []);
+test('after a version, the changes list the amendment for everybody, whatever the vote', async () => {
+  for (const verdict of ['include', 'exclude'] as const) {
+    const { review, ada, earlier, version, get } = await hiddenVote(daemon, verdict, { hasEarlier: true });
+    for (const query of ['', `?to=${version}`])
+      for (const person of [review.admin, ada])
+        assert.match((await get(person, `versions/${earlier}/changes${query}`)).text, AMENDMENT);
   }
 });
 

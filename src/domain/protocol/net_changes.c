@@ -12,7 +12,7 @@ struct run {
 
 bool evd_edit_counts(const struct evd_plan_edit *edit, evd_stamp planned) {
     const struct evd_protocol_change *change = &edit->change;
-    if (change->adds_analysis && edit->period > 0) return true;
+    if (edit->period > 0) return true;
     return edit->began < change->amendment.stamp && (!change->adds_analysis || planned < edit->began);
 }
 

@@ -7,8 +7,11 @@ import { body, Screening } from './screening.js';
 
 export const AMENDMENT = /The analysis “Falls” was removed/;
 
-/** The lead sees all work, and saves a version before and after the vote. Ada is blinded. */
-export async function hiddenVote(daemon: Daemon, verdict: 'include' | 'exclude') {
+/**
+ * The lead sees all work, and saves a version after the vote. Ada is blinded. With `hasEarlier`, a version also
+ * precedes the vote, so that the change is an amendment whatever Ben did.
+ */
+export async function hiddenVote(daemon: Daemon, verdict: 'include' | 'exclude', { hasEarlier = false } = {}) {
   const review = await Review.create(daemon);
   const post = (path: string, request: object) => body(review.admin.post(`${review.path}/${path}`, request));
   await post('blinding', { blinding: 'strict' });
@@ -22,7 +25,7 @@ export async function hiddenVote(daemon: Daemon, verdict: 'include' | 'exclude')
   const ben = await review.member('reviewer');
   const definition = { name: 'Falls', formId: review.form, outcomes: ['falls'], times: [''], measure: 'rate' };
   const analysis = await post('analyses', { definition });
-  const earlier: string = (await post('versions', { name: 'Earlier' })).id;
+  const earlier: string | undefined = hasEarlier ? (await post('versions', { name: 'Earlier' })).id : undefined;
 
   await body(screening.decide(ben, study, verdict));
   const answers = review.body({ randomised: true }, { stage: screening.stage });

@@ -36,7 +36,7 @@ struct evd_net_changes {
 };
 
 /**
- * An edit counts once its work has begun, and a new analysis also after a version. A team that had stored no
+ * An edit counts once its work has begun, and always after a version. A team that had stored no
  * analysis when the work began planned them elsewhere, so entering one before the first version amends nothing.
  */
 bool evd_edit_counts(const struct evd_plan_edit *edit, evd_stamp planned);

@@ -176,6 +176,8 @@ START_TEST(a_change_amends_once_work_has_begun_and_an_addition_only_a_plan_or_a_
     ck_assert(counts(removed, 10, 15, 0));
     ck_assert(!counts(removed, 30, 15, 0));
     ck_assert(!counts(removed, EVD_WORK_NOT_BEGUN, 15, 0));
+    ck_assert(counts(removed, 30, 15, 1));
+    ck_assert(counts(removed, EVD_WORK_NOT_BEGUN, 15, 1));
     ck_assert(counts(added, 10, 5, 0));
     ck_assert(!counts(added, 10, 15, 0));
     ck_assert(counts(added, 10, 15, 1));
