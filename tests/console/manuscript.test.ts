@@ -82,6 +82,15 @@ story('the manuscript leads to its gaps, and downloads with its figures', async 
   assert.equal(captions(paper).length + captions(supplement).length, captions(paragraphs).length);
   assert.ok(captions(paper).every((caption) => /^(Table|Figure) \d/.test(caption)));
   assert.ok(captions(supplement).every((caption) => /^(Table|Figure) S\d/.test(caption)));
+  await page.getByText('For your reference manager').press('Enter');
+  for (const [part, button] of [
+    [paper, 'Download references (RIS)'],
+    [supplement, 'Download the supplement’s references (RIS)'],
+  ] as const)
+    assert.equal(
+      strFromU8((await savedFile(page, button)).bytes).match(/^ID {2}- /gm)!.length,
+      part.filter(({ style }) => style === 'Bibliography').length,
+    );
   const both = unzipSync((await savedFile(page, 'Both (Markdown)')).bytes);
   const inBoth = (strFromU8(both['paper.md']!) + strFromU8(both['supplement.md']!)).match(/figures\/[\w-]+\.svg/g)!;
   assert.deepEqual(Object.keys(both).sort(), [...inBoth, 'paper.md', 'supplement.md'].sort());

@@ -11,8 +11,9 @@ static const struct work {
     const char *phrase, *authors, *title, *journal;
     int year;
     const char *volume, *issue, *pages, *doi;
+    const char *type, *publisher; /* NULL for a journal article */
 } works[EVD_WORKS] = {
-#define EVD_WORK(name, ...) [EVD_WORK_##name] = {__VA_ARGS__},
+#define EVD_WORK(name, ...) [EVD_WORK_##name] = {.phrase = __VA_ARGS__},
 #include "evidenced/domain/manuscript/works.def"
 #undef EVD_WORK
 };
@@ -28,23 +29,26 @@ static void add_authors(const char *list, struct evd_buffer *out) {
 }
 
 static struct evd_text optional(const char *text) {
-    return text[0] == '\0' ? ((struct evd_text){0}) : evd_text_from(text);
+    return text == NULL || text[0] == '\0' ? ((struct evd_text){0}) : evd_text_from(text);
 }
 
 struct evd_manuscript_reference evd_work_reference(enum evd_work work, struct evd_arena *arena) {
     assert(work < EVD_WORKS);
     const struct work *paper = &works[work];
-    const struct evd_reference_fields fields = {.authors = optional(paper->authors),
+    const struct evd_reference_fields fields = {.type = optional(paper->type),
+                                                .authors = optional(paper->authors),
                                                 .title = optional(paper->title),
                                                 .journal = optional(paper->journal),
                                                 .volume = optional(paper->volume),
                                                 .issue = optional(paper->issue),
                                                 .pages = optional(paper->pages),
+                                                .publisher = optional(paper->publisher),
                                                 .year = paper->year};
     struct evd_buffer text;
     evd_buffer_init(&text, arena, 256);
     add_authors(paper->authors, &text);
-    evd_buffer_print(&text, ". %s. %s. %d", paper->title, paper->journal, paper->year);
+    evd_buffer_print(&text, ". %s. %s. %d", paper->title, paper->publisher != NULL ? paper->publisher : paper->journal,
+                     paper->year);
     if (paper->volume[0] != '\0') evd_buffer_print(&text, ";%s", paper->volume);
     if (paper->issue[0] != '\0') evd_buffer_print(&text, "(%s)", paper->issue);
     if (paper->pages[0] != '\0') evd_buffer_print(&text, ":%s", paper->pages);

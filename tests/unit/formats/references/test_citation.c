@@ -1,6 +1,8 @@
 #include "../../../support/test.h"
+#include "evidenced/domain/manuscript/works.h"
 #include "evidenced/domain/references/study_identity.h"
 #include "evidenced/formats/references/citation.h"
+#include "evidenced/formats/references/reference_write.h"
 
 START_TEST(authors_are_cited_with_their_initials_where_those_are_known) {
     static const struct {
@@ -25,4 +27,26 @@ START_TEST(authors_are_cited_with_their_initials_where_those_are_known) {
 }
 END_TEST
 
-EVD_TEST_MAIN("formats: the references of a manuscript", authors_are_cited_with_their_initials_where_those_are_known)
+static const char *ris_of(enum evd_work work, struct evd_arena *arena) {
+    const struct evd_manuscript_reference reference = evd_work_reference(work, arena);
+    struct evd_buffer out;
+    evd_buffer_init(&out, arena, 256);
+    evd_cited_work_write_ris(&reference, &out);
+    return evd_text_copy(arena, evd_buffer_text(&out)).bytes;
+}
+
+START_TEST(a_book_and_a_chapter_are_no_journal_articles) {
+    struct evd_arena arena = {.cap_bytes = SIZE_MAX};
+    const char *book = ris_of(EVD_WORK_BORENSTEIN, &arena);
+    ck_assert_ptr_nonnull(strstr(book, "TY  - BOOK\r\n"));
+    ck_assert_ptr_nonnull(strstr(book, "PB  - Chichester: Wiley\r\n"));
+    ck_assert_ptr_nonnull(strstr(book, "meta-analysis. Chichester: Wiley. 2009."));
+    ck_assert_ptr_null(strstr(book, "T2  - "));
+    ck_assert_ptr_nonnull(strstr(ris_of(EVD_WORK_HANDBOOK, &arena), "TY  - CHAP\r\n"));
+    ck_assert_ptr_nonnull(strstr(ris_of(EVD_WORK_EGGER, &arena), "TY  - JOUR\r\n"));
+    evd_arena_done(&arena);
+}
+END_TEST
+
+EVD_TEST_MAIN("formats: the references of a manuscript", authors_are_cited_with_their_initials_where_those_are_known,
+              a_book_and_a_chapter_are_no_journal_articles)

@@ -34,10 +34,18 @@ function Draft({ asOf }: { asOf?: string }) {
             <summary>For your reference manager</summary>
             <Download
               name={savedName([parts.paper.title, 'References'], 'ris')}
-              load={() => project.api.file('/exports/manuscript.ris', {}, { asOf })}
+              load={() => project.api.file('/exports/manuscript.ris', {}, { asOf, part: 'paper' })}
             >
               Download references (RIS)
-            </Download>
+            </Download>{' '}
+            {parts.supplement.references.length > 0 && (
+              <Download
+                name={savedName([parts.paper.title, 'References of the supplement'], 'ris')}
+                load={() => project.api.file('/exports/manuscript.ris', {}, { asOf, part: 'supplement' })}
+              >
+                Download the supplement’s references (RIS)
+              </Download>
+            )}
           </details>
           <details>
             <summary>A page for readers</summary>
