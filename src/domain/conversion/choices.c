@@ -2,6 +2,7 @@
 
 #include "domain/forms/answer_bound.h"
 #include "evidenced/base/uuid_map.h"
+#include "evidenced/domain/analysis/plan.h"
 #include "evidenced/domain/error_codes.h"
 #include "evidenced/records/level.h"
 
@@ -49,6 +50,14 @@ struct evd_texts evd_conversion_names(unsigned conversions, struct evd_arena *ar
     for (size_t i = 0; i < MEMBER_COUNT; i++)
         if ((conversions & members[i].choice) != 0) names.items[names.count++] = evd_text_from(members[i].member);
     return names;
+}
+
+struct evd_text evd_conversion_cell(unsigned conversions, struct evd_arena *arena) {
+    const struct evd_texts names = evd_conversion_names(conversions, arena);
+    struct evd_text all = EVD_TEXT("");
+    for (size_t i = 0; i < names.count; i++)
+        all = evd_names_join(all, "; ", names.items[i], arena);
+    return all;
 }
 
 static void note(struct evd_errors *errors, const char *member, const char *message) {

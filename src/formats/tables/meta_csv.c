@@ -87,15 +87,6 @@ static void put_moderators(struct table *table, const struct evd_meta_row *row) 
     }
 }
 
-static void put_conversions(struct table *table, const struct evd_meta_row *row) {
-    struct evd_arena *arena = table->writer.buffer->arena;
-    const struct evd_texts names = evd_conversion_names(row == NULL ? 0 : row->conversions, arena);
-    struct evd_text all = EVD_TEXT("");
-    for (size_t i = 0; i < names.count; i++)
-        all = evd_names_join(all, "; ", names.items[i], arena);
-    put_text(table, "conversions", all);
-}
-
 static void put_line(struct table *table, struct line line) {
     const struct evd_meta_report *report = table->report;
     struct evd_arena *arena = table->writer.buffer->arena;
@@ -126,7 +117,9 @@ static void put_line(struct table *table, struct line line) {
     const struct evd_meta_row_detail detail = line.detail != NULL ? *line.detail : (struct evd_meta_row_detail){0};
     if (table->has_stated_sizes) put_number(table, "reported_n", detail.stated_size > 0, detail.stated_size);
     if (table->has_covariates) put_text(table, "adjusted_for", detail.adjusted_for);
-    if (table->has_conversions) put_conversions(table, line.computed != NULL ? line.row : NULL);
+    if (table->has_conversions)
+        put_text(table, "conversions",
+                 evd_conversion_cell(line.computed != NULL && line.row != NULL ? line.row->conversions : 0, arena));
     evd_csv_write_end(&table->writer);
 }
 

@@ -1,7 +1,6 @@
 /* The columns have the names of the arguments of netmeta. */
 #include "evidenced/formats/tables/network_csv.h"
 
-#include "evidenced/domain/analysis/plan.h"
 #include "evidenced/domain/conversion/choices.h"
 #include "evidenced/formats/csv_write.h"
 
@@ -25,15 +24,6 @@ static void put_arm(struct evd_csv_writer *writer, const struct evd_network_comp
     put_number(writer, kind == EVD_META_PERSON_TIME, arm->time);
 }
 
-static void put_conversions(struct evd_csv_writer *writer, unsigned conversions) {
-    struct evd_arena *arena = writer->buffer->arena;
-    const struct evd_texts names = evd_conversion_names(conversions, arena);
-    struct evd_text all = EVD_TEXT("");
-    for (size_t i = 0; i < names.count; i++)
-        all = evd_names_join(all, "; ", names.items[i], arena);
-    evd_csv_write_cell(writer, all);
-}
-
 static void put_line(struct evd_csv_writer *writer, const struct evd_network *network,
                      const struct evd_network_study *study, const struct evd_network_comparison *comparison) {
     const struct evd_meta_measure_info *measure = evd_meta_measure_info(network->measure);
@@ -51,7 +41,7 @@ static void put_line(struct evd_csv_writer *writer, const struct evd_network *ne
     evd_csv_write_cell(writer, comparison->time);
     evd_csv_write_cell(writer, comparison->note);
     evd_csv_write_cell(writer, evd_text_from(id));
-    put_conversions(writer, comparison->conversions);
+    evd_csv_write_cell(writer, evd_conversion_cell(comparison->conversions, writer->buffer->arena));
     evd_csv_write_end(writer);
 }
 

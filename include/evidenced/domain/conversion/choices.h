@@ -36,6 +36,9 @@ struct evd_conversion_choices evd_conversion_choices_of(const struct evd_analysi
 /** The members of a definition's `conversions` that allow this set of evd_meta_conversion. */
 struct evd_texts evd_conversion_names(unsigned conversions, struct evd_arena *arena);
 
+/** The same names as one cell of a table, separated by semicolons. */
+struct evd_text evd_conversion_cell(unsigned conversions, struct evd_arena *arena);
+
 /** Notes under `/definition/conversions` what is wrong with them. Accepts NULL. */
 void evd_conversions_check(const struct evd_analysis_conversions *conversions, struct evd_errors *errors);
 
