@@ -26058,7 +26058,8 @@ paths:
       summary: Upload the figure of an outside result
       description: |-
         The body is a PNG or JPEG file of at most 6,000 pixels a side, whose content shows its format. Anything else is
-        `ValidationFailed`. The receipt's id is the `figureId`, and is the same for the same bytes.
+        `ValidationFailed`. The receipt's id is the `figureId`, and is the same for the same bytes. A project holds at most
+        200 figures, and 64 MiB of them.
 
         Needs the role `admin` or `reconciler`. The body has at most 2 MiB.
       parameters:
@@ -59318,6 +59319,27 @@ components:
         outside:
           $ref: "#/components/schemas/OutsideResult"
           description: The state of an outside result.
+        retractions:
+          $ref: "#/components/schemas/SynthesisRetractions"
+          description: Absent if none of its studies has a retracted report, or if it is an outdated outside result.
+    SynthesisRetractions:
+      type: object
+      description: The studies of a synthesis that have a retracted report. They still count in it.
+      required:
+        - studies
+        - text
+      properties:
+        studies:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/SynthesisStudy"
+          description: Those studies.
+        text:
+          type: string
+          maxLength: 1048576
+          x-max-bytes: 1048576
+          description: A sentence that names them.
     SynthesisStudy:
       type: object
       description: A study in a synthesis.
@@ -59334,6 +59356,10 @@ components:
           maxLength: 2000
           x-max-bytes: 2000
           description: Its label.
+        statementsId:
+          type: string
+          format: uuid
+          description: In a theme, a digest of the study's statements in it.
     SynthesisSummary:
       type: object
       description: What a version stores of a synthesis, and what the changes compare.

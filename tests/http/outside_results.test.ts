@@ -9,8 +9,9 @@ import { deleteProject, dump, load } from './support/dump.js';
 import { judgement, seen, summaryOf } from './support/grade.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
 import { add, QUESTIONS, reviewOf } from './support/outcome-form.js';
-import { analyse, NETWORK, networkSheet, outsideResult, png, trialOf } from './support/outside.js';
+import { analyse, NETWORK, networkSheet, outsideResult, paddedPng, png, trialOf } from './support/outside.js';
 import { estimated } from './support/pooling.js';
+import { markRetracted } from './support/retractions.js';
 import type { Review } from './support/review.js';
 import { body } from './support/screening.js';
 import { verified } from './support/upgrade.js';
@@ -207,7 +208,7 @@ test('a version keeps its figure, also after a change, a deletion and a dump', a
     { ...ENTERED, figureId, caption: 'Its <graph>' },
   );
   const manuscript = await manuscriptOf(review);
-  assert.match(textOf(manuscript), /For “The network”, we exported .* We used netmeta 3\.2\./);
+  assert.match(textOf(manuscript), /“The network” was computed with another program, from .* We used netmeta 3\.2\./);
   assert.match(
     textOf(manuscript, 'outside'),
     /^Odds ratio 0\.55 \(95% CI 0\.31 to 0\.97\)\. .*\nBeta ranked <first>\.\nIts <graph>$/,
@@ -250,4 +251,82 @@ test('what is no figure, or no result, is refused with the reason', async () => 
     [{ source, figureId: analysisId, caption: 'A graph' }, /no such figure/],
   ] as const)
     assert.match((await send(review, 'syntheses', { definition: { name: 'Wrong', outside } })).text, reason);
+});
+
+test('a project holds 200 figures, and 64 MiB of them', async () => {
+  for (const [most, size, reason] of [
+    [200, 100, /200 uploaded figures/],
+    [32, 2 * 1024 * 1024, /bytes of uploaded figures/],
+  ] as const) {
+    const review = await reviewOf(daemon, []);
+    for (let shade = 0; shade < most; shade++) await body(upload(review, paddedPng(size, shade)));
+    const refused = await upload(review, png(2, 2));
+    assert.match(refused.text, /SizeLimitExceeded/);
+    assert.match(refused.text, reason);
+    await body(upload(review, paddedPng(size, 0)));
+  }
+});
+
+test('a result names the retracted studies of its export, and they outdate its rating', async () => {
+  const { review, analysisId } = await network();
+  const ids = [
+    await computed(review, { export: 'network', analysisId }),
+    await computed(review, { export: 'rows', analysisId }),
+    await computed(review, { export: 'results', formId: review.form }),
+  ];
+  const row = { id: 'a', outcome: 'Death', narrative: 'Beta may reduce deaths', outsideResultId: ids[0] };
+  const table = (await post(review, 'grade-tables', { definition: { rows: [row] } })).id;
+  const shown = async () => (await summaryOf(review)).tables[0]!;
+  await post(review, `grade-tables/${table}/rate`, { ...seen((await shown()).rows[0]!), judgement: judgement() });
+
+  // The last study has no placebo, and so no row.
+  for (const study of review.studies.slice(1)) await markRetracted(review, study);
+  const results = await Promise.all(ids.map((id) => outsideResult(review, id)));
+  assert.deepEqual(
+    results.map(({ retractions }) => retractions!.studies.map(({ label }) => label).join()),
+    ['S1 n.d.,S2 n.d.', 'S1 n.d.', 'S1 n.d.,S2 n.d.'],
+  );
+  assert.match(textOf(await manuscriptOf(review), 'outside'), /The data include 1 study with a retracted report: S1/);
+  assert.equal((await shown()).rows[0]!.state, 'outdated');
+  assert.ok((await shown()).footnotes.some(({ text }) => text.startsWith('This includes 2 studies with a retracted')));
+});
+
+test('a version is compared although a rated row has lost its result', async () => {
+  const { review, analysisId } = await network();
+  const outsideResultId = await computed(review, { export: 'network', analysisId });
+  const row = { id: 'a', outcome: 'Death', narrative: 'Beta may reduce deaths', outsideResultId };
+  const table = (await post(review, 'grade-tables', { definition: { rows: [row] } })).id;
+  const rated = seen((await summaryOf(review)).tables[0]!.rows[0]!);
+  await post(review, `grade-tables/${table}/rate`, { ...rated, judgement: judgement() });
+  await post(review, `syntheses/${outsideResultId}/delete`, { baseVersion: 2 });
+  const version = (await post(review, 'versions', { name: 'Submitted' })).id;
+  assert.deepEqual((await body(get(review, `versions/${version}/changes`))).ratings, []);
+});
+
+test('a result cannot claim more studies than the review has, and asks for a correction when it comes to', async () => {
+  const { review, analysisId } = await network();
+  const source = { export: 'network', analysisId } as const;
+  const refused = await send(review, 'syntheses', {
+    definition: { name: 'Wrong', outside: { source, studyCount: 4 } },
+  });
+  assert.equal(refused.json.errors[0].pointer, '/definition/outside/studyCount');
+  assert.match(refused.text, /The review includes only 3 studies/);
+
+  const outsideResultId = await computed(review, source, { ...ENTERED, studyCount: 3 });
+  const row = { id: 'a', outcome: 'Death', narrative: 'Beta may reduce deaths', outsideResultId };
+  await post(review, 'grade-tables', { definition: { rows: [row] } });
+  const request = async () => (await summaryOf(review)).tables[0]!.rows[0]!.request;
+  assert.doesNotMatch((await request()) ?? '', /number of studies/);
+  await post(review, `studies/${review.studies[0]}/remove`, { reason: 'Not a trial' });
+  assert.equal(await request(), 'Correct the number of studies: the review includes only 2.');
+  await enter(review, outsideResultId, { text: 'Another text' });
+});
+
+test('the methods claim no computation before a result is entered', async () => {
+  const { review, analysisId } = await network();
+  const outside = { source: { export: 'network', analysisId } };
+  await post(review, 'syntheses', { definition: { name: 'The network', outside } });
+  const text = textOf(await manuscriptOf(review));
+  assert.match(text, /“The network” has no result yet/);
+  assert.doesNotMatch(text, /another program/);
 });

@@ -57,6 +57,8 @@ test('three retracted trials of five are left out together, and outdate the rati
     return body(review.admin.post(`${review.path}/grade-tables/${id}/rate`, rating));
   };
   const { stamp } = await rate();
+  const repeated = /Where an analysis had studies with a retracted report, we repeated it without them\./;
+  assert.doesNotMatch(textOf(await manuscriptOf(review)), repeated);
   for (const study of review.studies.slice(0, 3))
     await correct(review, study, { set: { retraction: 'By the journal' } });
 
@@ -69,6 +71,7 @@ test('three retracted trials of five are left out together, and outdate the rati
   assert.equal(Number(retractions!.pooled!.estimate).toFixed(4), '0.9344');
   assert.deepEqual([...retractions!.studyIds].sort(), review.studies.slice(0, 3).sort());
   assert.match(textOf(await manuscriptOf(review), 'analysis-'), sentence);
+  assert.match(textOf(await manuscriptOf(review), 'synthesis'), repeated);
   assert.match((await review.admin.get(`${review.path}/exports/review.html`)).text, sentence);
   assert.equal((await pooled(review, analysis, `?asOf=${stamp}`)).retractions, undefined);
 
@@ -167,6 +170,16 @@ test('a title and year propose a match, and only a person marks the study', asyn
   assert.match(text, /2 reports without either identifier by title and year.* could not look up 1 report without/);
   assert.match(text, /did not confirm a match by title with a retracted paper for 1 included report \[\d+\]/);
   assert.doesNotMatch(text, /found no retraction/);
+
+  const checks: Schemas['ReviewChecks'] = await read(review, 'checks');
+  const findingId = checks.findings.find(({ kind }) => kind === 'maybeRetracted')!.id;
+  await published.post('checks/accept', { findingId, reason: 'Another journal' });
+  assert.equal((await read(review, 'retractions')).matches, undefined);
+  const dismissed = textOf(await manuscriptOf(review));
+  assert.match(dismissed, /found no retraction .* We dismissed a match by title with a retracted paper for 1 included/);
+  assert.doesNotMatch(dismissed, /did not confirm/);
+  await published.post('checks/reopen', { findingId });
+  assert.equal((await read(review, 'retractions')).matches.length, 1);
 
   const confirmation = { metadataVersion: matches![0]!.metadataVersion, set: { retraction: mark } };
   await published.post(`studies/${same}/correction`, confirmation);

@@ -8,6 +8,7 @@ import { approve } from './support/gold.js';
 import { hiddenVote } from './support/hidden_vote.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
 import { cells } from './support/results.js';
+import { markRetracted } from './support/retractions.js';
 import { body } from './support/screening.js';
 import { COST, Interviews, QUOTES, TRAVEL, TRUST } from './support/themes.js';
 import { verified } from './support/upgrade.js';
@@ -178,11 +179,50 @@ test('only final answers are statements, and a reviewer cannot read them', async
   await interviews.reviewer.refused('Refused', 'GET', `${review.path}/syntheses/${id}/result`);
 });
 
-test('more statements than a synthesis can hold are refused, and the checks still work', async () => {
+test('more statements than a synthesis can hold are a finding, and hide no other', async () => {
   const many = Array.from({ length: 455 }, (_, at) => `Statement ${at}`);
-  const { review, id, problems } = await themed(Array.from({ length: 11 }, () => many));
+  const { review, get, post, id, problems } = await themed(Array.from({ length: 11 }, () => many));
   await review.admin.refused('SizeLimitExceeded', 'GET', `${review.path}/syntheses/${id}/result`);
+  const outside = { source: { export: 'results', formId: review.form, dataId: id, asOf: '2026-03-01T09:30:00.000Z' } };
+  const outsideResultId = (await post('syntheses', { definition: { name: 'Elsewhere', outside } })).id;
+  const row = { id: 'a', outcome: 'Cost', narrative: 'High', outsideResultId };
+  await post('grade-tables', { definition: { rows: [row] } });
+
+  const { findings }: Schemas['ReviewChecks'] = await get('checks');
+  const found = findings.filter(({ kind }) => /Result$/.test(kind));
+  assert.deepEqual(
+    found.map(({ kind }) => kind),
+    ['outdatedOutsideResult', 'synthesisWithoutResult', 'rowWithoutResult'],
+  );
+  assert.equal(found[1]!.analysisId, id);
+  assert.match(found[1]!.detail!, /^Why patients stop treatment: .*5,?000 statements/);
   assert.deepEqual(await problems(), []);
+});
+
+test('a corrected statement that stays in its theme is a change', async () => {
+  const { interviews, review, get, post, result, store, group } = await themed([[TRAVEL], [COST]]);
+  await group();
+  const { id: version } = await post('versions', { name: 'Published' });
+  const change = async () => ((await get(`versions/${version}/changes`)) as Schemas['ReviewChanges']).syntheses![0]!;
+  assert.equal((await change()).status, 'unchanged');
+
+  await interviews.correct(review.studies[0]!, TRAVEL, 'The clinic is not too far away');
+  const { statements } = (await result()).themes!;
+  await store({ statements: statements.map(({ id, answerId }) => ({ id, answerId, themeIds: ['access'] })) });
+  assert.deepEqual((await change()).details, [
+    '“Care is out of reach” has changed. With other statements: Author0 2010.',
+  ]);
+});
+
+test('themes name their retracted studies, but not one whose statements are in no theme', async () => {
+  const { review, result, group } = await themed([[COST], [TRUST], ['The interviews took an hour']]);
+  await group();
+  for (const at of [0, 2]) await markRetracted(review, review.studies[at]!);
+  assert.equal((await result()).retractions!.text, 'This includes 1 study with a retracted report: Author0 2010.');
+  assert.match(
+    textOf(await manuscriptOf(review), 'themes'),
+    /The themes include 1 study with a retracted report: Author0 2010 \[\d+\]\./,
+  );
 });
 
 test('bad groupings are refused with their place', async () => {

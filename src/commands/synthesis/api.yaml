@@ -51,7 +51,8 @@ operations:
     summary: Upload the figure of an outside result
     description: |
       The body is a PNG or JPEG file of at most 6,000 pixels a side, whose content shows its format. Anything else is
-      `ValidationFailed`. The receipt's id is the `figureId`, and is the same for the same bytes.
+      `ValidationFailed`. The receipt's id is the `figureId`, and is the same for the same bytes. A project holds at most
+      200 figures, and 64 MiB of them.
     request: "PNG …"
     response: *stored
   ExportSynthesisTable:
@@ -95,7 +96,7 @@ types:
     members: {items: In the order of their creation.}
   synthesis_study:
     description: A study in a synthesis.
-    members: {id: The id of its main report., label: Its label.}
+    members: {id: The id of its main report., label: Its label., statementsId: "In a theme, a digest of the study's statements in it."}
   synthesis_group:
     description: Studies that a synthesis puts together, such as those of a cell or a theme.
     members:
@@ -127,6 +128,10 @@ types:
       counts: The result of a count.
       themes: The statements of a synthesis of themes. Each theme is one of the summary's groups.
       outside: The state of an outside result.
+      retractions: Absent if none of its studies has a retracted report, or if it is an outdated outside result.
+  synthesis_retractions:
+    description: The studies of a synthesis that have a retracted report. They still count in it.
+    members: {studies: Those studies., text: A sentence that names them.}
 
   count_axis:
     description: What divides the studies. Give `questionId` or `publicationYear`.

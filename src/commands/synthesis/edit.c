@@ -1,5 +1,7 @@
 /* Listing and editing the syntheses that pool nothing. Each edit writes the next version of the project's set. */
 #include "commands/support.h"
+#include "evidenced/domain/synthesis/outside.h"
+#include "evidenced/export/analyses/grade_result.h"
 #include "evidenced/export/syntheses/check.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
@@ -18,6 +20,7 @@ struct edit {
     const struct evd_synthesis_set *set; /* NULL: it is damaged */
     const struct evd_synthesis *stored;
     struct evd_errors errors;
+    bool counts_studies; /* a long read, which cannot replace the head: the next part stores the edit */
 };
 
 static void edit_read(struct evd_call *call, struct edit request) {
@@ -29,9 +32,13 @@ static void edit_read(struct evd_call *call, struct edit request) {
     edit->set = evd_synthesis_set_at(call, edit->head, INT64_MAX);
     if (edit->set == NULL) return;
     edit->stored = evd_synthesis_find(edit->set, call->ids.synthesis);
-    if (edit->definition != NULL && evd_authority_has(call->membership, call->command->needs))
-        evd_synthesis_check_edit(call, edit->definition, edit->stored == NULL ? NULL : edit->stored->definition,
-                                 &edit->errors);
+    if (edit->definition == NULL || !evd_authority_has(call->membership, call->command->needs)) return;
+    evd_synthesis_check_edit(call, edit->definition, edit->stored == NULL ? NULL : edit->stored->definition,
+                             &edit->errors);
+    edit->counts_studies = call->parts.committed == 0 && edit->errors.total == 0 &&
+                           evd_outside_claims_more(edit->definition, edit->stored);
+    const int64_t *included = edit->counts_studies ? evd_grade_included_read(call) : NULL;
+    if (included != NULL) evd_outside_claim_check(edit->definition->outside, *included, &edit->errors);
 }
 
 static evd_uuid id_of(const struct evd_call *call, const struct edit *edit) {
@@ -71,6 +78,10 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
 
 static void edit_derive(struct evd_call *call) {
     const struct edit *edit = call->state;
+    if (edit->counts_studies) {
+        evd_call_continue(call);
+        return;
+    }
     struct evd_synthesis_set next = next_set(call, edit);
     struct evd_synthesis_head head = {.base.id = call->ids.project};
     if (edit->head != NULL) head = *edit->head;

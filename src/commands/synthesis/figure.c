@@ -3,19 +3,53 @@
 #include "evidenced/domain/synthesis/outside.h"
 #include "evidenced/formats/figures/picture.h"
 #include "evidenced/records/level.h"
+#include "evidenced/runtime/walk.h"
+
+/* No figure is ever deleted, so these hold for a project's whole life. They also bound what an upload reads. */
+enum { MOST_FIGURES = 200, MOST_FIGURES_BYTES = 64 * EVD_MIB, BATCH_FIGURES = 2 };
 
 struct upload {
     evd_uuid id;
     const struct evd_outside_figure *stored;
+    size_t count, size_bytes; /* of the project's figures with this one; 0 if it is stored already */
 };
+
+static bool is_within_limits(const struct upload *upload) {
+    return upload->count <= MOST_FIGURES && upload->size_bytes <= MOST_FIGURES_BYTES;
+}
+
+static void add_stored_figures(struct evd_call *call, struct upload *upload) {
+    const struct evd_scan scan = {.all_of = EVD_IN_OUTSIDE_FIGURE, .limit = BATCH_FIGURES};
+    struct evd_walk walk = {0};
+    for (size_t count = scan.limit; count == scan.limit && is_within_limits(upload);) {
+        const struct evd_reader_scope scope = evd_reader_scope_begin(call);
+        const struct evd_outside_figure *const *figures;
+        count = evd_walk_read(call, &walk, scan, &figures);
+        for (size_t i = 0; i < count; i++)
+            upload->size_bytes += figures[i]->bytes.size_bytes;
+        upload->count += count;
+        if (count > 0) evd_walk_pass(&walk, &scan, figures[count - 1]);
+        evd_reader_scope_end(call, &scope);
+    }
+}
 
 static void upload_read(struct evd_call *call) {
     struct upload *upload = EVD_CALL_STATE(call, upload);
     upload->id = evd_outside_figure_id(call->ids.project, call->body);
     EVD_WANT(call, OUTSIDE_FIGURE, upload->id, &upload->stored);
+    evd_reader_fetch(call);
+    if (upload->stored != NULL || !evd_authority_has(call->membership, call->command->needs)) return;
+    upload->count = 1;
+    upload->size_bytes = call->body.size_bytes;
+    add_stored_figures(call, upload);
 }
 
 static struct evd_outcome upload_refuse(struct evd_call *call) {
+    const struct upload *upload = call->state;
+    if (upload->count > MOST_FIGURES)
+        return evd_size_exceeded(evd_call_arena(call), MOST_FIGURES, "uploaded figures in a project");
+    if (upload->size_bytes > MOST_FIGURES_BYTES)
+        return evd_size_exceeded(evd_call_arena(call), MOST_FIGURES_BYTES, "bytes of uploaded figures in a project");
     const struct evd_picture picture = evd_picture_of(call->body);
     if (picture.fault == EVD_PICTURE_SOUND) return evd_ok();
     struct evd_errors *errors = EVD_NEW(evd_call_arena(call), struct evd_errors);
@@ -47,7 +81,7 @@ const struct evd_command evd_command_upload_outside_figure = {
     .references = true,
     .body_limit_bytes = EVD_LIMIT_FIGURE_BYTES,
     .answer = &evd_type_record_receipt,
-    .outcomes = EVD_OUTCOMES(EVD_VALIDATION_FAILED),
+    .outcomes = EVD_OUTCOMES(EVD_SIZE_LIMIT_EXCEEDED, EVD_VALIDATION_FAILED),
     .read = upload_read,
     .refuse = upload_refuse,
     .derive = upload_derive,

@@ -64,10 +64,23 @@ static struct evd_checklist_finding *finding_of(struct evd_checklist *checklist,
     return finding;
 }
 
-void evd_checklist_add(struct evd_checklist *checklist, struct evd_checklist_case observed) {
+static struct evd_checklist_case normalised(struct evd_checklist_case observed) {
     assert(observed.kind < EVD_CHECKLIST_KINDS);
     if (observed.detail.bytes == NULL) observed.detail = EVD_TEXT("");
     observed.detail = evd_text_cut(observed.detail, EVD_FINDING_DETAIL_BYTES);
+    return observed;
+}
+
+evd_uuid evd_checklist_finding_id(struct evd_checklist_case observed) {
+    observed = normalised(observed);
+    const evd_uuid digest = digest_of(&observed, false);
+    evd_uuid id = evd_uuid_nil();
+    evd_checklist_add_fact(&id, evd_uuid_part(&digest));
+    return id;
+}
+
+void evd_checklist_add(struct evd_checklist *checklist, struct evd_checklist_case observed) {
+    observed = normalised(observed);
     struct evd_checklist_finding *finding = finding_of(checklist, &observed);
     const evd_uuid digest = digest_of(&observed, false);
     evd_checklist_add_fact(&finding->id, evd_uuid_part(&digest));

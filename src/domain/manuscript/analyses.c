@@ -353,6 +353,15 @@ static void add_reporting_bias_methods(struct evd_written_analyses analyses, str
                           has_exception ? "otherwise " : "", EVD_META_FUNNEL_MIN_STUDIES);
 }
 
+static void add_retraction_methods(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    bool has_retracted = false;
+    for (size_t i = 0; i < analyses.count; i++)
+        has_retracted |= analyses.items[i].without_retracted.size_bytes > 0;
+    if (!has_retracted) return;
+    evd_builder_paragraph(builder);
+    evd_builder_print(builder, "Where an analysis had studies with a retracted report, we repeated it without them. ");
+}
+
 void evd_analyses_write_methods(struct evd_written_analyses analyses, struct evd_builder *builder) {
     if (analyses.count > 0) add_measures(analyses, builder);
     evd_prose_section(builder, 2, "synthesis", "Synthesis methods");
@@ -363,6 +372,7 @@ void evd_analyses_write_methods(struct evd_written_analyses analyses, struct evd
     evd_builder_print(builder, "A study entered an analysis if it had a usable result for its %soutcome and times. ",
                       compare_nothing(analyses, builder) ? "" : "comparison, ");
     (void)add_synthesis(analyses, OF_MAIN, true, builder);
+    add_retraction_methods(analyses, builder);
     add_further_methods(analyses, builder);
     add_reporting_bias_methods(analyses, builder);
 }

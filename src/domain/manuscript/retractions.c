@@ -78,7 +78,7 @@ struct evd_analysis_retractions *evd_analysis_retractions_of(const struct evd_po
 }
 
 void evd_retraction_facts_add(struct evd_retraction_facts *facts, const struct evd_study *report, evd_uuid main_report,
-                              struct evd_arena *arena) {
+                              bool is_match_dismissed, struct evd_arena *arena) {
     facts->reports++;
     const enum evd_lookup_kind lookup = evd_lookup_kind_of(report, facts->coverage.check, arena);
     if (lookup == EVD_LOOKUP_NONE)
@@ -87,7 +87,8 @@ void evd_retraction_facts_add(struct evd_retraction_facts *facts, const struct e
         facts->uncovered++;
     else
         facts->by_title += lookup == EVD_LOOKUP_TITLE;
-    if (evd_study_may_be_retracted(report)) EVD_LIST_PUT(arena, facts->matched, NULL, &report->base.id);
+    struct evd_uuids *matches = is_match_dismissed ? &facts->dismissed : &facts->matched;
+    if (evd_study_may_be_retracted(report)) EVD_LIST_PUT(arena, *matches, NULL, &report->base.id);
     if (evd_mark_is_replacement(report->retraction)) EVD_LIST_PUT(arena, facts->replaced, NULL, &report->base.id);
     if (evd_study_is_retracted(report)) {
         EVD_LIST_PUT(arena, facts->retracted, NULL, &report->base.id);
@@ -193,6 +194,7 @@ void evd_retractions_write_results(const struct evd_retraction_facts *facts, str
     cite_marked(builder, facts->retracted, "We know of a retraction of");
     cite_marked(builder, facts->replaced, "The retraction came with a corrected version for");
     cite_marked(builder, facts->matched, "We did not confirm a match by title with a retracted paper for");
+    cite_marked(builder, facts->dismissed, "We dismissed a match by title with a retracted paper for");
     cite_marked(builder, facts->doubted, "We know of an expression of concern about");
 }
 

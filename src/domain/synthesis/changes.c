@@ -12,17 +12,29 @@ static evd_uuid group_id(const struct evd_synthesis_group *group) {
     return evd_uuid_derive("synthesisGroup", &group->key, 1);
 }
 
-/* " Added: A and B.", for the studies of `group` that `other` lacks. */
-static void add_missing(const char *heading, const struct evd_synthesis_group *group,
+/* `other` is the same study in the other group, or NULL. */
+typedef bool study_test(const struct evd_synthesis_study *study, const struct evd_synthesis_study *other);
+
+static bool is_missing(const struct evd_synthesis_study *study, const struct evd_synthesis_study *other) {
+    (void)study;
+    return other == NULL;
+}
+
+static bool has_other_statements(const struct evd_synthesis_study *study, const struct evd_synthesis_study *other) {
+    return other != NULL && !evd_uuid_equal(study->statements, other->statements);
+}
+
+/* " Added: A and B.", for the studies of `group` that pass the test. */
+static void add_studies(const char *heading, study_test *is_named, const struct evd_synthesis_group *group,
                         const struct evd_synthesis_group *other, struct evd_buffer *out) {
     struct evd_text named[MOST_NAMED];
     struct evd_uuid_map known;
     size_t count = 0;
     evd_uuid_map_init(&known, out->arena, other->studies.count + 1);
     for (size_t i = 0; i < other->studies.count; i++)
-        evd_uuid_map_put(&known, other->studies.items[i].id, &known);
+        evd_uuid_map_put(&known, other->studies.items[i].id, &other->studies.items[i]);
     for (size_t i = 0; i < group->studies.count; i++) {
-        if (evd_uuid_map_get(&known, group->studies.items[i].id) != NULL) continue;
+        if (!is_named(&group->studies.items[i], evd_uuid_map_get(&known, group->studies.items[i].id))) continue;
         if (count < MOST_NAMED) named[count] = group->studies.items[i].label;
         count++;
     }
@@ -41,8 +53,9 @@ static void compare_group(const struct evd_synthesis_group *before, const struct
     const struct evd_synthesis_group *earlier = before == NULL ? &none : before, *later = after == NULL ? &none : after;
     struct evd_buffer out;
     evd_buffer_init(&out, arena, 128);
-    add_missing("Added", later, earlier, &out);
-    add_missing("Removed", earlier, later, &out);
+    add_studies("Added", is_missing, later, earlier, &out);
+    add_studies("Removed", is_missing, earlier, later, &out);
+    add_studies("With other statements", has_other_statements, later, earlier, &out);
     const bool is_in_both = before != NULL && after != NULL;
     const bool is_renamed = is_in_both && !evd_text_equal(before->name, after->name);
     if (is_renamed && out.size_bytes == 0 && evd_text_equal(before->text, after->text) &&

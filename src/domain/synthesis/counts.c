@@ -231,9 +231,20 @@ static int by_place(const void *left, const void *right) {
     return a->gap == b->gap && by_order(a, b) != 0 ? by_order(a, b) : by_frequency(left, right);
 }
 
+/* A reviewer may type "Not reported", or the form may offer it, while another study has no answer. */
+static void tell_answers_from_gaps(struct dimension *dimension, struct evd_arena *arena) {
+    for (const struct category *gap = dimension->categories; gap != NULL; gap = gap->next) {
+        if (gap->gap == EVD_COUNT_ANSWERED) continue;
+        for (struct category *each = dimension->categories; each != NULL; each = each->next)
+            if (each->gap == EVD_COUNT_ANSWERED && evd_text_equal_ignoring_case(each->label, gap->label))
+                each->label = evd_text_print(arena, EVD_TEXT_FMT " (as answered)", EVD_TEXT_ARG(each->label));
+    }
+}
+
 static struct evd_count_dimension *finish_dimension(struct evd_study_tally *tally, struct dimension *dimension) {
     struct evd_arena *arena = tally->arena;
     fill_ranges(tally, dimension);
+    tell_answers_from_gaps(dimension, arena);
     struct category **sorted = EVD_NEW_ARRAY(arena, struct category *, dimension->count + EVD_COUNT_NOT_SOUGHT);
     size_t count = 0;
     for (struct category *each = dimension->categories; each != NULL; each = each->next)

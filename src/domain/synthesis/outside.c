@@ -2,6 +2,7 @@
 
 #include "domain/forms/answer_bound.h"
 #include "evidenced/base/printable.h"
+#include "evidenced/domain/wording/counts.h"
 
 #include <assert.h>
 
@@ -70,6 +71,19 @@ void evd_outside_check(const struct evd_outside_definition *definition, struct e
     };
     check_rules(rules, sizeof rules / sizeof *rules, errors);
     if (definition->estimate != NULL) check_estimate(definition->estimate, errors);
+}
+
+bool evd_outside_claims_more(const struct evd_synthesis_definition *definition, const struct evd_synthesis *stored) {
+    const struct evd_outside_definition *before = stored == NULL ? NULL : stored->definition->outside;
+    return definition->outside != NULL && definition->outside->study_count > (before == NULL ? 0 : before->study_count);
+}
+
+void evd_outside_claim_check(const struct evd_outside_definition *definition, int64_t included_count,
+                             struct evd_errors *errors) {
+    if (definition->study_count <= included_count) return;
+    const struct evd_text message = evd_text_print(errors->arena, "The review includes only %s.",
+                                                   evd_count_studies((size_t)included_count, errors->arena));
+    evd_synthesis_error(errors, AT("studyCount"), message.bytes);
 }
 
 /* The result. */

@@ -2,6 +2,7 @@
 
 #include "evidenced/base/buffer.h"
 #include "evidenced/base/uuid_map.h"
+#include "evidenced/domain/checks/checklist.h"
 #include "evidenced/domain/fold.h"
 #include "evidenced/domain/forms/answer.h"
 #include "evidenced/domain/wording/counts.h"
@@ -189,10 +190,12 @@ static size_t studies_of(const struct evd_theme_result *result, const struct evd
     for (size_t i = 0; i < result->statements.count; i++) {
         const struct evd_theme_statement *statement = &result->statements.items[i];
         if (theme == NULL ? statement->themes.count == 0 : !evd_statement_is_in(statement, theme->id)) continue;
-        if (last != NULL && evd_uuid_equal(last->id, statement->study->id)) continue;
-        last = statement->study;
-        if (studies != NULL) studies[count] = *last;
-        count++;
+        if (last == NULL || !evd_uuid_equal(last->id, statement->study->id)) {
+            last = statement->study;
+            if (studies != NULL) studies[count] = *last;
+            count++;
+        }
+        if (studies != NULL) evd_checklist_add_fact(&studies[count - 1].statements, evd_uuid_part(&statement->id));
     }
     return count;
 }

@@ -37,7 +37,7 @@ static struct evd_outcome summarise(struct evd_call *call, const struct evd_repo
     sources.included_count = included_count;
     if (sources.set == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     const struct evd_outcome outcome =
-        has_outside_result(sources.set) ? evd_report_syntheses(report, &sources.syntheses) : evd_ok();
+        has_outside_result(sources.set) ? evd_report_outside_results(report, &sources.syntheses) : evd_ok();
     if (outcome.code != EVD_OK) return outcome;
     *ret_summary = evd_grade_summary_of(sources, evd_call_arena(call));
     return evd_ok();
@@ -89,7 +89,7 @@ struct evd_outcome evd_grade_result_read(struct evd_call *call, const struct evd
         struct evd_outcome outcome = evd_report_read(call, request, &report);
         if (outcome.code == EVD_OK) outcome = visit_analysed(call, report);
         if (outcome.code == EVD_OK) sources = sources_of(report);
-        if (outcome.code == EVD_OK && is_outside) outcome = evd_report_syntheses(report, &sources.syntheses);
+        if (outcome.code == EVD_OK && is_outside) outcome = evd_report_outside_results(report, &sources.syntheses);
         if (outcome.code != EVD_OK) return outcome;
     }
     *ret_result = evd_grade_result_of(sources, table, row, evd_call_arena(call));
@@ -103,12 +103,13 @@ struct summarised {
     struct evd_grade_summary view;
 };
 
-/* Only a narrative with a number of studies is worth a count of the flow. */
+/* Only a narrative with a number of studies, or an outside result, is worth a count of the flow. */
 static const int64_t *read_included_at_cut(struct evd_call *call) {
     const struct evd_grade_set *set = evd_grade_set_read(call, call->cut.stamp);
     bool is_past = evd_call_argument(call, &evd_parameter_as_of).count > 0;
     for (size_t i = 0; set != NULL && i < set->tables.count; i++)
-        if (evd_grade_claims_more(set->tables.items[i].definition, NULL))
+        if (evd_grade_claims_more(set->tables.items[i].definition, NULL) ||
+            evd_grade_has_outside_result(set->tables.items[i].definition))
             return read_included(call, (struct evd_flow_time){.studies = call->cut.stamp,
                                                               .searches = is_past ? call->cut.stamp : UINT64_MAX});
     return NULL;

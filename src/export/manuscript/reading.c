@@ -88,6 +88,8 @@ static struct evd_cited_studies read_references(struct evd_manuscript_reading *r
     struct evd_arena *arena = reading->report->totals;
     size_t count = list->studies.count < EVD_MANUSCRIPT_REPORTS ? list->studies.count : EVD_MANUSCRIPT_REPORTS,
            size_bytes = 0;
+    /* A draft with checks agrees with them, and they know every dismissal. */
+    const evd_stamp dismissed_by = reading->checks != NULL ? UINT64_MAX : reading->report->request.stamp;
     struct evd_cited_studies cited = evd_cited_studies_of(list->studies.items, count, arena);
     for (size_t done = 0; done < count && reading->outcome.code == EVD_OK;) {
         struct evd_reader_scope scope = evd_reader_scope_inherit(reading->call);
@@ -98,8 +100,9 @@ static struct evd_cited_studies read_references(struct evd_manuscript_reading *r
             reference.text = evd_names_join(reference.text, " ", evd_retraction_of_reference(&batch.studies[i]), arena);
             evd_builder_add_source(reading->builder, reference);
             if (!list->is_of_exclusions)
-                evd_retraction_facts_add(&reading->retractions, &batch.studies[i],
-                                         list->studies.items[done].main_report, arena);
+                evd_retraction_facts_add(
+                    &reading->retractions, &batch.studies[i], list->studies.items[done].main_report,
+                    evd_retraction_match_is_dismissed(reading->call, &batch.studies[i], dismissed_by), arena);
             cited.untitled += batch.studies[i].title.size_bytes == 0;
             size_bytes += reference.text.size_bytes + reference.fields->authors.size_bytes;
         }

@@ -256,10 +256,10 @@ struct evd_outcome evd_report_visit(struct evd_call *call, const struct evd_repo
     while (batch.outcome.code == EVD_OK && batch.after.next < form->studies.count) {
         struct evd_reader_scope scope = evd_reader_scope_inherit(call);
         batch = evd_gold_batch_read(call, report, form, batch.after);
-        if (evd_report_analyses_need(report, &form->results)) {
-            evd_gold_batch_add_history(call, &form->results, &batch);
+        const bool is_analysed = evd_report_analyses_need(report, &form->results);
+        if (is_analysed) evd_gold_batch_add_history(call, &form->results, &batch);
+        if (is_analysed || evd_report_syntheses_need(report, form->results.id))
             evd_result_studies_mark_retracted(call, report->request.stamp, batch.studies, batch.count);
-        }
         if (evd_report_syntheses_need(report, form->results.id)) evd_gold_batch_add_answered_versions(call, &batch);
         if (checks != NULL) evd_gold_checks_add(call, checks, &batch);
         visit_batch(evd_call_arena(call), report, form, &batch, visitor);

@@ -15,7 +15,11 @@ struct evd_synthesis_reading {
     const struct evd_synthesis *synthesis; /* it passed `check` */
     struct evd_arena *arena;               /* lasts as long as the report's totals */
     void *state;                           /* the kind's own; NULL at first */
+    struct evd_buffer retracted;           /* of struct evd_synthesis_study */
 };
+
+/** Notes a study with a retracted report, and copies its label. Those that `add_study` gets are noted already. */
+void evd_synthesis_note_retracted(struct evd_synthesis_reading *reading, evd_uuid study, struct evd_text label);
 
 /* All functions but is_of, check, finish and write_results may be NULL. */
 struct evd_synthesis_kind {

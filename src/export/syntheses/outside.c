@@ -3,6 +3,7 @@
 
 #include "evidenced/domain/manuscript/results/outside.h"
 #include "evidenced/formats/figures/picture.h"
+#include "evidenced/records/list.h"
 #include "evidenced/workflow/analysis_plan.h"
 #include "export/analyses/analyses.h"
 #include "export/syntheses/kind.h"
@@ -55,6 +56,35 @@ static void add_study(struct evd_synthesis_reading *reading, const struct evd_re
     evd_outside_data_add_study(answers_of(reading), study, scratch);
 }
 
+static void note_retracted_rows(struct evd_synthesis_reading *reading, const struct evd_pooling *pooling) {
+    for (size_t i = 0; i < pooling->view.studies.count; i++) {
+        const struct evd_analysis_study *study = &pooling->view.studies.items[i];
+        if (evd_uuids_contain(pooling->retracted, study->id))
+            evd_synthesis_note_retracted(reading, study->id, study->label);
+    }
+}
+
+static bool has_effect(const struct evd_network_study *study) {
+    for (size_t i = 0; i < study->count; i++)
+        if (evd_network_has_effect(&study->comparisons[i])) return true;
+    return false;
+}
+
+/* With their labels in `scratch`, so that they outlast the network. */
+static struct evd_buffer retracted_in(const struct evd_network *network, const struct evd_form_data *form,
+                                      struct evd_arena *scratch) {
+    struct evd_buffer studies;
+    evd_buffer_init(&studies, scratch, sizeof(struct evd_synthesis_study));
+    for (size_t i = 0; form != NULL && i < network->count; i++) {
+        const struct evd_network_study *study = &network->studies[i];
+        const struct evd_study_data *data = evd_uuid_map_get(&form->by_study, study->id);
+        if (data == NULL || !data->is_retracted || !has_effect(study)) continue;
+        const struct evd_synthesis_study named = {.id = study->id, .label = evd_text_copy(scratch, study->label)};
+        evd_buffer_add(&studies, &named, sizeof named);
+    }
+    return studies;
+}
+
 /* These two return the problem, or NULL. */
 
 static const char *read_answers(struct evd_synthesis_reading *reading, struct evd_outside_data *ret_data) {
@@ -66,7 +96,7 @@ static const char *read_answers(struct evd_synthesis_reading *reading, struct ev
     return "Its form is in no stage.";
 }
 
-static const char *read_analysis(const struct evd_synthesis_reading *reading, struct evd_arena *scratch,
+static const char *read_analysis(struct evd_synthesis_reading *reading, struct evd_arena *scratch,
                                  struct evd_outside_data *ret_data) {
     const struct evd_outside_source *source = reading->synthesis->definition->outside->source;
     const struct evd_report_analyses *all = reading->report->analyses;
@@ -75,14 +105,20 @@ static const char *read_analysis(const struct evd_synthesis_reading *reading, st
     if (evd_review_data_refuse(&all->data, scratch).code != EVD_OK)
         return "The review has more data than its analyses can read.";
     if (source->export.value == EVD_OUTSIDE_ROWS) {
-        *ret_data =
-            evd_outside_data_of_rows(evd_analysis_pool_totals(analysis, all->plan, &all->data, scratch), scratch);
+        const struct evd_pooling *pooling = evd_analysis_pool_totals(analysis, all->plan, &all->data, scratch);
+        *ret_data = evd_outside_data_of_rows(pooling, scratch);
+        note_retracted_rows(reading, pooling);
         return NULL;
     }
     const struct evd_arena_mark mark = evd_arena_mark(reading->arena);
     const struct evd_network network = evd_network_of(analysis, all->plan, &all->data, reading->arena, scratch);
     if (network.problem == NULL) *ret_data = evd_outside_data_of_network(&network, scratch);
+    const struct evd_buffer retracted =
+        retracted_in(&network, evd_review_data_form(&all->data, analysis->definition->form), scratch);
     evd_arena_rewind(reading->arena, mark);
+    const struct evd_synthesis_study *studies = (const struct evd_synthesis_study *)retracted.bytes;
+    for (size_t i = 0; i < retracted.size_bytes / sizeof *studies; i++)
+        evd_synthesis_note_retracted(reading, studies[i].id, studies[i].label);
     return network.problem;
 }
 

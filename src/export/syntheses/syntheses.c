@@ -1,6 +1,7 @@
 /* Computes the syntheses while a report is read, and writes their part of the manuscript. */
 #include "export/syntheses/syntheses.h"
 
+#include "evidenced/domain/synthesis/retractions.h"
 #include "evidenced/domain/versions/totals.h"
 #include "evidenced/export/syntheses/check.h"
 #include "evidenced/workflow/synthesis_set.h"
@@ -11,12 +12,14 @@
 struct entry {
     const struct evd_synthesis_kind *kind;
     struct evd_synthesis_reading reading;
+    bool is_finished;
+    struct evd_outcome outcome; /* of finishing it */
 };
 
 struct evd_report_syntheses {
     struct entry *entries;
-    struct evd_synthesis_result *results; /* parallel; the first `finished` are set */
-    size_t count, finished;
+    struct evd_synthesis_result *results; /* parallel */
+    size_t count;
 };
 
 struct evd_outcome evd_report_syntheses_read(struct evd_call *call, struct evd_report *report) {
@@ -38,6 +41,8 @@ struct evd_outcome evd_report_syntheses_read(struct evd_call *call, struct evd_r
         all->entries[i] = (struct entry){
             .kind = evd_synthesis_kind_of(items[i].definition),
             .reading = {.call = call, .report = report, .synthesis = &items[i], .arena = report->totals}};
+        evd_buffer_init(&all->entries[i].reading.retracted, report->totals, sizeof(struct evd_synthesis_study));
+        all->results[i].synthesis = evd_arena_copy(report->totals, &items[i], sizeof *items);
     }
     return evd_outcome_of(errors.total == 0 ? EVD_OK : EVD_STORE_IS_CORRUPT);
 }
@@ -52,31 +57,61 @@ bool evd_report_syntheses_need(const struct evd_report *report, evd_uuid form) {
     return false;
 }
 
+void evd_synthesis_note_retracted(struct evd_synthesis_reading *reading, evd_uuid study, struct evd_text label) {
+    const struct evd_synthesis_study named = {
+        .id = study, .label = evd_text_copy(reading->arena, evd_text_cut(label, EVD_LIMIT_RESULT_NAME_BYTES))};
+    evd_buffer_add(&reading->retracted, &named, sizeof named);
+}
+
 void evd_report_syntheses_add(const struct evd_report *report, const struct evd_result_form *form,
                               const struct evd_result_study *study, struct evd_arena *scratch) {
     for (size_t i = 0; report->syntheses != NULL && study->is_included && i < report->syntheses->count; i++) {
         struct entry *entry = &report->syntheses->entries[i];
-        if (entry->kind->add_study != NULL && reads(entry, form->id))
-            entry->kind->add_study(&entry->reading, form, study, scratch);
+        if (entry->kind->add_study == NULL || !reads(entry, form->id)) continue;
+        entry->kind->add_study(&entry->reading, form, study, scratch);
+        if (study->is_retracted && study->gold != NULL)
+            evd_synthesis_note_retracted(&entry->reading, study->labelled->id, study->labelled->label);
     }
 }
 
-struct evd_outcome evd_report_syntheses(const struct evd_report *report, struct evd_synthesis_results *ret_results) {
+/* Computes it once. */
+static struct evd_outcome finish(struct evd_report_syntheses *all, size_t at) {
+    struct entry *entry = &all->entries[at];
+    struct evd_synthesis_reading *reading = &entry->reading;
+    struct evd_synthesis_result *result = &all->results[at];
+    if (entry->is_finished) return entry->outcome;
+    const struct evd_synthesis_summary summary = {.id = reading->synthesis->id,
+                                                  .name = reading->synthesis->definition->name};
+    result->summary = evd_arena_copy(reading->arena, &summary, sizeof summary);
+    entry->is_finished = true;
+    entry->outcome = entry->kind->finish(reading, result);
+    if (entry->outcome.code == EVD_OK)
+        result->retractions = evd_synthesis_retractions_of(
+            result, (const struct evd_synthesis_study *)reading->retracted.bytes,
+            reading->retracted.size_bytes / sizeof(struct evd_synthesis_study), reading->arena);
+    return entry->outcome;
+}
+
+/* `only` is NULL for all kinds. */
+static struct evd_outcome finish_kind(const struct evd_report *report, const struct evd_synthesis_kind *only,
+                                      struct evd_synthesis_results *ret_results) {
     struct evd_report_syntheses *all = report->syntheses;
     assert(all != NULL);
-    for (; all->finished < all->count; all->finished++) {
-        struct entry *entry = &all->entries[all->finished];
-        const struct evd_synthesis *synthesis = entry->reading.synthesis;
-        const struct evd_synthesis_summary summary = {.id = synthesis->id, .name = synthesis->definition->name};
-        struct evd_synthesis_result *result = &all->results[all->finished];
-        *result =
-            (struct evd_synthesis_result){.synthesis = evd_arena_copy(report->totals, synthesis, sizeof *synthesis),
-                                          .summary = evd_arena_copy(report->totals, &summary, sizeof summary)};
-        const struct evd_outcome outcome = entry->kind->finish(&entry->reading, result);
+    for (size_t i = 0; i < all->count; i++) {
+        const struct evd_outcome outcome = only == NULL || all->entries[i].kind == only ? finish(all, i) : evd_ok();
         if (outcome.code != EVD_OK) return outcome;
     }
     *ret_results = (struct evd_synthesis_results){all->results, all->count};
     return evd_ok();
+}
+
+struct evd_outcome evd_report_syntheses(const struct evd_report *report, struct evd_synthesis_results *ret_results) {
+    return finish_kind(report, NULL, ret_results);
+}
+
+struct evd_outcome evd_report_outside_results(const struct evd_report *report,
+                                              struct evd_synthesis_results *ret_results) {
+    return finish_kind(report, &evd_synthesis_outside, ret_results);
 }
 
 struct evd_outcome evd_report_synthesis_summaries(const struct evd_report *report, struct evd_arena *arena,
@@ -94,12 +129,27 @@ struct evd_outcome evd_report_synthesis_summaries(const struct evd_report *repor
     return outcome;
 }
 
+static void note_failure(const struct evd_synthesis *synthesis, struct evd_outcome outcome, struct evd_checks *checks) {
+    const struct evd_text cause =
+        outcome.detail.size_bytes > 0 ? outcome.detail : EVD_TEXT("Its stored data are damaged.");
+    evd_checklist_add(checks->checklist,
+                      (struct evd_checklist_case){
+                          .kind = EVD_CHECKLIST_SYNTHESIS_WITHOUT_RESULT,
+                          .analysis = synthesis->id,
+                          .detail = evd_text_print(checks->scratch, EVD_TEXT_FMT ": " EVD_TEXT_FMT,
+                                                   EVD_TEXT_ARG(synthesis->definition->name), EVD_TEXT_ARG(cause))});
+}
+
 void evd_report_syntheses_check(const struct evd_report *report, struct evd_checks *checks) {
-    const struct evd_report_syntheses *all = report->syntheses;
-    struct evd_synthesis_results results;
-    if (evd_report_syntheses(report, &results).code != EVD_OK) return;
-    for (size_t i = 0; i < results.count; i++)
-        if (all->entries[i].kind->add_findings != NULL) all->entries[i].kind->add_findings(&results.items[i], checks);
+    struct evd_report_syntheses *all = report->syntheses;
+    assert(all != NULL);
+    for (size_t i = 0; i < all->count; i++) {
+        const struct evd_outcome outcome = finish(all, i);
+        if (outcome.code != EVD_OK)
+            note_failure(all->results[i].synthesis, outcome, checks);
+        else if (all->entries[i].kind->add_findings != NULL)
+            all->entries[i].kind->add_findings(&all->results[i], checks);
+    }
 }
 
 /* The manuscript. */

@@ -20,11 +20,15 @@ void evd_report_syntheses_add(const struct evd_report *report, const struct evd_
 /** After those forms were visited: the results without their figures, in report->totals. Computed once. May fetch. */
 struct evd_outcome evd_report_syntheses(const struct evd_report *report, struct evd_synthesis_results *ret_results);
 
+/** Likewise, but only the outside results are sure to be computed, so the limits of other kinds do not matter. */
+struct evd_outcome evd_report_outside_results(const struct evd_report *report,
+                                              struct evd_synthesis_results *ret_results);
+
 /** Likewise, copies of their summaries in `arena`. None for a report without syntheses. */
 struct evd_outcome evd_report_synthesis_summaries(const struct evd_report *report, struct evd_arena *arena,
                                                   struct evd_synthesis_summary **ret_items, size_t *ret_count);
 
-/** Likewise, add their findings. None if one is beyond its limits, which its own page and the manuscript report. */
+/** Likewise, add their findings. One that cannot be computed is a finding itself. */
 void evd_report_syntheses_check(const struct evd_report *report, struct evd_checks *checks);
 
 /** A paragraph for each kind, in the current section. */

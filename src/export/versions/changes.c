@@ -81,18 +81,21 @@ static struct evd_outcome read_side(const struct comparison *comparison, struct 
     struct evd_call *call = comparison->call;
     const struct evd_version_file *stored =
         side->version == NULL ? NULL : evd_version_file_find(side->version, EVD_VERSION_SUMMARY);
-    const struct evd_analysed_request request = {.stamp = side->stamp,
-                                                 .also = other->state.plan,
-                                                 .arena = comparison->arena,
-                                                 .keeps_sources = true,
-                                                 .keeps_appraisals = true,
-                                                 .has_syntheses = stored == NULL};
     struct evd_uuids included = {0};
     struct evd_report *report = NULL;
     struct evd_grade_summary findings;
     struct evd_outcome outcome =
         stored != NULL ? read_stored_summary(call, side, stored) : read_included(comparison, side, &included);
-    if (outcome.code == EVD_OK) outcome = evd_analysed_report_read(call, request, &report);
+    if (outcome.code != EVD_OK) return outcome;
+    /* Conclusions are derived from the summary of findings, whose rows may show outside results. */
+    const struct evd_analysed_request request = {.stamp = side->stamp,
+                                                 .also = other->state.plan,
+                                                 .arena = comparison->arena,
+                                                 .keeps_sources = true,
+                                                 .keeps_appraisals = true,
+                                                 .has_syntheses =
+                                                     stored == NULL || evd_summary_lacks_conclusions(&side->summary)};
+    outcome = evd_analysed_report_read(call, request, &report);
     if (outcome.code != EVD_OK) return outcome;
     struct evd_review_data *data = evd_arena_copy(comparison->arena, &report->analyses->data, sizeof *data);
     data->history = side->history; /* the report's is freed with it */

@@ -1,6 +1,7 @@
 /* The marked studies that the review holds or held, each with its versions, and every result without it. */
 #include "export/versions/retractions.h"
 
+#include "evidenced/domain/checks/retractions.h"
 #include "evidenced/domain/references/listed_study.h"
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/references/retraction_list.h"
@@ -38,6 +39,15 @@ struct evd_retraction_coverage evd_retraction_coverage_read(struct evd_call *cal
     evd_reader_fetch(call);
     if (project != NULL && project->loaded_at > coverage.check->at) coverage.ended_at = project->loaded_at;
     return coverage;
+}
+
+bool evd_retraction_match_is_dismissed(struct evd_call *call, const struct evd_study *study, evd_stamp stamp) {
+    const struct evd_finding_acceptance *acceptance;
+    if (!evd_study_may_be_retracted(study)) return false;
+    const evd_uuid finding = evd_retraction_match_finding(study, evd_call_arena(call));
+    EVD_WANT(call, FINDING_ACCEPTANCE, evd_acceptance_id(call->ids.project, finding), &acceptance);
+    evd_reader_fetch(call);
+    return acceptance != NULL && acceptance->base.stamp <= stamp;
 }
 
 static bool has_retracted_link(struct evd_call *call, const struct evd_study *study, evd_stamp stamp) {
@@ -87,6 +97,7 @@ static void add_study(struct evd_call *call, struct listing *listing, const stru
 
 static void add_match(struct evd_call *call, struct listing *listing, const struct evd_study *study) {
     if (!evd_study_may_be_retracted(study) || !evd_study_is_included_so_far(study)) return;
+    if (evd_retraction_match_is_dismissed(call, study, UINT64_MAX)) return;
     if (listing->view.matches.count == EVD_LIMIT_RETRACTED_STUDIES) {
         listing->outcome = evd_size_exceeded(call->arena, EVD_LIMIT_RETRACTED_STUDIES, "studies that may be retracted");
         return;

@@ -56,3 +56,13 @@ export function png(width: number, height: number, shade = 90): Buffer {
   const chunks = [chunk('IHDR', header), chunk('IDAT', pixels), chunk('IEND', Buffer.alloc(0))];
   return Buffer.concat([Buffer.from('\x89PNG\r\n\x1a\n', 'latin1'), ...chunks]);
 }
+
+/** One pixel, in a file of exactly that size. */
+export function paddedPng(size: number, shade: number): Buffer {
+  const plain = png(1, 1, shade);
+  return Buffer.concat([
+    plain.subarray(0, -12),
+    chunk('paDd', Buffer.alloc(size - plain.length - 12)),
+    plain.subarray(-12),
+  ]);
+}

@@ -2,6 +2,8 @@
 import type { Reply } from './caller.js';
 import { asOperator } from './caller.js';
 import type { Daemon } from './daemon.js';
+import type { Review } from './review.js';
+import { body } from './screening.js';
 
 export type Listed = Partial<Record<'doi' | 'pmid' | 'nature' | 'date' | 'title' | 'published' | 'reason', string>>;
 
@@ -17,3 +19,10 @@ export const retractionFile = (notices: Listed[]): string =>
 
 export const loadRetractions = (daemon: Daemon, text: string, query = ''): Promise<Reply> =>
   asOperator(daemon, 'PUT', `/v1/server/retractions${query}`, Buffer.from(text));
+
+export async function markRetracted({ admin, path }: Review, study: string): Promise<void> {
+  const { metadataVersion } = await body(admin.get(`${path}/studies/${study}`));
+  await body(
+    admin.post(`${path}/studies/${study}/correction`, { metadataVersion, set: { retraction: 'By the journal' } }),
+  );
+}

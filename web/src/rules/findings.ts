@@ -64,6 +64,8 @@ export function remedyOf({ id, kind, studies, studyCount, analysisId }: Finding,
       return stage ? { label: 'Add what is new', path: ['additions', stage] } : ofStudy;
     case 'outdatedOutsideResult':
       return { label: 'Open the result', path: ['syntheses', analysisId!] };
+    case 'synthesisWithoutResult':
+      return { label: 'Open the synthesis', path: ['syntheses', analysisId!] };
     case 'goldQueried':
       return { label: 'Open the queries', path: ['queries'] };
     case 'changeRequests':

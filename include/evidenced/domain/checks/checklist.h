@@ -62,6 +62,9 @@ void evd_checklist_add(struct evd_checklist *checklist, struct evd_checklist_cas
 /** Add to a digest of facts, which starts as nil. The order does not matter. */
 void evd_checklist_add_fact(evd_uuid *digest, struct evd_text fact);
 
+/** The id of the finding that has only this case. */
+evd_uuid evd_checklist_finding_id(struct evd_checklist_case observed);
+
 /** The key of a finding's acceptance. */
 evd_uuid evd_acceptance_id(evd_uuid project, evd_uuid finding);
 

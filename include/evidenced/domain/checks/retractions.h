@@ -20,4 +20,7 @@ void evd_retraction_checks_add_merged(struct evd_retraction_checks *retractions,
 void evd_retraction_checks_add_citation(struct evd_retraction_checks *retractions, const struct evd_citation *citation);
 void evd_retraction_checks_finish(struct evd_retraction_checks *retractions);
 
+/** The id of the finding about a study that may be retracted. */
+evd_uuid evd_retraction_match_finding(const struct evd_study *study, struct evd_arena *scratch);
+
 #endif

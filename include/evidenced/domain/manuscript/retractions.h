@@ -21,6 +21,7 @@ struct evd_retraction_facts {
     struct evd_uuids retracted, doubted;
     struct evd_uuids replaced;          /* of the retracted ones */
     struct evd_uuids matched;           /* they have the title of a retracted paper */
+    struct evd_uuids dismissed;         /* likewise, but somebody has dismissed the match */
     struct evd_uuids retracted_studies; /* the study of each retracted report */
     struct evd_uuids dropped;           /* the caller's: retracted studies that only the previous version included */
 };
@@ -34,7 +35,7 @@ struct evd_analysis_retractions *evd_analysis_retractions_of(const struct evd_po
 
 /** `main_report` is nil if the report stands for its study. */
 void evd_retraction_facts_add(struct evd_retraction_facts *facts, const struct evd_study *report, evd_uuid main_report,
-                              struct evd_arena *arena);
+                              bool is_match_dismissed, struct evd_arena *arena);
 
 /** For the methods: a paragraph on the comparison with the list. Nothing without a list. */
 void evd_retractions_write_methods(const struct evd_retraction_facts *facts, struct evd_builder *builder);

@@ -12,6 +12,13 @@ void evd_outside_check(const struct evd_outside_definition *definition, struct e
 /** Has anybody entered a text, an estimate or a figure? */
 bool evd_outside_is_entered(const struct evd_outside_definition *definition);
 
+/** Is it an outside result that states more studies than it did in `stored`, which may be NULL? */
+bool evd_outside_claims_more(const struct evd_synthesis_definition *definition, const struct evd_synthesis *stored);
+
+/** Notes a stated number of studies above `included_count`. */
+void evd_outside_claim_check(const struct evd_outside_definition *definition, int64_t included_count,
+                             struct evd_errors *errors);
+
 evd_uuid evd_outside_figure_id(evd_uuid project, struct evd_text bytes);
 
 /* An export's data. Their digest is stored, so what goes into it must not change. Labels and order do not count. */

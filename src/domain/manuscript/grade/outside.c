@@ -31,7 +31,10 @@ static evd_uuid digest_of(const struct evd_synthesis_result *found, const struct
                                      evd_text_trim(estimate->measure),
                                      evd_text_print(arena, "%lld %lld %d", (long long)definition->study_count,
                                                     (long long)definition->participants, found->outside->is_outdated)};
-    return evd_uuid_derive("outsideResult", parts, sizeof parts / sizeof *parts);
+    evd_uuid digest = evd_uuid_derive("outsideResult", parts, sizeof parts / sizeof *parts);
+    for (size_t i = 0; found->retractions != NULL && i < found->retractions->studies.count; i++)
+        evd_checklist_add_fact(&digest, evd_uuid_part(&found->retractions->studies.items[i].id));
+    return digest;
 }
 
 struct evd_grade_result *evd_grade_outside_result(struct evd_synthesis_results all, const struct evd_grade_row *row,
@@ -40,12 +43,14 @@ struct evd_grade_result *evd_grade_outside_result(struct evd_synthesis_results a
     if (problem_of(found) != NULL) return NULL;
     const struct evd_text narrative = evd_text_trim(row->narrative), estimate = found->outside->estimate;
     const int64_t count = evd_outside_study_count(found);
+    const char *caution = found->outside->is_outdated ? ", computed from data that have since changed" : "";
+    if (found->retractions != NULL)
+        caution = EVD_META_PRINT(arena, ", including %zu with a retracted report", found->retractions->studies.count);
     const struct evd_grade_result result = {
         .id = digest_of(found, row, arena),
         .text = evd_text_print(arena, EVD_TEXT_FMT "%s“" EVD_TEXT_FMT "”%s%s%s", EVD_TEXT_ARG(estimate),
                                estimate.size_bytes > 0 ? ", " : "", EVD_TEXT_ARG(narrative), count > 0 ? ", from " : "",
-                               count > 0 ? evd_count_studies((size_t)count, arena) : "",
-                               found->outside->is_outdated ? ", computed from data that have since changed" : "")};
+                               count > 0 ? evd_count_studies((size_t)count, arena) : "", caution)};
     return evd_arena_copy(arena, &result, sizeof result);
 }
 
@@ -71,4 +76,7 @@ void evd_grade_show_outside(struct evd_grade_cells *cells, struct evd_synthesis_
                        EVD_META_PRINT(cells->arena, "From “%s”, which another program computed%s.",
                                       evd_meta_name(found->summary->name, "", cells->arena),
                                       outside->is_outdated ? " from data that have since changed" : ""));
+    if (found->retractions != NULL)
+        evd_grade_footnote(cells, EVD_GRADE_COLUMN_RELATIVE,
+                           evd_text_copy(cells->arena, found->retractions->text).bytes);
 }

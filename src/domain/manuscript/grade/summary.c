@@ -245,6 +245,13 @@ static void show_narrative(const struct run *run, struct evd_grade_cells *cells,
     if (run->sources.protocol != NULL) suggest(row, EVD_CERTAINTY_VERY_LOW, uncertain_narrative);
 }
 
+static void check_stated_count(const struct run *run, struct evd_grade_row_view *row, struct evd_arena *arena) {
+    const int64_t *included = run->sources.included_count;
+    if (included != NULL && row->study_count > *included)
+        row->request = evd_text_print(arena, "Correct the number of studies: the review includes only %lld.",
+                                      (long long)*included);
+}
+
 static void show_outside(const struct run *run, struct evd_grade_cells *cells, const struct evd_grade_row *stored) {
     struct evd_grade_row_view *row = cells->row;
     evd_grade_show_outside(cells, run->sources.syntheses, stored);
@@ -369,11 +376,10 @@ static void show_row(struct run *run, const struct evd_grade_table *table, struc
                        EVD_META_PRINT(arena, "Follow-up: %s", evd_meta_name(stored->follow_up, "", arena)));
     if (!evd_uuid_is_nil(stored->outside)) {
         show_outside(run, &cells, stored);
+        check_stated_count(run, row, arena);
     } else if (evd_uuid_is_nil(stored->analysis)) {
         show_narrative(run, &cells, stored);
-        if (run->sources.included_count != NULL && stored->study_count > *run->sources.included_count)
-            row->request = evd_text_print(arena, "Correct the number of studies: the review includes only %lld.",
-                                          (long long)*run->sources.included_count);
+        check_stated_count(run, row, arena);
     } else if (evidence.problem == NULL) {
         show_evidence(run, &cells, &evidence);
     } else {

@@ -3,6 +3,7 @@
 
 #include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/domain/synthesis/counts.h"
+#include "evidenced/domain/synthesis/retractions.h"
 #include "evidenced/domain/wording/counts.h"
 
 /* A table with more rows goes to the supplement. One with more columns continues in a further table. */
@@ -148,6 +149,7 @@ void evd_counts_write_section(struct evd_synthesis_results results, evd_count_re
                               struct evd_builder *builder, struct evd_arena *scratch) {
     evd_prose_section(builder, 2, "counts", "The studies in numbers");
     write_paragraph(results, builder);
+    evd_syntheses_write_retracted(results, "These counts include", builder);
     for (const struct evd_synthesis_result *each = results.items; each < results.items + results.count; each++) {
         if (each->counts->study_count == 0) continue;
         const struct evd_arena_mark mark = evd_arena_mark(scratch);

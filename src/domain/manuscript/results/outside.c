@@ -3,6 +3,7 @@
 #include "evidenced/base/printable.h"
 #include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/domain/synthesis/outside.h"
+#include "evidenced/domain/synthesis/retractions.h"
 
 static struct evd_text name_of(const struct evd_synthesis_result *result, struct evd_builder *builder) {
     return evd_text_trim(evd_printable_line(result->summary->name, evd_builder_arena(builder)));
@@ -17,8 +18,11 @@ void evd_outside_write_methods(struct evd_synthesis_results results, struct evd_
         const struct evd_outside_definition *definition = result->synthesis->definition->outside;
         const struct evd_text name = name_of(result, builder);
         evd_builder_paragraph(builder);
-        evd_builder_print(builder, "For “" EVD_TEXT_FMT "”, we exported %s to another program. ", EVD_TEXT_ARG(name),
-                          exports[definition->source->export.value]);
+        if (evd_outside_is_entered(definition))
+            evd_builder_print(builder, "“" EVD_TEXT_FMT "” was computed with another program, from %s. ",
+                              EVD_TEXT_ARG(name), exports[definition->source->export.value]);
+        else
+            evd_builder_gap(builder, EVD_PLACE_ANALYSES, "“" EVD_TEXT_FMT "” has no result yet. ", EVD_TEXT_ARG(name));
         if (evd_prose_is_blank(definition->method))
             evd_builder_gap(builder, EVD_PLACE_ANALYSES, "Name the program, and say how it computed this result.");
         evd_prose_sentence(builder, definition->method);
@@ -35,6 +39,7 @@ static void write_result(const struct evd_synthesis_result *result, struct evd_b
                         "This result is outdated: the export no longer has the data that it was computed from. ");
     if (evd_prose_is_blank(definition->text)) evd_builder_gap(builder, EVD_PLACE_ANALYSES, "Describe this result. ");
     if (definition->estimate != NULL) evd_builder_print(builder, "%s. ", result->outside->estimate.bytes);
+    evd_syntheses_write_retracted((struct evd_synthesis_results){result, 1}, "The data include", builder);
     if (result->figure.count > 0) {
         evd_builder_refer(builder, figure);
         evd_builder_print(builder, " shows this analysis. ");

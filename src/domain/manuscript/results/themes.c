@@ -1,6 +1,7 @@
 #include "evidenced/domain/manuscript/results/themes.h"
 
 #include "evidenced/domain/manuscript/prose.h"
+#include "evidenced/domain/synthesis/retractions.h"
 #include "evidenced/domain/synthesis/themes.h"
 #include "evidenced/domain/wording/lists.h"
 
@@ -137,6 +138,7 @@ static void write_synthesis(const struct evd_synthesis_result *result, const cha
     const bool has_table = (int64_t)result->themes->statements.count > result->themes->ungrouped_count;
     evd_builder_section(builder, 2, id, result->summary->name);
     evd_prose_sentence(builder, result->summary->text);
+    evd_syntheses_write_retracted((struct evd_synthesis_results){result, 1}, "The themes include", builder);
     write_omissions(result, builder);
     if (has_table) {
         evd_builder_refer(builder, table);

@@ -3,7 +3,7 @@ import { explainStale } from '../../../api/failure';
 import { useGet } from '../../../api/query';
 import { Button } from '../../../ui/controls';
 import { useNavigate } from '../../../ui/hooks';
-import { Card, Loaded } from '../../../ui/layout';
+import { Card, Loaded, Note } from '../../../ui/layout';
 import type { Definition, Synthesis } from './kind';
 import { kindOf } from './kinds';
 
@@ -37,7 +37,12 @@ export function SynthesisView({ synthesis: { id, version, definition } }: { synt
   return (
     <Card title={definition.name} actions={actions}>
       <Loaded from={result}>
-        {(value) => View && <View result={value} update={(next) => update(value.synthesis.version, next)} />}
+        {(value) => (
+          <>
+            {value.retractions && <Note tone="warn">{value.retractions.text}</Note>}
+            {View && <View result={value} update={(next) => update(value.synthesis.version, next)} />}
+          </>
+        )}
       </Loaded>
     </Card>
   );

@@ -1,0 +1,58 @@
+#include "evidenced/domain/synthesis/retractions.h"
+
+#include "evidenced/base/buffer.h"
+#include "evidenced/base/uuid_map.h"
+#include "evidenced/domain/wording/counts.h"
+#include "evidenced/domain/wording/lists.h"
+
+enum { EXPECTED_STUDIES = 64 };
+
+static bool rests_on(const struct evd_synthesis_result *result, evd_uuid study) {
+    if (result->outside != NULL) return !result->outside->is_outdated;
+    for (size_t i = 0; i < result->summary->groups.count; i++)
+        for (size_t at = 0; at < result->summary->groups.items[i].studies.count; at++)
+            if (evd_uuid_equal(result->summary->groups.items[i].studies.items[at].id, study)) return true;
+    return false;
+}
+
+struct evd_synthesis_retractions *evd_synthesis_retractions_of(const struct evd_synthesis_result *result,
+                                                               const struct evd_synthesis_study *retracted,
+                                                               size_t count, struct evd_arena *arena) {
+    struct evd_synthesis_retractions view = {.studies.items = EVD_NEW_ARRAY(arena, struct evd_synthesis_study, count)};
+    for (size_t i = 0; i < count; i++)
+        if (rests_on(result, retracted[i].id)) view.studies.items[view.studies.count++] = retracted[i];
+    if (view.studies.count == 0) return NULL;
+    struct evd_buffer out;
+    evd_buffer_init(&out, arena, 256);
+    evd_buffer_print(&out, "This includes %s with a retracted report: ", evd_count_studies(view.studies.count, arena));
+    for (size_t i = 0; i < view.studies.count; i++)
+        evd_buffer_print(&out, "%s" EVD_TEXT_FMT, evd_list_separator(i, view.studies.count),
+                         EVD_TEXT_ARG(view.studies.items[i].label));
+    if (out.bytes[out.size_bytes - 1] != '.') evd_buffer_add_byte(&out, '.');
+    view.text = evd_text_cut(evd_buffer_text(&out), EVD_MIB);
+    return evd_arena_copy(arena, &view, sizeof view);
+}
+
+void evd_syntheses_write_retracted(struct evd_synthesis_results results, const char *opening,
+                                   struct evd_builder *builder) {
+    struct evd_arena *arena = evd_builder_arena(builder);
+    struct evd_buffer distinct;
+    struct evd_uuid_map seen;
+    evd_buffer_init(&distinct, arena, sizeof(struct evd_synthesis_study));
+    evd_uuid_map_init(&seen, arena, EXPECTED_STUDIES);
+    for (const struct evd_synthesis_result *each = results.items; each < results.items + results.count; each++)
+        for (size_t i = 0; each->retractions != NULL && i < each->retractions->studies.count; i++) {
+            struct evd_synthesis_study *study = &each->retractions->studies.items[i];
+            if (evd_uuid_map_get(&seen, study->id) == NULL) evd_buffer_add(&distinct, study, sizeof *study);
+            evd_uuid_map_put(&seen, study->id, study);
+        }
+    const struct evd_synthesis_study *studies = (const struct evd_synthesis_study *)distinct.bytes;
+    const size_t count = distinct.size_bytes / sizeof *studies;
+    if (count == 0) return;
+    evd_builder_print(builder, "%s %s with a retracted report: ", opening, evd_count_studies(count, arena));
+    for (size_t i = 0; i < count; i++) {
+        evd_builder_print(builder, "%s" EVD_TEXT_FMT, evd_list_separator(i, count), EVD_TEXT_ARG(studies[i].label));
+        evd_builder_cite_study(builder, studies[i].id);
+    }
+    evd_builder_print(builder, ". ");
+}
