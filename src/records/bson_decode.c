@@ -245,7 +245,8 @@ static bool decode_document(struct decoding *decoding, const struct evd_type *ty
             last = keep_unknown(decoding, iter, last, unknown);
             continue;
         }
-        if (seen[field - type->fields] || !read_field(decoding, field, iter, (uint8_t *)to + field->offset)) return false;
+        if (seen[field - type->fields] || !read_field(decoding, field, iter, (uint8_t *)to + field->offset))
+            return false;
         seen[field - type->fields] = true;
     }
     return iter->err_off == 0;

@@ -80,7 +80,6 @@ static bool read_stamp(const struct reading *reading, const struct place *place,
     return true;
 }
 
-/* As evd_json_write gives it: 2026-03-01T09:30:00.000Z. */
 /* Only as evd_json_write gives it, so that no zone or impossible day is misread. */
 static bool read_time(const struct reading *reading, const struct place *place, const json_t *json, int64_t *ret_ms) {
     struct tm parts = {0};
