@@ -190,14 +190,15 @@ test('the main analyses of a published review are the six of its own table', { s
   const { review, numbers } = await imported(soreThroat.path);
   assert.deepEqual(numbers('main'), ['1.1', '1.5', '4.1', '4.4', '4.7', '4.8']);
   assert.deepEqual(numbers('subgroup'), ['1.2', '1.3', '1.4', '1.6', '1.7', '2.2', '2.3', '3.2', '4.3', '4.5']);
-  assert.deepEqual(numbers('sensitivity'), ['4.2']);
-  assert.deepEqual(numbers('other'), ['2.1', '2.4', '3.1', '4.6']);
+  assert.deepEqual(numbers('sensitivity'), []);
+  assert.deepEqual(numbers('other'), ['2.1', '2.4', '3.1', '4.2', '4.6']);
   assert.equal((await summaryOf(review)).proposals[0]!.definition.rows.length, 6);
   const parts = await partsOf(review);
   assertNothingLost(await manuscriptOf(review), parts);
   assert.equal(analysesIn(parts.paper).length, 6);
   assert.doesNotMatch(textOf(parts.paper, 'synthesis'), /\(analys/, 'the six share their methods');
   assert.match(textOf(parts.paper, 'reporting-bias'), /It is not known for every study whether it reported/);
+  assert.match(textOf(parts.paper, 'reporting-bias-methods'), /That could not be done for studies whose data/);
   assert.equal(textOf(parts.paper, 'reporting-bias-methods').match(/\(analyses /g)!.length, 1);
   assert.equal(parts.paper.references.filter(({ studyId }) => studyId).length, 28);
 });
@@ -212,8 +213,17 @@ test('rare outcomes with the same counts by chance are no repetition', async () 
   const analyses: Schemas['Analysis'][] = (await (await importFile(daemon, file)).get('/analyses')).items;
   assert.deepEqual(
     analyses.map(({ definition }) => definition.role),
-    ['main', 'main', 'main', 'sensitivity'],
+    ['main', 'main', 'main', 'other'],
   );
+});
+
+test('an analysis that is added to an imported review leaves the others their numbers', async () => {
+  const rows = { Ames: [1, 3], Berg: [9, 14] };
+  const { review, get } = await importFile(daemon, revManFile([{ drug: 'Drug', name: 'Death', rows }]));
+  const { definition }: Schemas['Analysis'] = (await get('/analyses')).items[0];
+  await body(review.admin.post(`${review.path}/analyses`, { definition: { ...definition, name: 'Again' } }));
+  const titles = (await manuscriptOf(review)).sections.flatMap(({ title, analysisId }) => (analysisId ? title : []));
+  assert.deepEqual(titles, ['Analysis 1.1: Death', 'Analysis 2.1: Again']);
 });
 
 test('the people of a trial without events are not counted once for each scenario', async () => {

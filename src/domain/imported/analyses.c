@@ -377,5 +377,5 @@ void evd_imported_analyses_plan(struct evd_imported_project *project, const stru
     evd_uuid_map_init(&roles.results, arena, EVD_LIMIT_ANALYSIS_ROWS);
     for (size_t i = 0; i < review->analysis_count; i++)
         add_given(project, &review->analyses[i], data, &sorter, &roles, scratch);
-    evd_imported_roles_finish(&roles, &project->plan);
+    if (review->analysis_count > 0) evd_imported_roles_finish(&roles, &project->plan);
 }

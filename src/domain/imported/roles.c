@@ -69,7 +69,7 @@ void evd_imported_role_propose(struct evd_imported_roles *roles, const struct ev
     static const struct evd_text sensitivity = EVD_TEXT_INIT("sensitivity analys"),
                                  subgroup = EVD_TEXT_INIT("subgroup");
     const bool repeats = repeats_results(&roles->results, pooling, scratch), has_subgroups = given->subgroup_count > 1;
-    enum evd_analysis_role role = EVD_ANALYSIS_OTHER;
+    int role = 0; /* left to evd_imported_roles_finish */
     assert(given >= review->analyses && given < review->analyses + review->analysis_count);
     const bool says_sensitivity =
         mentions(given->comparison, sensitivity) || mentions(given->definition.name, sensitivity);
@@ -77,17 +77,20 @@ void evd_imported_role_propose(struct evd_imported_roles *roles, const struct ev
         mentions(given->comparison, subgroup) || (has_subgroups && (repeats || extends_title(review, given)));
     if (is_by_subgroups && !says_sensitivity)
         role = EVD_ANALYSIS_SUBGROUP;
-    else if (says_sensitivity || repeats)
+    else if (says_sensitivity)
         role = EVD_ANALYSIS_SENSITIVITY;
+    else if (repeats) /* it may as well be a total over earlier analyses, or one of their times */
+        role = EVD_ANALYSIS_OTHER;
     else if (is_in_findings(review, pooling))
         role = EVD_ANALYSIS_MAIN;
     roles->has_main |= role == EVD_ANALYSIS_MAIN;
-    pooling->view.analysis->definition->role = evd_name_of((int)role);
+    pooling->view.analysis->definition->role = evd_name_of(role);
 }
 
 void evd_imported_roles_finish(const struct evd_imported_roles *roles, struct evd_analysis_plan *plan) {
-    for (size_t i = 0; !roles->has_main && i < plan->analyses.count; i++) {
+    for (size_t i = 0; i < plan->analyses.count; i++) {
         struct evd_analysis_definition *definition = plan->analyses.items[i].definition;
-        if (definition->role.value == EVD_ANALYSIS_OTHER) definition->role = evd_name_of(EVD_ANALYSIS_MAIN);
+        if (definition->role.value == 0)
+            definition->role = evd_name_of(roles->has_main ? EVD_ANALYSIS_OTHER : EVD_ANALYSIS_MAIN);
     }
 }

@@ -20,22 +20,43 @@ static struct evd_text number_in(struct evd_text title) {
     return (struct evd_text){title.bytes, is_number ? size_bytes : 0};
 }
 
+/* Only from 1.1 on, because a title may also begin with a dose. */
+static bool have_own_numbers(struct evd_written_analyses analyses) {
+    for (size_t i = 0; i < analyses.count; i++)
+        for (size_t at = 0; at < i && analyses.items[i].number.size_bytes > 0; at++)
+            if (evd_text_equal(analyses.items[at].number, analyses.items[i].number)) return false;
+    return analyses.count > 0 && evd_text_equal(analyses.items[0].number, EVD_TEXT("1.1"));
+}
+
+/* The 4 of "4.8", or 0. */
+static uint64_t group_of(struct evd_text number) {
+    uint64_t group;
+    const struct evd_text digits = {number.bytes, strspn(number.bytes, "0123456789")};
+    return number.size_bytes > 0 && evd_text_to_u64(digits, &group) ? group : 0;
+}
+
 void evd_analyses_number(struct evd_written_analyses analyses, struct evd_arena *arena) {
-    bool are_numbered = true; /* only from 1.1 on, because a title may also begin with a dose */
+    struct evd_written_analysis *const end = analyses.items + analyses.count;
     bool has_main = false;
-    for (size_t i = 0; i < analyses.count; i++) {
-        has_main |= analyses.items[i].role == EVD_ANALYSIS_MAIN;
-        const struct evd_text number = analyses.items[i].number = number_in(analyses.items[i].title);
-        are_numbered &= number.size_bytes > 0 && (i > 0 || evd_text_equal(number, EVD_TEXT("1.1")));
-        for (size_t at = 0; at < i; at++)
-            are_numbered &= !evd_text_equal(analyses.items[at].number, number);
+    unsigned long long last_group = 0;
+    for (struct evd_written_analysis *each = analyses.items; each < end; each++) {
+        has_main |= each->role == EVD_ANALYSIS_MAIN;
+        each->number = number_in(each->title);
+        if (group_of(each->number) > last_group) last_group = group_of(each->number);
     }
-    for (struct evd_written_analysis *each = analyses.items; each < analyses.items + analyses.count; each++) {
+    const bool are_numbered = have_own_numbers(analyses);
+    size_t added = 0;
+    for (struct evd_written_analysis *each = analyses.items; each < end; each++) {
         if (!has_main) each->role = EVD_ANALYSIS_MAIN;
-        size_t skipped = are_numbered ? each->number.size_bytes + 1 : 0;
-        each->title = (struct evd_text){each->title.bytes + skipped, each->title.size_bytes - skipped};
-        each->number =
-            are_numbered ? evd_text_copy(arena, each->number) : evd_text_print(arena, "%td", each - analyses.items + 1);
+        if (!are_numbered) {
+            each->number = evd_text_print(arena, "%td", each - analyses.items + 1);
+        } else if (each->number.size_bytes == 0) {
+            each->number = evd_text_print(arena, "%llu.%zu", last_group + 1, ++added);
+        } else {
+            const size_t skipped = each->number.size_bytes + 1;
+            each->title = (struct evd_text){each->title.bytes + skipped, each->title.size_bytes - skipped};
+            each->number = evd_text_copy(arena, each->number);
+        }
     }
 }
 
@@ -336,14 +357,18 @@ static void add_measures(struct evd_written_analyses analyses, struct evd_builde
 
 static void add_reporting_bias_methods(struct evd_written_analyses analyses, struct evd_builder *builder) {
     size_t funnels = 0;
-    bool has_exception = false;
+    bool has_exception = false, has_unsought = false;
     for (const struct evd_written_analysis *each = analyses.items; each < analyses.items + analyses.count; each++) {
         funnels += each->funnel.count > 0;
+        has_unsought |= each->has_unsought;
         has_exception |= each->funnel.count > 0 && each->with_rows < EVD_META_FUNNEL_MIN_STUDIES;
     }
     evd_prose_section(builder, 2, "reporting-bias-methods", "Assessment of reporting bias");
     evd_builder_print(
         builder, "For each analysis, we counted the included studies in which its outcome was sought and not found. ");
+    if (has_unsought)
+        evd_builder_print(builder,
+                          "That could not be done for studies whose data were imported or collected without it. ");
     (void)add_topic(analyses, EVD_META_SMALL_STUDIES, OF_ALL, true, builder);
     if (funnels < analyses.count)
         evd_builder_print(builder, "%s, because we %srequired at least %d studies pooled in one model. ",

@@ -55,7 +55,8 @@ struct evd_written_analyses {
 };
 
 /**
- * Number them from 1. If each title begins with a number of its own, as in "1.2 Pain", that moves from the title.
+ * Number them from 1. If the titles begin with numbers of their own, as in "1.2 Pain", those move from the titles, and
+ * any without one form a further group.
  * If none is main, all become so.
  */
 void evd_analyses_number(struct evd_written_analyses analyses, struct evd_arena *arena);
