@@ -44,7 +44,7 @@ test('a changed direction comes first, before and after the rating is confirmed'
   assert.deepEqual(outdated.conclusions![0]!.parts, ['direction']);
   assert.equal(
     outdated.conclusions![0]!.afterText,
-    'An important unfavourable difference. The rating of its certainty is outdated.',
+    'An important unfavourable difference. That size follows from the smallest important effect alone, because the rating is outdated.',
   );
   assert.equal(outdated.analyses[0]!.status, 'changed');
   assert.match(outdated.analyses[0]!.warning!, /^Higher values now count as better/);

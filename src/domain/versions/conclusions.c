@@ -169,10 +169,12 @@ static struct evd_text claim_of(const struct evd_grade_conclusion *conclusion, s
 
 static struct evd_text text_of(const struct evd_grade_conclusion *conclusion, struct evd_arena *arena) {
     if (conclusion == NULL) return (struct evd_text){0};
-    const struct evd_text certainty =
-        conclusion->certainty.value == 0
-            ? EVD_TEXT("The rating of its certainty is outdated.")
-            : evd_text_print(arena, "%s certainty.", evd_certainty_name(conclusion->certainty.value));
+    struct evd_text certainty = EVD_TEXT("The rating of its certainty is outdated.");
+    if (conclusion->certainty.value != 0)
+        certainty = evd_text_print(arena, "%s certainty.", evd_certainty_name(conclusion->certainty.value));
+    else if (conclusion->size.value != 0) /* the size that its rater chose lapsed with the rating */
+        certainty =
+            EVD_TEXT("That size follows from the smallest important effect alone, because the rating is outdated.");
     return joined(claim_of(conclusion, arena), certainty, arena);
 }
 

@@ -27,9 +27,13 @@ export function MatchCard({ matched }: { matched: Schemas['MatchedStudy'] }) {
         )}
       </p>
       <p class="muted">{match.mark}</p>
-      {hasRole('admin') && !archived && <Button onClick={confirm}>Yes, mark it as retracted</Button>}
+      {hasRole('admin') && !archived && (
+        <div class="row">
+          <Button onClick={confirm}>Yes, mark it as retracted</Button>
+        </div>
+      )}
       <p>
-        If it is another paper, enter the study’s own DOI, or dismiss the finding under{' '}
+        If it is another paper, enter the study’s own DOI, or dismiss the problem under{' '}
         <a href={link('checks')}>Checks</a>.
       </p>
     </Card>
