@@ -325,3 +325,30 @@ test('evidencectl stores, shows, exports and deletes a synthesis', async () => {
   run('synthesis', 'delete', id, '--base-version', '2');
   assert.equal(run('synthesis', 'list'), '');
 });
+
+test('the placeholder for unlisted outcomes is no gap of a map', async () => {
+  const listed = ['Pain', 'Sleep'].map((label) => ({ id: label, label, outcome: { type: 'events' as const } }));
+  const questions: typeof CHARTED = [
+    { id: 'design', label: 'Design', kind: 'choice', options: options('Trial', 'Cohort') },
+    { id: 'outcome', label: 'Outcomes', kind: 'unit', measures: 'outcome' },
+    {
+      id: 'listed',
+      label: 'Outcome',
+      kind: 'choice',
+      unit: 'outcome',
+      measures: 'listedOutcome',
+      options: [...listed, { id: 'other', label: 'Another outcome' }],
+    },
+  ];
+  const trialOf = (...ids: string[]): Tree => ({
+    design: 'trial',
+    outcome: { instances: ids.map((id) => ({ outcome: id, listed: id })) },
+  });
+  const unused = await Charted.of(daemon, [trialOf('Pain')], questions);
+  assert.deepEqual(totalsOf((await unused.count(by('listed'))).counts!.rows), ['Pain 1', 'Sleep 0']);
+  const used = await Charted.of(daemon, [trialOf('Pain', 'other')], questions);
+  const { rows, sentence } = (await used.count(by('listed', 'design', 'map'))).counts!;
+  assert.deepEqual(totalsOf(rows), ['Pain 1', 'Sleep 0', 'Another outcome 1']);
+  assert.match(sentence!, /covered 1 of the 4 combinations/);
+  assert.match((await used.count(by('listed'))).counts!.sentence!, /it was another outcome in 1 study/);
+});

@@ -35,7 +35,7 @@ struct evd_count_value evd_count_value_of_gap(enum evd_count_gap gap) {
     static const char *const labels[] = {[EVD_COUNT_NOT_REPORTED] = "Not reported",
                                          [EVD_COUNT_NOT_APPLICABLE] = "Not applicable",
                                          [EVD_COUNT_NOT_SOUGHT] = "Not sought"};
-    assert(gap != EVD_COUNT_ANSWERED);
+    assert(gap >= EVD_COUNT_NOT_REPORTED);
     const struct evd_text label = evd_text_from(labels[gap]);
     return (struct evd_count_value){.key = label, .label = label, .gap = gap, .number = NAN};
 }
@@ -88,11 +88,22 @@ static struct evd_count_value value_of_choice(struct evd_text id, struct evd_tex
                                     .number = NAN};
 }
 
+/* "Another outcome". If several options describe no outcome, nothing says which of them that is. */
+static bool is_placeholder(const struct evd_dataset_question *question, size_t at) {
+    if (question->measure != EVD_MEASURE_LISTED_OUTCOME) return false;
+    for (size_t i = 0; i < question->option_count; i++)
+        if (question->options[i].is_outcome == (i == at)) return false;
+    return true;
+}
+
 static struct evd_count_value value_of_option(const struct evd_dataset_question *question, struct evd_text id,
                                               struct evd_arena *arena) {
-    for (size_t i = 0; i < question->option_count; i++)
-        if (evd_text_equal(question->options[i].id, id))
-            return value_of_choice(id, question->options[i].label, i, arena);
+    for (size_t i = 0; i < question->option_count; i++) {
+        if (!evd_text_equal(question->options[i].id, id)) continue;
+        struct evd_count_value value = value_of_choice(id, question->options[i].label, i, arena);
+        if (is_placeholder(question, i) && value.label.size_bytes > 0) value.gap = EVD_COUNT_UNLISTED;
+        return value;
+    }
     return value_of_text(id, arena);
 }
 
@@ -209,8 +220,10 @@ struct evd_count_values evd_count_values_offered(const struct evd_counted_axis *
         axis->question == NULL ? NULL : evd_definition_question(axis->form->definition, axis->question->id);
     if (question == NULL) return (struct evd_count_values){0};
     struct evd_count_values values = {EVD_NEW_ARRAY(arena, struct evd_count_value, question->options.count + 2), 0};
-    for (size_t i = 0; i < question->options.count; i++)
-        values.items[values.count++] = value_of_option(axis->question, question->options.items[i].id, arena);
+    for (size_t i = 0; i < question->options.count; i++) {
+        const struct evd_count_value value = value_of_option(axis->question, question->options.items[i].id, arena);
+        if (value.gap == EVD_COUNT_ANSWERED) values.items[values.count++] = value;
+    }
     if (question->kind.value == EVD_QUESTION_BOOLEAN) {
         values.items[values.count++] = value_of_boolean(true, arena);
         values.items[values.count++] = value_of_boolean(false, arena);

@@ -7,6 +7,7 @@
 /* Why a study has no value. */
 enum evd_count_gap {
     EVD_COUNT_ANSWERED,
+    EVD_COUNT_UNLISTED, /* the placeholder for outcomes that the review does not list */
     EVD_COUNT_NOT_REPORTED,
     EVD_COUNT_NOT_APPLICABLE, /* the answer to its parent question hid the question */
     EVD_COUNT_NOT_SOUGHT      /* the question joined the form after the study was extracted */
