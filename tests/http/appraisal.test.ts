@@ -213,6 +213,24 @@ test('other cut-offs are a change since a version, also where nothing is pooled'
   assert.match((await review.admin.get(`${review.path}/versions/${id}/manuscript.md`)).text, /1 of 2 +\| Poor/);
 });
 
+test('other cut-offs are an amendment, but other names are not', async () => {
+  const review = await mixedReview();
+  const amendedBy = async (about: object) => {
+    await republish(review, [...RESULTS, ...trialTool, ...checklist(about)], { policy: { completed: 'keepCounted' } });
+    const { amendments }: Schemas['Protocol'] = await body(review.admin.get(`${review.path}/protocol`));
+    return amendments.map(({ summary, before, after }) => [summary.replace(/“.*”/, 'NAME'), before, after]);
+  };
+  const relabelled = CUT_OFFS.map((each) => ({ ...each, label: `${each.label} quality` }));
+  assert.deepEqual(await amendedBy({ name: 'Our list', cutOffs: relabelled }), []);
+  assert.deepEqual(await amendedBy({ cutOffs: [CUT_OFFS[0], { ...CUT_OFFS[1], atLeast: 1 }, CUT_OFFS[2]] }), [
+    [
+      'The cut-offs of an appraisal tool were changed in the form NAME.',
+      'Cohort list: from 2 points, the risk of bias is “Some concerns”',
+      'Cohort list: from 1 point, the risk of bias is “Some concerns”',
+    ],
+  ]);
+});
+
 test('an option of a quality tool is not read by its label', async () => {
   const { admin, path } = await Review.create(daemon);
   const form = (rates: string) => {

@@ -4,6 +4,7 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/analysis/method.h"
 #include "evidenced/domain/analysis/plan.h"
+#include "evidenced/domain/results/measure.h"
 #include "evidenced/domain/wording/lists.h"
 #include "evidenced/domain/wording/outcomes.h"
 #include "evidenced/domain/wording/review_words.h"
@@ -270,6 +271,37 @@ static struct evd_text outcome_lines(const struct evd_form_version *version, con
     return evd_buffer_text(&out);
 }
 
+static const struct evd_appraisal_tool *tool_in(const struct evd_form_version *version, struct evd_text id) {
+    for (size_t i = 0; i < version->questions.count; i++) {
+        const struct evd_question *each = &version->questions.items[i];
+        if (each->tool != NULL && evd_text_equal(each->tool_id, id)) return each->tool;
+    }
+    return NULL;
+}
+
+/* Of the tools that `other` has too, by their names in `named`. A cut-off's label decides nothing. */
+static struct evd_text cut_off_lines(const struct evd_form_version *version, const struct evd_form_version *other,
+                                     const struct evd_form_version *named, struct evd_arena *arena) {
+    struct evd_buffer out;
+    evd_buffer_init(&out, arena, 0);
+    for (size_t i = 0; i < version->questions.count; i++) {
+        const struct evd_question *question = &version->questions.items[i];
+        const struct evd_appraisal_tool *tool = question->tool;
+        if (tool == NULL || tool_in(other, question->tool_id) == NULL) continue;
+        const struct evd_appraisal_tool *namesake = tool_in(named, question->tool_id);
+        assert(namesake != NULL); /* `named` is one of the two versions */
+        for (size_t at = 0; at < tool->cut_offs.count; at++) {
+            const struct evd_appraisal_cut_off *each = &tool->cut_offs.items[at];
+            const char *points = each->at_least == 1 ? " point" : " points";
+            add_line(&out, "", namesake->name);
+            evd_buffer_print(&out, ": from %lld%s, the risk of bias is “%s”", (long long)each->at_least,
+                             tool->is_percent ? "%" : points,
+                             evd_judgement_name((enum evd_judgement)each->judgement.value));
+        }
+    }
+    return evd_buffer_text(&out);
+}
+
 struct evd_protocol_change evd_outcomes_change(const struct evd_form_version *before,
                                                const struct evd_form_version *after, struct evd_text name,
                                                struct evd_arena *arena) {
@@ -282,9 +314,18 @@ struct evd_protocol_change evd_outcomes_change(const struct evd_form_version *be
                                                            : "changed in";
         evd_buffer_print(&wording.summary, "Outcomes were %s the form “" EVD_TEXT_FMT "”.", verb, EVD_TEXT_ARG(name));
     }
+    const struct evd_text cut_offs = cut_off_lines(after, before, after, arena);
+    if (compare_lines(&wording, cut_off_lines(before, after, after, arena), cut_offs)) {
+        wording.settings |= 2;
+        separate(&wording.summary, " ");
+        evd_buffer_print(&wording.summary,
+                         "The cut-offs of an appraisal tool were changed in the form “" EVD_TEXT_FMT "”.",
+                         EVD_TEXT_ARG(name));
+    }
     struct evd_protocol_change change = change_of(EVD_AMENDED_OUTCOMES, &after->base, after->form, &wording);
-    change.finds = evd_uuid_derive("outcomes", &found, 1);
-    change.leaves = evd_uuid_derive("outcomes", &left, 1);
+    const struct evd_text finds[] = {found, cut_off_lines(before, before, before, arena)}, leaves[] = {left, cut_offs};
+    change.finds = evd_uuid_derive("outcomes", finds, 2);
+    change.leaves = evd_uuid_derive("outcomes", leaves, 2);
     return change;
 }
 
