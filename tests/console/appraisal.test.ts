@@ -140,6 +140,13 @@ story('the console and the daemon make the same questions of a tool, and every t
   }
 });
 
+story('in a pasted list, a line without a marker continues its item', async () => {
+  assert.deepEqual(linesOf('1. Sites\r\n  described\n\n2) Plots\n2a. Size'), ['Sites described', 'Plots', '2a. Size']);
+  assert.deepEqual(linesOf('• Sites\ndescribed\n• Plots'), ['Sites described', 'Plots']);
+  assert.deepEqual(linesOf('Sites\nPlots'), ['Sites', 'Plots']);
+  assert.deepEqual(linesOf('1. Funding\nSites\nPlots', ['Sites']), ['Funding', 'Sites', 'Plots']);
+});
+
 story('removing a tool’s first item keeps its description, and a new item gets no old answers', async () => {
   const questions = toolQuestions(shipped('quadas2'));
   assert.equal(remove(questions, 'quadas.patients').find(({ tool }) => tool)!.id, 'quadas.index');

@@ -34,11 +34,8 @@ type Props = {
 
 export function ToolFields({ start, isNew, others, questions, onSave }: Props) {
   const [tool, setTool] = useState(start);
-  const [lines, setLines] = useState(() =>
-    itemsOf(start)
-      .map(({ label }) => label.replace(/\s*\n\s*/g, ' '))
-      .join('\n'),
-  );
+  const present = itemsOf(start).map(({ label }) => label.replace(/\s*\n\s*/g, ' '));
+  const [lines, setLines] = useState(present.join('\n'));
   const [hasPoints, setHasPoints] = useState(mostPoints(start) > 0);
   const [displaces, setDisplaces] = useState(isNew);
   const { about } = tool;
@@ -47,7 +44,7 @@ export function ToolFields({ start, isNew, others, questions, onSave }: Props) {
   const source = overallSourceOf(tool);
 
   function save() {
-    const final = withItems(tool, linesOf(lines));
+    const final = withItems(tool, linesOf(lines, present));
     const problem = toolProblem(final);
     if (problem) throw new Error(problem);
     const edited = withTool(questions, final, isNew ? undefined : start);

@@ -154,12 +154,26 @@ export function withPoints(tool: Tool, isOn: boolean): Tool {
   };
 }
 
-/** A list's numbers and bullets are not part of its items. */
-export const linesOf = (text: string): string[] =>
-  text
-    .split(/\r?\n/)
-    .map((line) => line.replace(/^\s*(?:\d{1,3}[.)]|[-•*])\s+/, '').trim())
-    .filter(Boolean);
+const MARKER = /^(?:\d{1,3}[.)]|[-•*])\s+/;
+/** Such as "2a." and "2.1", which stay in the label. */
+const SUBITEM_NUMBER = /^(?:(?:\d{1,3}[a-z]|[a-z])[.)]|\d{1,3}(?:\.\d{1,2})+\.?)\s/;
+
+/**
+ * A list's numbers and bullets are not part of its items. After one, a line without any continues the item, unless it
+ * is among the `present` labels: a numbered item may be pasted above those.
+ */
+export function linesOf(text: string, present: string[] = []): string[] {
+  const items: string[] = [];
+  let isInList = false;
+  for (const line of text.split(/\r?\n/).map((each) => each.trim())) {
+    if (!line) continue;
+    if (MARKER.test(line)) isInList = true;
+    else if (present.includes(line)) isInList = false;
+    const continues = isInList && !MARKER.test(line) && !SUBITEM_NUMBER.test(line);
+    items.push(continues ? `${items.pop()} ${line}` : line.replace(MARKER, ''));
+  }
+  return items;
+}
 
 /**
  * An unchanged line keeps its item and answers. If as many other lines come as items go, those are rewordings, which
