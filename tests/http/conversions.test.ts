@@ -226,10 +226,10 @@ test('one sign does not serve two converted outcomes of a study', async () => {
   assert.deepEqual(reasons(apart), ['pooled', 'unknownSign', 'pooled']);
   assert.match(apart.studies[1]!.explanation!, /several converted outcomes, which may run opposite ways/);
   const answered = apart.rows.filter(({ studyId }) => studyId === review.studies[2]);
-  assert.deepEqual(
-    answered.map(({ subgroup, reversed }) => `${subgroup} ${Boolean(reversed)}`).sort(),
-    ['Pain false', 'Relief true'],
-  );
+  assert.deepEqual(answered.map(({ subgroup, reversed }) => `${subgroup} ${Boolean(reversed)}`).sort(), [
+    'Pain false',
+    'Relief true',
+  ]);
 
   const rivals = await edited(review, apart, { subgroupsWithin: undefined });
   const choices = [{ studyId: review.studies[1], results: [rivals.studies[1]!.options![0]] }];
@@ -291,6 +291,27 @@ test('the summary of findings says that a converted cluster trial counts with it
   const { definition } = (await summaryOf(review)).proposals[0]!;
   await body(review.admin.post(`${review.path}/grade-tables`, { definition }));
   assert.match(JSON.stringify(await summaryOf(review)), /Cluster trials count with their effective sample size/);
+});
+
+async function footnotesWithMedians(...studies: (() => Tree)[]): Promise<string> {
+  const review = await extracted(...studies);
+  await analysed(review, { conversions: { medians: true } });
+  const { definition } = (await summaryOf(review)).proposals[0]!;
+  await body(review.admin.post(`${review.path}/grade-tables`, { definition }));
+  return (await summaryOf(review)).tables[0]!.footnotes.map(({ text }) => text).join('\n');
+}
+
+test('the summary of findings gives the result without converted results', async () => {
+  assert.match(
+    await footnotesWithMedians(...REPORTED, MEDIANS),
+    /This includes 1 converted result\. Without it: MD −2\.\d\d \(−4\.\d\d to −0\.\d\d\), from 2 studies\./,
+  );
+  assert.doesNotMatch(await footnotesWithMedians(...REPORTED), /converted/);
+});
+
+test('the table of characteristics gives the n of arms without an SD', async () => {
+  const review = await extracted(trial(mean(6), mean(8, undefined, { participants: 48 })));
+  assert.match(textOf(await manuscriptOf(review), 'characteristics'), /Drug \(n = 50\); Placebo \(n = 48\)/);
 });
 
 test('other ratios are pooled under a stated assumption', async () => {

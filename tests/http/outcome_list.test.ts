@@ -9,6 +9,7 @@ import { operate } from './support/merging.js';
 import { QUESTIONS, reviewOf } from './support/outcome-form.js';
 import { trial } from './support/pooling.js';
 import { edit, read, settled } from './support/publishing.js';
+import { cells, exported } from './support/results.js';
 import type { Review } from './support/review.js';
 import { body } from './support/screening.js';
 
@@ -149,4 +150,6 @@ test('the table of characteristics has a renamed outcome’s new name', async ()
   const table = textOf(await manuscriptOf(review), 'characteristics');
   assert.match(table, /All-cause mortality/);
   assert.doesNotMatch(table, /Death/);
+  assert.deepEqual(cells(await exported(review, 'characteristics.csv'), 'outcome'), ['All-cause mortality']);
+  assert.deepEqual(cells(await exported(review, 'characteristics.csv', '?formatVersion=3'), 'outcome'), ['Death']);
 });

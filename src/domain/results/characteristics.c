@@ -1,6 +1,9 @@
 #include "evidenced/domain/results/characteristics.h"
 
+#include "domain/results/reported.h"
 #include "evidenced/base/buffer.h"
+
+enum { EXPECTED_OUTCOMES = 16 };
 
 bool evd_characteristic_is_of_study(const struct evd_result_form *form, const struct evd_result_column *column) {
     const struct evd_question *question = evd_definition_question(form->definition, column->question->id);
@@ -47,14 +50,43 @@ bool evd_characteristic_is_about_bias(const struct evd_result_form *form, const 
     return question->tool_id.size_bytes > 0;
 }
 
-static struct evd_text instance_names(const struct evd_elements *elements, const struct evd_dataset_question *unit,
-                                      struct evd_arena *arena) {
+struct evd_texts evd_characteristic_names(const struct evd_elements *elements, const struct evd_dataset_question *unit,
+                                          struct evd_arena *arena) {
+    struct evd_texts names = {EVD_NEW_ARRAY(arena, struct evd_text, elements->count), 0};
+    struct evd_uuid_map outcomes;
+    evd_uuid_map_init(&outcomes, arena, EXPECTED_OUTCOMES);
+    for (const struct evd_element *each = elements->items; each < elements->items + elements->count; each++) {
+        if (each->question != unit) continue;
+        const struct evd_dataset_option *listed = evd_element_listed_outcome(each);
+        const struct evd_text name = listed == NULL ? each->name : listed->label;
+        if (unit->measure == EVD_MEASURE_OUTCOME) {
+            const evd_uuid id = evd_uuid_derive("outcome", &name, 1);
+            if (evd_uuid_map_get(&outcomes, id) != NULL) continue;
+            evd_uuid_map_put(&outcomes, id, &outcomes);
+        }
+        names.items[names.count++] = name;
+    }
+    return names;
+}
+
+struct evd_text evd_characteristic_entered_names(const struct evd_elements *elements,
+                                                 const struct evd_dataset_question *unit, struct evd_arena *arena) {
     struct evd_buffer names;
     evd_buffer_init(&names, arena, 64);
     for (const struct evd_element *each = elements->items; each < elements->items + elements->count; each++)
         if (each->question == unit)
             evd_buffer_print(&names, "%s" EVD_TEXT_FMT, names.size_bytes == 0 ? "" : "; ", EVD_TEXT_ARG(each->name));
     return evd_buffer_text(&names);
+}
+
+static struct evd_text instance_names(const struct evd_elements *elements, const struct evd_dataset_question *unit,
+                                      struct evd_arena *arena) {
+    const struct evd_texts names = evd_characteristic_names(elements, unit, arena);
+    struct evd_buffer out;
+    evd_buffer_init(&out, arena, 64);
+    for (size_t i = 0; i < names.count; i++)
+        evd_buffer_print(&out, "%s" EVD_TEXT_FMT, out.size_bytes == 0 ? "" : "; ", EVD_TEXT_ARG(names.items[i]));
+    return evd_buffer_text(&out);
 }
 
 static struct evd_result_cell cell_of(const struct evd_result_study *study, const struct evd_element *element,

@@ -31,6 +31,9 @@ static void row(struct evd_results_page *page, const struct evd_result_study *st
     for (size_t i = 0; i < columns->count; i++) {
         if (!evd_characteristic_is_of_study(page->form, &columns->items[i])) continue;
         struct evd_result_cell cell = evd_characteristic_cell(study, &columns->items[i], page->arena);
+        if (page->results->is_earlier_format && columns->items[i].question->kind == EVD_QUESTION_UNIT &&
+            cell.text.size_bytes > 0)
+            cell.text = evd_characteristic_entered_names(&study->elements, columns->items[i].question, page->arena);
         if (evd_characteristic_is_made_up(
                 study, evd_definition_question(page->form->definition, columns->items[i].question->id)))
             cell.text = EVD_TEXT("");

@@ -21,6 +21,14 @@ bool evd_characteristic_is_about_bias(const struct evd_result_form *form, const 
  */
 bool evd_characteristic_is_made_up(const struct evd_result_study *study, const struct evd_question *question);
 
+/** The names of a list's instances. A listed outcome comes once, with the name that the review's list gives it now. */
+struct evd_texts evd_characteristic_names(const struct evd_elements *elements, const struct evd_dataset_question *unit,
+                                          struct evd_arena *arena);
+
+/** Those names as they were entered, joined, which is what the earlier export format has. */
+struct evd_text evd_characteristic_entered_names(const struct evd_elements *elements,
+                                                 const struct evd_dataset_question *unit, struct evd_arena *arena);
+
 /** The study's own answer. Empty without gold. */
 struct evd_result_cell evd_characteristic_cell(const struct evd_result_study *study,
                                                const struct evd_result_column *column, struct evd_arena *arena);

@@ -1,6 +1,8 @@
 /* The cells of a row's pooled and absolute effects. */
 #include "domain/manuscript/grade/text.h"
+#include "evidenced/domain/conversion/unconverted.h"
 #include "evidenced/domain/grade/certainty.h"
+#include "evidenced/domain/wording/counts.h"
 
 static struct evd_grade_estimate *estimate_of(struct evd_meta_shown shown, double factor, struct evd_arena *arena) {
     const struct evd_grade_estimate view = {.estimate = evd_meta_decimal(shown.estimate * factor, arena),
@@ -153,11 +155,39 @@ static struct evd_text request_of(const struct evd_evidence *evidence) {
     return (struct evd_text){0};
 }
 
+/* NULL if the row has no converted result. */
+static const char *without_converted(const struct evd_grade_format *format) {
+    const struct evd_meta_result *meta = &format->evidence->pooling->meta;
+    struct evd_arena *arena = format->arena;
+    size_t at = 0;
+    while (at < meta->subgroup_count && &meta->subgroups[at].fit != format->evidence->fit)
+        at++;
+    const size_t count = evd_meta_converted_count(meta, at);
+    if (count == 0) return NULL;
+    const struct evd_meta_fit *rest = at < meta->subgroup_count ? meta->subgroups[at].unconverted : meta->unconverted;
+    const char *opening = EVD_META_PRINT(arena, "This includes %s. Without %s",
+                                         evd_count_text((int64_t)count, "converted result", "converted results", arena),
+                                         count == 1 ? "it" : "them");
+    if (rest == NULL) return EVD_META_PRINT(arena, "%s there is no estimate.", opening);
+    const struct evd_grade_phrase pooled = evd_grade_pooled(format, rest->shown);
+    const bool has_other_model = rest->row_count > 1 && meta->unconverted_model != meta->settings.model;
+    return EVD_META_PRINT(arena, "%s: %s (%s), from %s%s%s.", opening, pooled.estimate, pooled.interval,
+                          evd_count_studies(rest->study_count, arena), has_other_model ? " in a " : "",
+                          has_other_model ? evd_meta_model_name(meta->unconverted_model, meta->settings.measure) : "");
+}
+
+/* They share a footnote, because a row has room for only EVD_GRADE_ROW_FOOTNOTES. */
+static void note_retracted_and_converted(struct evd_grade_cells *cells, const struct evd_grade_format *format) {
+    const char *converted = without_converted(format);
+    const char *note = format->evidence->retracted_count > 0 ? evd_grade_without_retracted(format) : NULL;
+    if (converted != NULL) note = note == NULL ? converted : EVD_META_PRINT(cells->arena, "%s %s", note, converted);
+    if (note != NULL) evd_grade_footnote(cells, EVD_GRADE_COLUMN_RELATIVE, note);
+}
+
 void evd_grade_show_effects(struct evd_grade_cells *cells, const struct evd_grade_format *format) {
     const struct evd_evidence *evidence = format->evidence;
     cells->row->measure = evd_text_from(evd_meta_measure_info(evidence->measure)->name);
-    if (evidence->retracted_count > 0)
-        evd_grade_footnote(cells, EVD_GRADE_COLUMN_RELATIVE, evd_grade_without_retracted(format));
+    note_retracted_and_converted(cells, format);
     if (evidence->fit->status != EVD_META_FITTED) {
         evd_grade_line(cells, EVD_GRADE_COLUMN_RELATIVE, "Not estimable");
         return;

@@ -1,6 +1,7 @@
 /* The table of characteristics, and the excluded reports. */
 #include "evidenced/domain/manuscript/results/studies.h"
 
+#include "domain/results/arm_results.h"
 #include "domain/results/reported.h"
 #include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/domain/results/characteristics.h"
@@ -56,12 +57,33 @@ static int compare_names(const void *a, const void *b) {
     return evd_text_compare(*(const struct evd_text *)a, *(const struct evd_text *)b);
 }
 
+struct sized_results {
+    const struct evd_result **items;
+    size_t count;
+};
+
+/* The usable results, and the current ones that lack only a spread, which a conversion may supply. */
+static struct sized_results sized_results_of(const struct evd_result_form *form, const struct evd_result_study *study,
+                                             struct evd_arena *scratch) {
+    struct evd_found_result *found = NULL;
+    const bool is_current =
+        study->reason == EVD_NOT_OMITTED && !evd_reported_is_superseded(form->definition, &study->elements);
+    const size_t count = is_current ? evd_arm_results_find(&form->effects, &study->elements, scratch, &found) : 0;
+    struct sized_results results = {
+        EVD_NEW_ARRAY(scratch, const struct evd_result *, study->effects.usable_count + count), 0};
+    for (size_t i = 0; i < study->effects.usable_count; i++)
+        results.items[results.count++] = study->effects.usable[i].result;
+    for (size_t i = 0; i < count; i++)
+        if (found[i].reason == EVD_OMITTED_NO_SPREAD || found[i].reason == EVD_OMITTED_NOT_REPORTED)
+            results.items[results.count++] = &found[i].result;
+    return results;
+}
+
 /* " (n = 48 to 50)", from the arm's results for all its participants. Empty without any. */
-static struct evd_text arm_size(const struct evd_effect_table *effects, struct evd_text arm,
-                                struct evd_arena *scratch) {
+static struct evd_text arm_size(struct sized_results results, struct evd_text arm, struct evd_arena *scratch) {
     double least = INFINITY, most = 0;
-    for (size_t i = 0; i < effects->usable_count; i++) {
-        const struct evd_result *result = effects->usable[i].result;
+    for (size_t i = 0; i < results.count; i++) {
+        const struct evd_result *result = results.items[i];
         const struct evd_text n = evd_result_reported(result, EVD_MEASURE_PARTICIPANTS);
         if (!evd_result_needs_control(result) || !evd_text_equal(result->subject.arm, arm) ||
             result->subject.subgroup.size_bytes > 0 || n.size_bytes == 0)
@@ -79,28 +101,20 @@ static bool has_namesake(const struct evd_text *sorted, size_t count, size_t at)
            (at + 1 < count && evd_text_equal(sorted[at + 1], sorted[at]));
 }
 
-/* A listed outcome has the name that the list gives it now, as in the analyses. */
-static struct evd_text name_of(const struct evd_element *element) {
-    const struct evd_dataset_option *listed = evd_element_listed_outcome(element);
-    return listed == NULL ? element->name : listed->label;
-}
-
 /* Sorted, because the order of a study's arms or outcomes is that of their random ids. */
 static struct evd_text names_of(struct evd_described_form *described, const struct evd_result_study *study,
                                 const struct evd_dataset_question *unit, struct evd_arena *scratch) {
-    const struct evd_elements *elements = &study->elements;
-    struct evd_text *names = EVD_NEW_ARRAY(scratch, struct evd_text, elements->count);
+    const struct evd_texts names = evd_characteristic_names(&study->elements, unit, scratch);
+    struct sized_results results = {0};
     struct evd_buffer out;
-    size_t count = 0;
-    for (size_t i = 0; i < elements->count; i++)
-        if (elements->items[i].question == unit) names[count++] = name_of(&elements->items[i]);
-    qsort(names, count, sizeof *names, compare_names);
+    if (unit->measure == EVD_MEASURE_ARM && names.count > 0)
+        results = sized_results_of(described->form, study, scratch);
+    qsort(names.items, names.count, sizeof *names.items, compare_names);
     evd_buffer_init(&out, scratch, 64);
-    for (size_t i = 0; i < count; i++) {
-        if (unit->measure == EVD_MEASURE_OUTCOME && i > 0 && evd_text_equal(names[i - 1], names[i])) continue;
-        bool is_arm = unit->measure == EVD_MEASURE_ARM && !has_namesake(names, count, i);
-        const struct evd_text size = is_arm ? arm_size(&study->effects, names[i], scratch) : EVD_TEXT("");
-        evd_buffer_print(&out, "%s" EVD_TEXT_FMT EVD_TEXT_FMT, i > 0 ? "; " : "", EVD_TEXT_ARG(names[i]),
+    for (size_t i = 0; i < names.count; i++) {
+        const struct evd_text size =
+            has_namesake(names.items, names.count, i) ? EVD_TEXT("") : arm_size(results, names.items[i], scratch);
+        evd_buffer_print(&out, "%s" EVD_TEXT_FMT EVD_TEXT_FMT, i > 0 ? "; " : "", EVD_TEXT_ARG(names.items[i]),
                          EVD_TEXT_ARG(size));
         described->has_arm_sizes |= size.size_bytes > 0;
     }
