@@ -334,11 +334,13 @@ test('a rating is reported with its result, and is a gap once that has changed',
   await body(review.admin.post(`${review.path}/grade-tables/${id}/rate`, rating));
   const rated = await checked(review);
   assert.match(textOf(rated, 'analysis-'), /The certainty of the evidence was high\./);
+  assert.doesNotMatch(textOf(rated, 'analysis-'), /This favours/);
   assert.ok([15, 22].every((item) => itemsWith(rated, 'filled').includes(item)));
 
   await add(review, [pain(50)]);
   const outdated = await checked(review);
   assert.match(textOf(outdated, 'analysis-'), /\[The rating of its certainty is outdated\.\]/);
+  assert.match(textOf(outdated, 'analysis-'), /The interval includes 0/);
   assert.ok(!itemsWith(outdated, 'filled').includes(22));
 });
 

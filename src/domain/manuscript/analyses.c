@@ -447,7 +447,7 @@ static void add_analysis(const struct evd_written_analyses *analyses, size_t at,
     evd_builder_section(builder, 3, evd_builder_id(builder, "analysis", analysis->id), title)->analysis = analysis->id;
     if (analysis->role != EVD_ANALYSIS_MAIN) evd_builder_begin_supplement(builder);
     add_estimate(analysis, builder);
-    evd_prose_sentence(builder, analysis->direction);
+    if (!evd_grade_concludes(&analyses->certainty, analysis->id)) evd_prose_sentence(builder, analysis->direction);
     evd_prose_sentence(builder, analysis->spread);
     evd_prose_sentence(builder, (struct evd_text){results.bytes, first_bytes});
     if (analyses->retractions != NULL)
@@ -476,10 +476,10 @@ static void add_asymmetry(struct evd_written_analyses analyses, struct evd_build
         is_tested |= analyses.items[i].is_tested;
     }
     if (scope.count > 0)
-        evd_builder_print(builder, "The test indicated funnel plot asymmetry at the 5%% level in %s %s. ",
+        evd_builder_print(builder, "The regression test indicated funnel plot asymmetry at the 5%% level in %s %s. ",
                           scope.count == 1 ? "analysis" : "analyses", numbers_of(scope, builder));
     else if (is_tested)
-        evd_builder_print(builder, "No test indicated funnel plot asymmetry at the 5%% level. ");
+        evd_builder_print(builder, "No regression test indicated funnel plot asymmetry at the 5%% level. ");
 }
 
 static void add_missing_outcomes(struct evd_written_analyses analyses, struct evd_builder *builder) {

@@ -79,16 +79,19 @@ void evd_meta_add_departures(const struct evd_meta_report *report, struct evd_bu
 void evd_meta_add_sparse_data_rules(const struct evd_meta_report *report, struct evd_buffer *out) {
     const struct evd_meta_survey survey = evd_meta_survey_of(report->result);
     bool is_revman = report->result->settings.conventions == EVD_META_REVMAN_5;
-    evd_meta_add_if(survey.has_corrected_sums,
-                    is_revman ? "The Mantel-Haenszel sums include 0.5 in each cell of a study with a zero cell."
-                              : "Where zero cells left the Mantel-Haenszel estimate undefined, its sums include 0.5 in "
-                                "each cell of those studies.",
-                    out);
+    evd_meta_add_if(
+        survey.has_corrected_sums && !is_revman,
+        "Where zero cells left the Mantel-Haenszel estimate undefined, its sums include 0.5 in each cell of "
+        "those studies.",
+        out);
     add_exact_intervals(report, &survey, out);
 }
 
 void evd_meta_add_exceptions(const struct evd_meta_report *report, struct evd_buffer *out) {
     evd_meta_add_departures(report, out);
+    evd_meta_add_if(report->result->settings.conventions == EVD_META_REVMAN_5 &&
+                        evd_meta_survey_of(report->result).has_corrected_sums,
+                    "The Mantel-Haenszel sums include 0.5 in each cell of a study with a zero cell.", out);
     evd_meta_add_sparse_data_rules(report, out);
 }
 

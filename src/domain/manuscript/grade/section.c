@@ -243,3 +243,16 @@ void evd_grade_write_certainty(const struct evd_grade_summary *summary, evd_uuid
         }
     }
 }
+
+bool evd_grade_concludes(const struct evd_grade_summary *summary, evd_uuid analysis) {
+    for (size_t i = 0; i < summary->tables.count; i++) {
+        const struct evd_grade_table_view *table = &summary->tables.items[i];
+        for (size_t at = 0; at < table->rows.count; at++) {
+            const struct evd_grade_row_view *row = &table->rows.items[at];
+            if (evd_uuid_equal(row->analysis, analysis) && row->state.value == EVD_GRADE_STATE_CURRENT &&
+                row->statement.size_bytes > 0 && table->definition->rows.items[at].subgroup.size_bytes == 0)
+                return true;
+        }
+    }
+    return false;
+}
