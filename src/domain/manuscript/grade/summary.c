@@ -286,8 +286,12 @@ static struct evd_text change_of(const struct evd_grade_row_view *row, const str
         return evd_text_print(arena, "It does not take into account that %s a retracted report.",
                               evd_count_text((int64_t)evidence->retracted_count, "study has", "studies have", arena));
     if (!evd_uuid_is_nil(row->analysis) && evd_text_equal(effect_in(rated, arena), effect_in(row->result->text, arena)))
-        return EVD_TEXT("The pooled effect reads the same, but a study's numbers, risk of bias or retraction, the "
-                        "direction, an assumed value or the smallest important effect has changed.");
+        /* A dismissed problem is known by this sentence, so it names retraction only where that applies. */
+        return evd_text_print(arena,
+                              "The pooled effect reads the same, but a study's numbers%s, the "
+                              "direction, an assumed value or the smallest important effect has changed.",
+                              evidence != NULL && evidence->retracted_count > 0 ? ", risk of bias or retraction"
+                                                                                : " or risk of bias");
     return evd_text_print(arena, "It was made for " EVD_TEXT_FMT ". The result is now " EVD_TEXT_FMT ".",
                           EVD_TEXT_ARG(rated), EVD_TEXT_ARG(row->result->text));
 }
