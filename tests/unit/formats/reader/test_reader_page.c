@@ -25,6 +25,7 @@ struct review {
     struct evd_analysis_result result;
     struct evd_version_study study;
     struct evd_grade_row_view finding;
+    struct evd_grade_definition table_definition;
     struct evd_grade_table_view table;
     struct evd_version_content content;
     struct evd_builder *builder;
@@ -57,7 +58,7 @@ static struct review *review_new(void) {
                   .doi = EVD_TEXT("javascript:x(\"#\")"),
                   .is_retracted = true},
         .finding = {.outcome = hostile, .analysis = analysis, .statement = hostile, .certainty_text = hostile},
-        .table = {.title = hostile, .rows = {&review->finding, 1}},
+        .table = {.definition = &review->table_definition, .title = hostile, .rows = {&review->finding, 1}},
         .content = {.name = hostile,
                     .software_version = hostile,
                     .studies = {&review->study, 1},
