@@ -1,9 +1,10 @@
 // Conversions by the lead's choice, from final answers to the plot, the manuscript and a version's changes.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { activate } from './support/activation.js';
 import { Amending } from './support/amending.js';
 import { confirm, pooled, proposed } from './support/analyses.js';
-import { asOperator, type Schemas } from './support/caller.js';
+import type { Schemas } from './support/caller.js';
 import {
   atWeek8,
   CONVERSION_QUESTIONS,
@@ -393,6 +394,6 @@ test('conversions, single means and p values wait for the activation', async (co
       }),
   ];
   for (const attempt of attempts) assert.equal((await attempt()).json.reason, 'notActivated');
-  await body(asOperator(held, 'POST', '/v1/operator/upgrade/activation'));
+  await activate(held);
   for (const attempt of attempts) await body(attempt());
 });

@@ -1,7 +1,7 @@
 // A review's kind of question and its subjects, from the templates to the protocol.
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
-import { asOperator } from './support/caller.js';
+import { activate } from './support/activation.js';
 import { Daemon } from './support/daemon.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { Review } from './support/review.js';
@@ -50,7 +50,7 @@ test('covariates and observational designs wait for the activation', async (cont
     for (const { json } of responses) assert.equal(json.reason, 'notActivated');
   }
 
-  await body(asOperator(daemon, 'POST', '/v1/operator/upgrade/activation'));
+  await activate(daemon);
   for (const questions of [adjusted, observational]) await body(admin.post(`${path}/forms`, formOf(questions)));
   const { questions } = (await templates()).items[0];
   const designs = questions[0].options.map(({ id }: any) => id);

@@ -2,9 +2,10 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
+import { activate } from './support/activation.js';
 import { confirm as analyse, pooled } from './support/analyses.js';
 import { archive } from './support/archive.js';
-import { asOperator, Caller, type Schemas } from './support/caller.js';
+import { Caller, type Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { testData } from './support/data.js';
 import { deleteProject, dump, load } from './support/dump.js';
@@ -433,7 +434,7 @@ test('an overall risk and three levels under ROBINS-I wait for the activation', 
   assert.equal(await refusal(review.admin.post(path, { baseVersion: 1, definition })), 'Refused');
   assert.equal(await refusal(rate(await row(), critical)), 'Refused');
 
-  await body(asOperator(held, 'POST', '/v1/operator/upgrade/activation'));
+  await activate(held);
   await body(review.admin.post(path, { baseVersion: 1, definition }));
   await body(rate(await row(), critical));
   assert.equal((await row()).certaintyText, 'Very low');
