@@ -25,6 +25,7 @@ import {
   type Samples,
 } from './support/file_samples.js';
 import { pdf } from './support/full_texts.js';
+import { JPEG, png } from './support/outside.js';
 import { Review } from './support/review.js';
 import { body, Screening } from './support/screening.js';
 
@@ -70,6 +71,11 @@ const ROUTES: Record<string, (review: Review) => Route | Promise<Route>> = {
     path: `${path}/studies/${studies[0]}/files`,
     samples: { 'paper.pdf': Buffer.from('%PDF-1.7\n1 0 obj<<>>endobj\n%%EOF\n') },
     excesses: [[/1048576|1 MiB/, () => pdf(1024 * 1024 + 1)]],
+  }),
+  uploadOutsideFigure: ({ path }) => ({
+    path: `${path}/outside-figures`,
+    samples: { 'figure.png': png(40, 30), 'figure.jpg': JPEG },
+    excesses: [[/6,?000/, () => png(6001, 1)]],
   }),
   loadRetractionList() {
     const [header, row] = RETRACTIONS.split('\n') as [string, string];

@@ -66,3 +66,17 @@ export function paddedPng(size: number, shade: number): Buffer {
     plain.subarray(-12),
   ]);
 }
+
+/** One grey pixel. */
+export const JPEG = Buffer.from(
+  [
+    'ffd8',
+    `ffdb004300${'01'.repeat(64)}`,
+    'ffc0000b080001000101011100',
+    `ffc400140001${'00'.repeat(16)}`,
+    `ffc400141001${'00'.repeat(16)}`,
+    'ffda0008010100003f003f',
+    'ffd9',
+  ].join(''),
+  'hex',
+);

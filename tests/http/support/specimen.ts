@@ -26,7 +26,7 @@ export function specimen(given: Schema, bare = false): Json {
     case 'array': return bare ? [] : [specimen(schema['items'] as Schema)];
     case 'integer': return Math.max(1, (schema['minimum'] as number | undefined) ?? 1);
     case 'boolean': return true;
-    default: return schema['format'] === 'uuid' ? randomUUID() : 'x';
+    default: return schema['format'] === 'uuid' ? randomUUID() : schema['format'] === 'date-time' ? '2026-03-01T09:30:00.000Z' : 'x';
   }
 }
 
@@ -62,6 +62,7 @@ function beyond(schema: Schema): [string, Json][] {
 
 function wrongTexts(schema: Schema): [string, Json][] {
   if (schema['format'] === 'uuid') return [['no id', 'x'], ['an id with a letter too many', `${randomUUID()}0`]];
+  if (schema['format'] === 'date-time') return [['no time', 'x'], ['no zone', '2026-03-01T09:30:00.000']];
   if (schema['enum'] !== undefined) return [['no name', 'nonesuch']];
   const most = schema['x-max-bytes'] as number;
   return [['too many bytes', 'ü'.repeat(most / 2 + 1)]];
