@@ -178,6 +178,11 @@ test('every read answers 304 to its own ETag, 200 after a change, and HEAD like 
       await until('the deletion', async () => (await anna.get(`${path}/deletion`)).json.status === 'succeeded');
       return `${path}/deletion`;
     },
+    exportAnalysisNetwork: async () => {
+      const compared = { name: 'Pain', formId: review.form, outcomes: ['Pain'], times: [''], measure: 'RR', interventionId: 'a', comparatorId: 'b' };
+      const sorting = { version: 0, arms: [], interventions: [{ id: 'a', name: 'A' }, { id: 'b', name: 'B' }] };
+      return `${review.path}/analyses/${(await anna.post(`${review.path}/analyses`, { definition: compared, sorting })).json.id}/exports/network.csv`;
+    },
     getComparison: async () => `${taskPath(await another())}/task`,
     getChangeRequest: async () => {
       const other = await another(), stage = `${other.path}/stages/${other.stage}`;
@@ -195,6 +200,8 @@ test('every read answers 304 to its own ETag, 200 after a change, and HEAD like 
   await measured.admin.post(`${measured.path}/members`, { investigatorId: anna.id, roles: ['admin'] });
   const definition = { name: 'Prevalence', formId: review.form, outcomes: ['Pain'], times: [''], measure: 'proportion' };
   ids['analysis'] = (await anna.post(`${review.path}/analyses`, { definition })).json.id;
+  const counts = { formId: review.form, rows: { publicationYear: true }, display: 'bars' };
+  ids['synthesis'] = (await anna.post(`${review.path}/syntheses`, { definition: { name: 'Years', counts } })).json.id;
   const saved = { ...ids, version: (await anna.post(`${review.path}/versions`, { name: 'Submitted' })).json.id };
   for (const { path, operation } of operations.filter(one => one.method === 'get' && one.path.startsWith('/v1/') && one.operation.responses['304'] !== undefined)) {
     if (path.startsWith('/v1/operator/')) continue; // served only on the control socket
