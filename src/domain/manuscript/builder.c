@@ -193,12 +193,24 @@ void evd_builder_refer(struct evd_builder *builder, const char *id) {
 
 /* References. */
 
+static struct evd_reference_fields *printable_fields(struct evd_builder *builder,
+                                                     const struct evd_reference_fields *given) {
+    if (given == NULL) return NULL;
+    struct evd_reference_fields *fields = evd_arena_copy(builder->arena, given, sizeof *given);
+    struct evd_text *const texts[] = {&fields->type,    &fields->authors,   &fields->title,
+                                      &fields->journal, &fields->volume,    &fields->issue,
+                                      &fields->pages,   &fields->publisher, &fields->pmid};
+    for (size_t i = 0; i < sizeof texts / sizeof(struct evd_text *); i++)
+        if (texts[i]->size_bytes > 0) *texts[i] = line_of(builder, *texts[i]);
+    return fields;
+}
+
 static int64_t add_reference(struct evd_builder *builder, struct evd_manuscript_reference work) {
     struct evd_manuscript_reference *listed = APPEND(builder->arena, builder->manuscript->references);
     *listed = (struct evd_manuscript_reference){.number = (int64_t)builder->manuscript->references.count,
                                                 .text = line_of(builder, work.text),
                                                 .study = work.study,
-                                                .fields = work.fields};
+                                                .fields = printable_fields(builder, work.fields)};
     if (work.doi.size_bytes > 0) listed->doi = line_of(builder, work.doi);
     return listed->number;
 }
