@@ -69,8 +69,11 @@ async function fill(page: Page, cell: string, printed: string) {
   await page.mouse.down();
   await page.mouse.move(x + width - 1, y + height / 2, { steps: 3 });
   await page.mouse.up();
-  await sees(page, 'Fill in');
+  const offer = page.getByRole('button', { name: `Fill in “${printed}”` });
+  await offer.waitFor();
   await page.keyboard.press('Enter');
+  // An edit would cancel the fill while the paper is still being read.
+  await offer.waitFor({ state: 'detached' });
 }
 
 const [TREATED, CONTROL] = ['6 months, Self-management', '6 months, Usual care'];
