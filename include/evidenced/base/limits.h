@@ -73,6 +73,7 @@
 #define EVD_LIMIT_STUDY_ALIASES         63
 #define EVD_LIMIT_LINKED_REPORTS        30
 #define EVD_LIMIT_LINK_CHANGES          100
+#define EVD_LIMIT_RETRACTION_CHANGES    32
 #define EVD_LIMIT_SESSION_HEADS         400   /* sessions on one study's form, withdrawn ones included */
 #define EVD_LIMIT_OPEN_QUERIES          100   /* on one study's form */
 #define EVD_LIMIT_COMPARED_ANSWERS      30000 /* of all candidates of a task */

@@ -46,7 +46,7 @@ types:
       match: The retracted paper.
   retraction_match:
     description: A retracted paper of the server's list that has a study's title and about its year.
-    members: {mark: The `retraction` that the study would get., doi: The paper's DOI., firstAuthor: Its first author., journal: Its journal., year: Its year.}
+    members: {mark: The `retraction` that the study would get., doi: The paper's DOI., firstAuthor: Its first author., journal: Its journal., year: Its year., replaced: A corrected version took its place.}
   retracted_study:
     description: A marked study that the review or one of its versions includes.
     members:
