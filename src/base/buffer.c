@@ -2,6 +2,8 @@
 
 #include "arena_private.h"
 
+#include <assert.h>
+#include <openssl/evp.h>
 #include <stdarg.h>
 
 void evd_buffer_init(struct evd_buffer *buffer, struct evd_arena *arena, size_t expected_bytes) {
@@ -31,6 +33,13 @@ void evd_buffer_print(struct evd_buffer *buffer, const char *format, ...) {
     char *bytes = (char *)evd_buffer_extend(buffer, (size_t)size + 1);
     (void)vsnprintf(bytes, (size_t)size + 1, format, again);
     va_end(again);
+    buffer->size_bytes--; /* the NUL is not part of the text */
+}
+
+void evd_buffer_add_base64(struct evd_buffer *buffer, struct evd_text bytes) {
+    assert(bytes.size_bytes <= INT32_MAX / 2 + 1);
+    uint8_t *text = evd_buffer_extend(buffer, (bytes.size_bytes + 2) / 3 * 4 + 1);
+    (void)EVP_EncodeBlock(text, (const uint8_t *)bytes.bytes, (int)bytes.size_bytes);
     buffer->size_bytes--; /* the NUL is not part of the text */
 }
 

@@ -43,6 +43,10 @@ struct evd_text evd_text_trim(struct evd_text text) {
     return text;
 }
 
+bool evd_text_is_blank(struct evd_text text) {
+    return evd_text_trim(text).size_bytes == 0;
+}
+
 struct evd_text evd_text_copy(struct evd_arena *arena, struct evd_text text) {
     char *copy = evd_arena_alloc(arena, text.size_bytes + 1);
     if (text.size_bytes > 0) memcpy(copy, text.bytes, text.size_bytes);

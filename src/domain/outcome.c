@@ -63,6 +63,14 @@ struct evd_error *evd_errors_add(struct evd_errors *errors, struct evd_text poin
     return error;
 }
 
+void evd_errors_add_broken(struct evd_errors *errors, struct evd_text at, const char *code,
+                           const struct evd_input_rule *rules, size_t count) {
+    for (size_t i = 0; i < count; i++)
+        if (rules[i].is_broken)
+            evd_errors_add(errors, evd_text_print(errors->arena, EVD_TEXT_FMT "/%s", EVD_TEXT_ARG(at), rules[i].member),
+                           code, evd_text_from(rules[i].message));
+}
+
 struct evd_outcome evd_errors_outcome(const struct evd_errors *errors) {
     if (errors->total == 0) return evd_ok();
     return (struct evd_outcome){.code = EVD_VALIDATION_FAILED, .errors = errors};

@@ -13,10 +13,6 @@ struct evd_outcome evd_invalid(struct evd_call *call, const char *pointer, enum 
     return evd_errors_outcome(errors);
 }
 
-bool evd_text_is_blank(struct evd_text text) {
-    return evd_text_trim(text).size_bytes == 0;
-}
-
 struct evd_outcome evd_stale_number(struct evd_call *call, const char *base, int64_t declared, int64_t current) {
     return (struct evd_outcome){.code = EVD_STALE_BASE,
                                 .members = evd_text_print(evd_call_arena(call),

@@ -46,6 +46,9 @@ static inline void evd_buffer_add_text(struct evd_buffer *buffer, struct evd_tex
     evd_buffer_add(buffer, text.bytes, text.size_bytes);
 }
 
+/** Adds the bytes as base64, with padding and without line breaks. At most 1 GiB of them. */
+void evd_buffer_add_base64(struct evd_buffer *buffer, struct evd_text bytes);
+
 /** What was added so far. Borrows; valid until the next call on the buffer. */
 struct evd_text evd_buffer_text(const struct evd_buffer *buffer);
 

@@ -34,6 +34,9 @@ int evd_text_compare(struct evd_text a, struct evd_text b);
 /** Without ASCII white space at either end. Borrows. */
 struct evd_text evd_text_trim(struct evd_text text);
 
+/** Is it empty, or only ASCII white space? */
+bool evd_text_is_blank(struct evd_text text);
+
 /** A copy in the arena, with a terminating NUL behind it that the length does not count. */
 struct evd_text evd_text_copy(struct evd_arena *arena, struct evd_text text);
 

@@ -110,6 +110,16 @@ void evd_errors_init(struct evd_errors *errors, struct evd_arena *arena);
 struct evd_error *evd_errors_add(struct evd_errors *errors, struct evd_text pointer, const char *code,
                                  struct evd_text message);
 
+/* One line of a table of checks. Its texts are static. */
+struct evd_input_rule {
+    bool is_broken;
+    const char *member, *message;
+};
+
+/** Note an error of this code for each broken rule, at the pointer `at`, a slash and the rule's member. */
+void evd_errors_add_broken(struct evd_errors *errors, struct evd_text at, const char *code,
+                           const struct evd_input_rule *rules, size_t count);
+
 /** EVD_OK when there are none, else ValidationFailed with them. Borrows. */
 struct evd_outcome evd_errors_outcome(const struct evd_errors *errors);
 

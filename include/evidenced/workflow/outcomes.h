@@ -19,7 +19,4 @@ struct evd_outcome evd_stale_number(struct evd_call *call, const char *base, int
 /** StaleBase for a base that is an id; nil is shown as null. */
 struct evd_outcome evd_stale_id(struct evd_call *call, const char *base, evd_uuid declared, evd_uuid current);
 
-/** Is there anything but white space in it? */
-bool evd_text_is_blank(struct evd_text text);
-
 #endif

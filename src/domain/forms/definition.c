@@ -39,6 +39,12 @@ const struct evd_question *evd_definition_question(const struct evd_definition *
     return at == EVD_NOT_THERE ? NULL : &definition->index.questions[at];
 }
 
+const struct evd_question *evd_form_version_question(const struct evd_form_version *version, struct evd_text id) {
+    for (size_t i = 0; i < version->questions.count; i++)
+        if (evd_text_equal(version->questions.items[i].id, id)) return &version->questions.items[i];
+    return NULL;
+}
+
 const struct evd_question_option *evd_question_find_option(const struct evd_question *question, struct evd_text id) {
     for (size_t i = 0; i < question->options.count; i++)
         if (evd_text_equal(question->options.items[i].id, id)) return &question->options.items[i];

@@ -45,10 +45,6 @@ static bool is_id(struct evd_text id) {
     return true;
 }
 
-static bool is_blank(struct evd_text text) {
-    return evd_text_trim(text).size_bytes == 0;
-}
-
 static void check_names(const struct check *check, uint32_t at) {
     const struct evd_question *question = &check->questions[at];
     if (!is_id(question->id)) {
@@ -58,7 +54,7 @@ static void check_names(const struct check *check, uint32_t at) {
         note(check, at, EVD_TEXT("/id"),
              (struct evd_finding){.code = EVD_ERROR_DUPLICATE_ID, .rule = "id", .found = question->id});
     }
-    if (is_blank(question->label))
+    if (evd_text_is_blank(question->label))
         note(check, at, EVD_TEXT("/label"),
              (struct evd_finding){.code = EVD_ERROR_BLANK_LABEL, .rule = "label", .found = question->label});
     if (question->kind.value == EVD_NONE_OF_question_kind)
@@ -79,7 +75,7 @@ static void check_option(const struct check *check, uint32_t at, uint32_t option
         note(check, at, option_member(check, option, "id"),
              (struct evd_finding){.code = EVD_ERROR_DUPLICATE_ID, .rule = "options", .found = given->id});
     }
-    if (is_blank(given->label))
+    if (evd_text_is_blank(given->label))
         note(check, at, option_member(check, option, "label"),
              (struct evd_finding){.code = EVD_ERROR_BLANK_LABEL, .rule = "options", .found = given->label});
 }

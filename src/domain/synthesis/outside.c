@@ -6,14 +6,10 @@
 
 #include <assert.h>
 
-#define AT(member) "/definition/outside/" member
-
-static bool is_blank(struct evd_text text) {
-    return evd_text_trim(text).size_bytes == 0;
-}
+#define OUTSIDE "/definition/outside"
 
 bool evd_outside_is_entered(const struct evd_outside_definition *definition) {
-    return !is_blank(definition->text) || definition->estimate != NULL || !evd_uuid_is_nil(definition->figure);
+    return !evd_text_is_blank(definition->text) || definition->estimate != NULL || !evd_uuid_is_nil(definition->figure);
 }
 
 evd_uuid evd_outside_figure_id(evd_uuid project, struct evd_text bytes) {
@@ -23,14 +19,8 @@ evd_uuid evd_outside_figure_id(evd_uuid project, struct evd_text bytes) {
 
 /* What the commands refuse. */
 
-struct rule {
-    bool is_broken;
-    const char *pointer, *message;
-};
-
-static void check_rules(const struct rule *rules, size_t count, struct evd_errors *errors) {
-    for (size_t i = 0; i < count; i++)
-        if (rules[i].is_broken) evd_synthesis_error(errors, rules[i].pointer, rules[i].message);
+static void check_rules(const struct evd_input_rule *rules, size_t count, struct evd_errors *errors) {
+    evd_errors_add_broken(errors, EVD_TEXT(OUTSIDE), evd_error_code_name(EVD_ERROR_INVALID_SYNTHESIS), rules, count);
 }
 
 static bool is_above(struct evd_text a, struct evd_text b) {
@@ -41,12 +31,12 @@ static void check_estimate(const struct evd_outside_estimate *estimate, struct e
     static const char not_a_number[] = "Enter a number, with a point before any decimals.",
                       no_limit[] = "Enter both limits as numbers, with a point before any decimals, or neither.";
     const bool has_interval = estimate->lower.size_bytes + estimate->upper.size_bytes > 0;
-    const struct rule rules[] = {
-        {is_blank(estimate->measure), AT("estimate/measure"), "Name the measure, such as “Odds ratio”."},
-        {!evd_decimal_is_valid(estimate->value), AT("estimate/value"), not_a_number},
-        {has_interval && !evd_decimal_is_valid(estimate->lower), AT("estimate/lower"), no_limit},
-        {has_interval && !evd_decimal_is_valid(estimate->upper), AT("estimate/upper"), no_limit},
-        {is_above(estimate->lower, estimate->value) || is_above(estimate->value, estimate->upper), AT("estimate/value"),
+    const struct evd_input_rule rules[] = {
+        {evd_text_is_blank(estimate->measure), "estimate/measure", "Name the measure, such as “Odds ratio”."},
+        {!evd_decimal_is_valid(estimate->value), "estimate/value", not_a_number},
+        {has_interval && !evd_decimal_is_valid(estimate->lower), "estimate/lower", no_limit},
+        {has_interval && !evd_decimal_is_valid(estimate->upper), "estimate/upper", no_limit},
+        {is_above(estimate->lower, estimate->value) || is_above(estimate->value, estimate->upper), "estimate/value",
          "The estimate lies outside its interval."},
     };
     check_rules(rules, sizeof rules / sizeof *rules, errors);
@@ -55,18 +45,18 @@ static void check_estimate(const struct evd_outside_estimate *estimate, struct e
 void evd_outside_check(const struct evd_outside_definition *definition, struct evd_errors *errors) {
     const struct evd_outside_source *source = definition->source;
     if (source == NULL || source->export.value == 0) {
-        evd_synthesis_error(errors, AT("source"), "Say which export the result is computed from.");
+        evd_synthesis_error(errors, OUTSIDE "/source", "Say which export the result is computed from.");
         return;
     }
     const bool is_of_form = source->export.value == EVD_OUTSIDE_RESULTS, has_data = !evd_uuid_is_nil(source->data);
-    const struct rule rules[] = {
-        {evd_uuid_is_nil(source->form) == is_of_form, AT("source/formId"), "Only `results` has a form, and needs one."},
-        {evd_uuid_is_nil(source->analysis) != is_of_form, AT("source/analysisId"),
+    const struct evd_input_rule rules[] = {
+        {evd_uuid_is_nil(source->form) == is_of_form, "source/formId", "Only `results` has a form, and needs one."},
+        {evd_uuid_is_nil(source->analysis) != is_of_form, "source/analysisId",
          "Only `network` and `rows` have an analysis, and need one."},
-        {!has_data && evd_outside_is_entered(definition), AT("source/dataId"),
+        {!has_data && evd_outside_is_entered(definition), "source/dataId",
          "A result needs the id of the data that it was computed from."},
-        {has_data != (source->as_of != 0), AT("source/asOf"), "Give `dataId` and `asOf` together."},
-        {!evd_uuid_is_nil(definition->figure) && is_blank(definition->caption), AT("caption"),
+        {has_data != (source->as_of != 0), "source/asOf", "Give `dataId` and `asOf` together."},
+        {!evd_uuid_is_nil(definition->figure) && evd_text_is_blank(definition->caption), "caption",
          "Say what the figure shows."},
     };
     check_rules(rules, sizeof rules / sizeof *rules, errors);
@@ -83,7 +73,7 @@ void evd_outside_claim_check(const struct evd_outside_definition *definition, in
     if (definition->study_count <= included_count) return;
     const struct evd_text message = evd_text_print(errors->arena, "The review includes only %s.",
                                                    evd_count_studies((size_t)included_count, errors->arena));
-    evd_synthesis_error(errors, AT("studyCount"), message.bytes);
+    evd_synthesis_error(errors, OUTSIDE "/studyCount", message.bytes);
 }
 
 /* The result. */
@@ -114,7 +104,7 @@ static void summarise(struct evd_synthesis_result *result, struct evd_arena *are
     if (result->outside->is_outdated) text = evd_text_print(arena, "(Outdated) " EVD_TEXT_FMT, EVD_TEXT_ARG(text));
     if (text.size_bytes > 0) summary->text = evd_text_trim(text);
     summary->groups.items = EVD_NEW_ARRAY(arena, struct evd_synthesis_group, 2);
-    if (!is_blank(definition->method))
+    if (!evd_text_is_blank(definition->method))
         summary->groups.items[summary->groups.count++] = (struct evd_synthesis_group){
             .key = EVD_TEXT("method"), .name = EVD_TEXT("Method"), .text = definition->method};
     if (!evd_uuid_is_nil(definition->figure))

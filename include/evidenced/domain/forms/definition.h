@@ -52,6 +52,9 @@ const struct evd_form_version *evd_definition_version(const struct evd_definitio
 /** The question of that id, or NULL. Constant time. */
 const struct evd_question *evd_definition_question(const struct evd_definition *definition, struct evd_text id);
 
+/** Likewise in a stored version, in linear time. */
+const struct evd_question *evd_form_version_question(const struct evd_form_version *version, struct evd_text id);
+
 /** The option of that id, or NULL. */
 const struct evd_question_option *evd_question_find_option(const struct evd_question *question, struct evd_text id);
 
