@@ -278,10 +278,9 @@ async function correctErrors() {
 async function reconcile() {
   const pick = (label: string, name: string) =>
     question(ada, label).locator('.candidates').getByRole('button', { name }).click();
-  await visit(ada, 'Inbox');
-  await ada.getByRole('heading', { name: 'Inbox' }).waitFor();
-  await ada.goBack();
-  await click(ada, 'Compare');
+  await visit(ada, 'Overview');
+  await click(ada.locator('.todo'), 'Compare');
+  await click(card(ada, 'Data extraction'), 'Compare');
   await pick('Number of participants', '648');
   await audit(ada, 'comparison');
   await click(ada, 'Same as “Education”');
