@@ -469,7 +469,10 @@ enum { INTERVAL = 1 << ASPECT_COUNT, HIGH_RISK = INTERVAL << 1, EXISTENCE = INTE
 
 static unsigned settings_between(struct evd_analysis_definition was, struct evd_analysis_definition is,
                                  enum aspect aspect, struct evd_arena *arena) {
+    struct evd_analysis_conversions none = {0};
     unsigned settings = 0;
+    if (was.conversions == NULL) was.conversions = &none;
+    if (is.conversions == NULL) is.conversions = &none;
     if (was.hartung_knapp != is.hartung_knapp) settings |= INTERVAL;
     if (was.without_high_risk != is.without_high_risk) settings |= HIGH_RISK;
     is.hartung_knapp = was.hartung_knapp;

@@ -162,6 +162,11 @@ START_TEST(an_analysis_changes_with_its_method_and_not_with_its_name_or_layout) 
     is = was;
     is.without_high_risk = true;
     ck_assert_str_eq(string(analysis_change(&was, &is).amendment.before), "Studies at high risk of bias: included");
+    is = was;
+    is.conversions = &(struct evd_analysis_conversions){0};
+    ck_assert_str_eq(string(analysis_change(&was, &is).amendment.summary), "");
+    is.conversions->medians = true;
+    ck_assert_str_eq(string(analysis_change(&was, &is).amendment.after), "Converted: medians to means");
 }
 END_TEST
 
