@@ -15,6 +15,16 @@ static bool rests_on(const struct evd_synthesis_result *result, evd_uuid study) 
     return false;
 }
 
+/* The sentence in one piece for each study, so that a citation can follow its label. */
+static struct evd_text piece_of(const char *opening, const struct evd_synthesis_study *studies, size_t count, size_t at,
+                                struct evd_arena *arena) {
+    const char *lead =
+        at > 0
+            ? evd_list_separator(at, count)
+            : evd_text_print(arena, "%s %s with a retracted report: ", opening, evd_count_studies(count, arena)).bytes;
+    return evd_text_print(arena, "%s" EVD_TEXT_FMT, lead, EVD_TEXT_ARG(studies[at].label));
+}
+
 struct evd_synthesis_retractions *evd_synthesis_retractions_of(const struct evd_synthesis_result *result,
                                                                const struct evd_synthesis_study *retracted,
                                                                size_t count, struct evd_arena *arena) {
@@ -24,10 +34,8 @@ struct evd_synthesis_retractions *evd_synthesis_retractions_of(const struct evd_
     if (view.studies.count == 0) return NULL;
     struct evd_buffer out;
     evd_buffer_init(&out, arena, 256);
-    evd_buffer_print(&out, "This includes %s with a retracted report: ", evd_count_studies(view.studies.count, arena));
     for (size_t i = 0; i < view.studies.count; i++)
-        evd_buffer_print(&out, "%s" EVD_TEXT_FMT, evd_list_separator(i, view.studies.count),
-                         EVD_TEXT_ARG(view.studies.items[i].label));
+        evd_buffer_add_text(&out, piece_of("This includes", view.studies.items, view.studies.count, i, arena));
     if (out.bytes[out.size_bytes - 1] != '.') evd_buffer_add_byte(&out, '.');
     view.text = evd_text_cut(evd_buffer_text(&out), EVD_MIB);
     return evd_arena_copy(arena, &view, sizeof view);
@@ -49,9 +57,9 @@ void evd_syntheses_write_retracted(struct evd_synthesis_results results, const c
     const struct evd_synthesis_study *studies = (const struct evd_synthesis_study *)distinct.bytes;
     const size_t count = distinct.size_bytes / sizeof *studies;
     if (count == 0) return;
-    evd_builder_print(builder, "%s %s with a retracted report: ", opening, evd_count_studies(count, arena));
     for (size_t i = 0; i < count; i++) {
-        evd_builder_print(builder, "%s" EVD_TEXT_FMT, evd_list_separator(i, count), EVD_TEXT_ARG(studies[i].label));
+        const struct evd_text piece = piece_of(opening, studies, count, i, arena);
+        evd_builder_print(builder, EVD_TEXT_FMT, EVD_TEXT_ARG(piece));
         evd_builder_cite_study(builder, studies[i].id);
     }
     evd_builder_print(builder, ". ");
