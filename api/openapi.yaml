@@ -55160,6 +55160,9 @@ components:
           items:
             $ref: "#/components/schemas/StudyImpact"
           description: The review as it is now, if that includes it, and then each version that does, newest first.
+        replaced:
+          type: boolean
+          description: The list says that a corrected version took its place.
     RetractionListView:
       type: object
       description: The server's copy of the Retraction Watch database.
@@ -55277,6 +55280,9 @@ components:
           minimum: 1
           maximum: 9999
           description: Its year.
+        replaced:
+          type: boolean
+          description: A corrected version took its place.
     RetrievalRequest:
       type: object
       description: A new retrieval status.

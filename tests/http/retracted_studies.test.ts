@@ -34,9 +34,12 @@ async function compare(daemon: Daemon, review: Review, notices: Listed[] | strin
 
 const markOf = async (review: Review, id: string) => (await read(review, `studies/${id}`)).retraction ?? undefined;
 
+/** Tries again if the comparison with the list has written the study in between. */
 async function correct(review: Review, id: string, change: object): Promise<void> {
   const { metadataVersion } = await read(review, `studies/${id}`);
-  await body(review.admin.post(`${review.path}/studies/${id}/correction`, { metadataVersion, set: {}, ...change }));
+  const reply = review.admin.post(`${review.path}/studies/${id}/correction`, { metadataVersion, set: {}, ...change });
+  if ((await reply).text.includes('"StaleBase"')) return correct(review, id, change);
+  await body(reply);
 }
 
 async function findings(review: Review): Promise<string[]> {
@@ -99,7 +102,10 @@ test('three retracted trials of five are left out together, and outdate the rati
 test('a saved version is given without all studies that were retracted since', async (context) => {
   const published = await Published.of(await start(context), [30, 32, 39], { model: 'inverseVariance' });
   const { review } = published;
-  await published.save('Published');
+  const version = await published.save('Published');
+  const content = await published.text(`versions/${version}/content`);
+  assert.match(content, /Author0 2000/);
+  assert.doesNotMatch(await published.text(`versions/${version}/review.html`), /retracted report/);
   await published.add(37);
   for (const study of review.studies.slice(0, 2))
     await correct(review, study, { set: { retraction: 'By the journal' } });
@@ -111,6 +117,11 @@ test('a saved version is given without all studies that were retracted since', a
       ['Published', '−1.00'],
     ],
   );
+  assert.match(
+    await published.text(`versions/${version}/review.html`),
+    /Without both studies with a retracted report \(Author0 2000 and Author1 2001\), the mean difference was −1\.00 [^<]* in 1 study\. This was calculated from the version(&#39;|')s data after it was saved\./,
+  );
+  assert.equal(await published.text(`versions/${version}/content`), content);
 });
 
 test('a saved version loses both rows of a retracted study that was merged since', async (context) => {
@@ -125,6 +136,85 @@ test('a saved version loses both rows of a retracted study that was merged since
   assert.equal(alone.label, 'Author0 2000 / Author1 2001');
   assert.match(alone.analyses[0]!.without.text, /^−3\.50 .* 2 studies/);
   assert.match(together!.find(({ version }) => version)!.analyses[0]!.without.text, /^−1\.00 /);
+});
+
+test('a saved version keeps a retracted duplicate that was merged into its original since', async (context) => {
+  const published = await Published.of(await start(context), [30, 32, 39], { model: 'inverseVariance' });
+  const { review } = published;
+  const [original, duplicate] = review.studies as [string, string];
+  const version = await published.save('Published');
+  await correct(review, duplicate, { set: { retraction: 'A duplicate publication' } });
+  await merge(review, duplicate, original);
+  await published.save('Corrected');
+  const { studies }: Schemas['ProjectRetractions'] = await read(review, 'retractions');
+  assert.deepEqual(
+    studies.flatMap(({ studyId, impacts }) =>
+      impacts.map((each) => [studyId, each.version?.name, each.analyses[0]!.without.text.split(' ')[0]]),
+    ),
+    [[duplicate, 'Published', '−5.50']],
+  );
+  const page = await published.text(`versions/${version}/review.html`);
+  assert.match(page, /Without Author1 2001, which has a retracted report, the mean difference was −5\.50 /);
+});
+
+test('the versions of a project without screening are given without its retracted studies', async (context) => {
+  const trials = [deaths(10, 30), deaths(28, 30), deaths(29, 31)];
+  const review = await analyseAll(await stateKind(await reviewOf(await start(context), trials)));
+  const { id } = await body(review.admin.post(`${review.path}/versions`, { name: 'Published' }));
+  await correct(review, review.studies[0]!, { set: { retraction: 'By the journal' } });
+  const { studies }: Schemas['ProjectRetractions'] = await read(review, 'retractions');
+  const without = '0.93 (95% CI 0.69 to 1.27; 2 studies)';
+  assert.deepEqual(
+    studies[0]!.impacts.map(({ version, analyses: [each] }) => [version?.name, each!.without.text]),
+    [
+      [undefined, without],
+      ['Published', without],
+    ],
+  );
+  const page = (await review.admin.get(`${review.path}/versions/${id}/review.html`)).text;
+  assert.match(page, /includes retracted work:<\/strong> <bdi>[^<]+<\/bdi> \(marked after this version was saved\)\./);
+  assert.match(page, /which has a retracted report, the risk ratio was 0\.93 \(95% CI 0\.69 to 1\.27\) in 2 studies\./);
+});
+
+test('a manuscript of an earlier time keeps its bytes while marks and matches change', async (context) => {
+  const daemon = await start(context);
+  const published = await Published.of(daemon, [30, 38, 36]);
+  const { review } = published;
+  const [matched, dropped, doubted] = review.studies as [string, string, string];
+  await correct(review, matched, { set: { title: TITLE }, clear: ['doi'] });
+  const previous = `previous=${await published.save('Published')}`;
+  await published.exclude(dropped);
+  const earlier = new Map<string, string>();
+  const asOf = (time: string) => published.text(`exports/manuscript.md?${previous}&asOf=${time}`);
+  const cite = async () => {
+    const { headers } = await review.admin.get(`${review.path}/exports/manuscript.md`);
+    const time = headers.get('as-of')!;
+    earlier.set(time, await asOf(time));
+    return earlier.get(time)!;
+  };
+
+  assert.doesNotMatch(await cite(), /retract/i);
+  await compare(daemon, review, [{ title: TITLE, reason: 'Retract and Replace' }]);
+  assert.match(await cite(), /did not confirm a match by title/);
+  const checks: Schemas['ReviewChecks'] = await read(review, 'checks');
+  const findingId = checks.findings.find(({ kind }) => kind === 'maybeRetracted')!.id;
+  for (let round = 0; round < 2; round++) {
+    await published.post('checks/accept', { findingId, reason: 'Another journal' });
+    assert.match(await cite(), /We dismissed a match by title/);
+    await published.post('checks/reopen', { findingId });
+    assert.match(await cite(), /did not confirm a match by title/);
+  }
+  await correct(review, matched, { set: { retraction: (await read(review, 'retractions')).matches[0].match.mark } });
+  assert.match(await cite(), /Retracted and replaced\./);
+  await correct(review, dropped, { set: { retraction: 'By the journal' } });
+  await correct(review, doubted, { set: { concern: 'By the journal' } });
+  assert.match(await cite(), /retraction of 1 study that the previous version included.*expression of concern/);
+  await correct(review, matched, { clear: ['retraction'] });
+  await correct(review, doubted, { clear: ['concern'] });
+
+  assert.equal(earlier.size, 8);
+  for (const [time, text] of earlier) assert.equal(await asOf(time), text);
+  await verified(review);
 });
 
 test('a retracted report that is linked to a study counts against that study', async (context) => {
@@ -190,14 +280,30 @@ test('a title and year propose a match, and only a person marks the study', asyn
 
 test('a confirmed match by title survives a merge into a record whose DOI the list lacks', async (context) => {
   const daemon = await start(context);
-  const review = await Review.create(daemon);
-  await review.addStudies([{ title: TITLE }, { title: 'Another record of it', doi: '10.5555/unlisted' }]);
+  const { review } = await Published.of(daemon, [30, 38]);
   const [matched, primary] = review.studies as [string, string];
-  const mark = 'Retraction Watch: retracted on 2023-07-12, matched by title';
+  await correct(review, matched, { set: { title: TITLE }, clear: ['doi'] });
+  const notice = { title: TITLE, pmid: '71', reason: 'Retract and Replace' };
+  await compare(daemon, review, [notice]);
+  const { mark } = (await read(review, 'retractions')).matches[0].match;
   await correct(review, matched, { set: { retraction: mark } });
   await merge(review, matched, primary);
-  await compare(daemon, review, [{ title: TITLE, pmid: '71' }]);
-  assert.equal(await markOf(review, primary), mark);
+  await compare(daemon, review, [notice, { pmid: '72' }]);
+  const [study] = (await read(review, 'retractions')).studies;
+  assert.deepEqual([study.studyId, study.mark, study.replaced], [primary, mark, true]);
+});
+
+test('the words of an imported mark neither give its kind nor get it cleared', async (context) => {
+  const daemon = await start(context);
+  const { review } = await Published.of(daemon, [30, 38]);
+  const mark = 'Retraction Watch: retracted and replaced on 2023-07-12';
+  await review.addStudies([{ title: 'From the export of another project', retraction: mark }]);
+  const [primary, , imported] = review.studies as [string, string, string];
+  await merge(review, imported, primary);
+  await compare(daemon, review, [{ pmid: '71' }]);
+  const [study] = (await read(review, 'retractions')).studies;
+  assert.deepEqual([study.studyId, study.mark, study.replaced], [primary, mark, undefined]);
+  assert.doesNotMatch(textOf(await manuscriptOf(review)), /corrected version/);
 });
 
 test('a PMID marks no study whose DOI contradicts it', async (context) => {
@@ -261,6 +367,15 @@ test('a replacement and an unknown date are printed as such', async (context) =>
   assert.match(cited(0).text, / 2000\. Retracted and replaced\.$/);
   assert.match(cited(1).text, / 2001\. Retracted\.$/);
   assert.ok(textOf(manuscript).includes(`a corrected version for 1 included report [${cited(0).number}].`));
+
+  const replaced = async () =>
+    ((await read(review, 'retractions')) as Schemas['ProjectRetractions']).studies.filter((each) => each.replaced);
+  assert.equal((await replaced()).length, 1);
+  await correct(review, review.studies[0]!, { set: { doi: '10.5555/other' }, clear: ['retraction'] });
+  assert.deepEqual(await replaced(), []);
+  await correct(review, review.studies[1]!, { clear: ['retraction'] });
+  await correct(review, review.studies[1]!, { set: { doi: doi(0) } });
+  await until('the kind of a mark that a correction brought', async () => (await replaced()).length === 1);
 });
 
 const sample = testData('retractions/sample.csv');

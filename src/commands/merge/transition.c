@@ -1,7 +1,7 @@
 #include "commands/merge/transition.h"
 
 #include "evidenced/domain/reconciliation/task.h"
-#include "evidenced/domain/references/retraction.h"
+#include "evidenced/domain/references/retraction_status.h"
 #include "evidenced/domain/references/study_fields.h"
 #include "evidenced/domain/results/flow.h"
 #include "evidenced/domain/screening/blinding.h"
@@ -274,7 +274,6 @@ static void fill_primary(struct evd_call *call, struct evd_transition *transitio
     merge->is_duplicate_assessed = is_assessed(update->workflow, merge->duplicate);
     merge->primary->metadata_seq += evd_merge_fill(merge);
     evd_study_note_extension(merge->primary, update->before, call->now_ms);
-    evd_study_note_retraction(merge->primary, update->before, call->now_ms);
 }
 
 /* A holder says which study it is merged into, so that an identifier that both hold still names one study. */
@@ -454,6 +453,7 @@ void evd_transition_write(struct evd_call *call, const struct evd_transition *tr
     bool splits = order->kind.value == EVD_STUDY_SPLIT;
     event.kind = evd_name_of(splits ? EVD_STUDY_ALIAS_REMOVED : EVD_STUDY_ALIAS_ADDED);
     event.other = order->study;
+    evd_study_note_retraction(merge->primary, transition->updates[1].before, call->stamp, evd_call_arena(call));
     write_study(call, &transition->updates[1], event);
     evd_identities_write(&transition->own_identities);
     evd_pairs_replace(call, transition->pairs, order->study, order->primary,

@@ -52,6 +52,7 @@ types:
     members:
       studyId: The study, or the report of a study.
       retracted: False if it only has an expression of concern.
+      replaced: The list says that a corrected version took its place.
       mark: Its `retraction` or `concern`. Empty if its title or keywords mark it.
       impacts: The review as it is now, if that includes it, and then each version that does, newest first.
   retraction_list_view:

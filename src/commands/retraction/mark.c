@@ -9,6 +9,7 @@
 #include "evidenced/domain/references/listed_study.h"
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/references/retraction_list.h"
+#include "evidenced/domain/references/retraction_status.h"
 #include "evidenced/domain/references/study_identity.h"
 #include "evidenced/domain/results/as_of.h"
 #include "evidenced/domain/studies/study.h"
@@ -29,7 +30,7 @@ struct lookup {
     evd_uuid key;
     const struct evd_retraction_shard *shard;
     struct evd_study_row *listed; /* of its comparison */
-    bool is_listed;
+    bool is_listed, is_replaced;
 };
 
 /* One study of the page. */
@@ -62,11 +63,21 @@ static bool has_list(const struct marking *state) {
     return state->list != NULL && !evd_uuid_is_nil(state->list->generation);
 }
 
+static void want_aliases(struct evd_call *call, struct evd_listed_study *listed) {
+    const struct evd_study *study = listed->study;
+    if (study->merge_fill == NULL || (study->merge_fill->fields & (EVD_FIELDS_RETRACTION | EVD_FIELDS_CONCERN)) == 0)
+        return;
+    listed->aliases = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, study->aliases.count);
+    for (size_t i = 0; i < study->aliases.count; i++)
+        EVD_WANT(call, STUDY, study->aliases.items[i], &listed->aliases[i]);
+}
+
 static void want_shards(struct evd_call *call, struct marking *state, const struct evd_study *study) {
     if (!evd_study_exists(study)) return;
     const struct evd_study_row paper = {.doi = evd_doi_repaired(study->doi, evd_call_arena(call)), .pmid = study->pmid};
     struct evd_listed_study *listed = &state->comparisons[state->comparison_count++].listed;
     listed->study = study;
+    want_aliases(call, listed);
     for (size_t field = DOI; field <= PMID; field++) {
         evd_uuid key = evd_listed_paper(evd_study_field_kind(field), evd_study_row_text(&paper, field));
         if (evd_uuid_is_nil(key)) continue;
@@ -75,6 +86,15 @@ static void want_shards(struct evd_call *call, struct marking *state, const stru
             .paper = paper, .field = field, .key = key, .listed = field == DOI ? &listed->by_doi : &listed->by_pmid};
         EVD_WANT(call, RETRACTION_SHARD, evd_retraction_shard_id(evd_retraction_shard_of(key)), &lookup->shard);
     }
+}
+
+/* Is the study's mark that of a replacement on this page, and not yet recorded as one? An import copies only the text.
+ */
+static bool lacks_kind(const struct marking *state, const struct evd_study *study) {
+    if (study->retraction.size_bytes == 0 || evd_retraction_kind_of(study).is_replaced) return false;
+    for (const struct lookup *each = state->lookups; each < state->lookups + state->lookup_count; each++)
+        if (each->is_replaced && evd_text_equal(each->listed->retraction, study->retraction)) return true;
+    return false;
 }
 
 /* Returns whether any study is due. */
@@ -94,7 +114,8 @@ static bool compare_studies(struct evd_call *call, struct marking *state) {
     for (struct comparison *each = state->comparisons; each < end; each++) {
         const struct evd_study *study = each->listed.study;
         each->match = evd_listed_match(each->title_shard, each->title, study->year, arena);
-        each->is_due = each->foreign != 0 || !evd_retraction_matches_equal(each->match, study->retraction_match);
+        each->is_due = each->foreign != 0 || lacks_kind(state, study) ||
+                       !evd_retraction_matches_equal(each->match, study->retraction_match);
         if (!each->is_due) continue;
         evd_identities_want_study(&state->identities, study);
         state->is_blocked |= study->bulk_lock != NULL;
@@ -110,6 +131,7 @@ static void read_marks(struct evd_call *call, struct marking *state) {
     evd_notice_marks_init(&state->marks, &state->identities, &state->secondary);
     for (struct lookup *each = state->lookups; each < state->lookups + state->lookup_count; each++) {
         each->is_listed = evd_listed_marks(each->shard, each->key, evd_call_arena(call), each->listed);
+        each->is_replaced = evd_listed_is_replaced(each->shard, each->key);
         if (each->is_listed) evd_notice_marks_want_paper(&state->marks, each->paper.doi, each->paper.pmid);
         is_any_listed |= each->is_listed;
     }
@@ -179,13 +201,19 @@ static void write_marks(struct evd_call *call, struct marking *state, const stru
     evd_study_set_fields(study, NULL, withdrawn);
     if (comparison != NULL) apply_comparison(call, comparison, study);
     (void)evd_notice_marks_apply(&state->marks, study);
-    if (evd_text_equal(study->retraction, stored->retraction) && evd_text_equal(study->concern, stored->concern) &&
-        evd_retraction_matches_equal(study->retraction_match, stored->retraction_match))
-        return;
-    study->metadata_seq++;
+    const bool gets_kind = lacks_kind(state, study),
+               is_same = evd_text_equal(study->retraction, stored->retraction) &&
+                         evd_text_equal(study->concern, stored->concern) &&
+                         evd_retraction_matches_equal(study->retraction_match, stored->retraction_match);
+    if (is_same && !gets_kind) return;
+    if (gets_kind) {
+        study->retraction_kind = EVD_NEW(evd_call_arena(call), struct evd_retraction_kind);
+        *study->retraction_kind = (struct evd_retraction_kind){.mark = study->retraction, .is_replaced = true};
+    }
+    study->metadata_seq += !is_same;
     study->fill_writes++;
     evd_study_note_extension(study, stored, call->now_ms);
-    evd_study_note_retraction(study, stored, call->now_ms);
+    evd_study_note_retraction(study, stored, call->stamp, evd_call_arena(call));
     evd_identities_move(&state->identities, stored, study);
     EVD_REPLACE_RECORD(call, study, study);
     if (evd_study_is_retracted(study) && !evd_study_is_retracted(stored) && evd_retraction_is_news(study))

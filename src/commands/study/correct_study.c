@@ -3,7 +3,7 @@
  * other studies hold only when its title differs from theirs.
  */
 #include "commands/support.h"
-#include "evidenced/domain/references/retraction.h"
+#include "evidenced/domain/references/retraction_status.h"
 #include "evidenced/domain/references/title.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/studies/study.h"
@@ -46,7 +46,6 @@ static void correct_read(struct evd_call *call) {
     evd_study_set_fields(state->corrected, &marks, evd_study_row_fields(&marks) & ~evd_study_row_fields(&own));
     for (size_t i = 0; i < request->clear.count; i++)
         evd_study_set_fields(state->corrected, NULL, field_named(request->clear.items[i]));
-    evd_study_note_retraction(state->corrected, state->study, call->now_ms);
 }
 
 static struct evd_error *note(struct evd_call *call, struct correct_study *state, size_t field,
@@ -112,6 +111,7 @@ static void correct_derive(struct evd_call *call) {
     struct correct_study *state = call->state;
     struct evd_study *study = state->corrected;
     study->metadata_seq++;
+    evd_study_note_retraction(study, state->study, call->stamp, evd_call_arena(call));
     if (study->former_title_key.size_bytes == 0 && !evd_text_equal(study->title, state->study->title))
         study->former_title_key = evd_title_key(state->study->title, evd_call_arena(call));
     evd_identities_move(&state->identities, state->study, study);

@@ -45,11 +45,10 @@ static struct evd_text match_detail(const struct evd_retraction_match *match, st
     return evd_buffer_text(&out);
 }
 
-evd_uuid evd_retraction_match_finding(const struct evd_study *study, struct evd_arena *scratch) {
-    return evd_checklist_finding_id(
-        (struct evd_checklist_case){.kind = EVD_CHECKLIST_MAYBE_RETRACTED,
-                                    .study = study->base.id,
-                                    .detail = match_detail(study->retraction_match, scratch)});
+evd_uuid evd_retraction_match_finding(evd_uuid study, const struct evd_retraction_match *match,
+                                      struct evd_arena *scratch) {
+    return evd_checklist_finding_id((struct evd_checklist_case){
+        .kind = EVD_CHECKLIST_MAYBE_RETRACTED, .study = study, .detail = match_detail(match, scratch)});
 }
 
 void evd_retraction_checks_add_included(struct evd_retraction_checks *retractions, const struct evd_study *study) {

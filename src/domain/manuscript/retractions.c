@@ -3,7 +3,6 @@
 #include "evidenced/domain/manuscript/meta_text.h"
 #include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/domain/references/listed_study.h"
-#include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/references/retraction_list.h"
 #include "evidenced/domain/wording/dates.h"
 #include "evidenced/domain/wording/lists.h"
@@ -13,9 +12,9 @@
 
 enum { MOST_NAMED_STUDIES = 5 };
 
-struct evd_text evd_retraction_of_reference(const struct evd_study *report) {
-    if (evd_mark_is_replacement(report->retraction)) return EVD_TEXT("Retracted and replaced.");
-    return evd_study_is_retracted(report) ? EVD_TEXT(EVD_REFERENCE_RETRACTED) : EVD_TEXT("");
+struct evd_text evd_retraction_of_reference(struct evd_retraction_status status) {
+    if (status.is_replaced) return EVD_TEXT("Retracted and replaced.");
+    return status.is_retracted ? EVD_TEXT(EVD_REFERENCE_RETRACTED) : EVD_TEXT("");
 }
 
 /* "A 2001, which has a retracted report," or "all 3 studies with a retracted report (A 2001, B 2002 and C 2003),". */
@@ -77,8 +76,9 @@ struct evd_analysis_retractions *evd_analysis_retractions_of(const struct evd_po
     return evd_arena_copy(arena, &view, sizeof view);
 }
 
-void evd_retraction_facts_add(struct evd_retraction_facts *facts, const struct evd_study *report, evd_uuid main_report,
-                              bool is_match_dismissed, struct evd_arena *arena) {
+void evd_retraction_facts_add(struct evd_retraction_facts *facts, const struct evd_study *report,
+                              struct evd_retraction_status status, evd_uuid main_report, bool is_match_dismissed,
+                              struct evd_arena *arena) {
     facts->reports++;
     const enum evd_lookup_kind lookup = evd_lookup_kind_of(report, facts->coverage.check, arena);
     if (lookup == EVD_LOOKUP_NONE)
@@ -88,13 +88,13 @@ void evd_retraction_facts_add(struct evd_retraction_facts *facts, const struct e
     else
         facts->by_title += lookup == EVD_LOOKUP_TITLE;
     struct evd_uuids *matches = is_match_dismissed ? &facts->dismissed : &facts->matched;
-    if (evd_study_may_be_retracted(report)) EVD_LIST_PUT(arena, *matches, NULL, &report->base.id);
-    if (evd_mark_is_replacement(report->retraction)) EVD_LIST_PUT(arena, facts->replaced, NULL, &report->base.id);
-    if (evd_study_is_retracted(report)) {
+    if (status.match != NULL) EVD_LIST_PUT(arena, *matches, NULL, &report->base.id);
+    if (status.is_replaced) EVD_LIST_PUT(arena, facts->replaced, NULL, &report->base.id);
+    if (status.is_retracted) {
         EVD_LIST_PUT(arena, facts->retracted, NULL, &report->base.id);
         EVD_LIST_PUT(arena, facts->retracted_studies, NULL,
                      evd_uuid_is_nil(main_report) ? &report->base.id : &main_report);
-    } else if (report->concern.size_bytes > 0) {
+    } else if (status.has_concern) {
         EVD_LIST_PUT(arena, facts->doubted, NULL, &report->base.id);
     }
 }

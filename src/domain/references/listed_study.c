@@ -3,6 +3,7 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/references/retraction_list.h"
+#include "evidenced/domain/references/retraction_status.h"
 #include "evidenced/domain/references/study_fields.h"
 
 static bool is_pmid_mistyped(const struct evd_listed_study *listed, struct evd_arena *scratch) {
@@ -13,6 +14,22 @@ static bool has_identifier(const struct evd_study *study) {
     return study->doi.size_bytes > 0 || study->pmid.size_bytes > 0;
 }
 
+/* Do only merged records of other publications have the study's value of this field? */
+static bool is_of_other_papers(const struct evd_listed_study *listed, unsigned field, struct evd_arena *scratch) {
+    const struct evd_study *study = listed->study;
+    const struct evd_study_row own = evd_study_row_of(study);
+    bool is_found = false;
+    if (listed->aliases == NULL || study->merge_fill == NULL || (study->merge_fill->fields & field) == 0) return false;
+    for (size_t i = 0; i < study->aliases.count; i++) {
+        if (listed->aliases[i] == NULL) continue;
+        const struct evd_study_row alias = evd_study_row_of(listed->aliases[i]);
+        if ((evd_study_row_equal_fields(&own, &alias) & field) == 0) continue;
+        if (!evd_papers_differ(&own, &alias, scratch)) return false;
+        is_found = true;
+    }
+    return is_found;
+}
+
 unsigned evd_listed_study_foreign_marks(const struct evd_listed_study *listed, struct evd_arena *scratch) {
     const struct evd_study *study = listed->study;
     const struct {
@@ -21,13 +38,12 @@ unsigned evd_listed_study_foreign_marks(const struct evd_listed_study *listed, s
     } marks[] = {{EVD_FIELDS_RETRACTION, study->retraction, listed->by_doi.retraction, listed->by_pmid.retraction},
                  {EVD_FIELDS_CONCERN, study->concern, listed->by_doi.concern, listed->by_pmid.concern}};
     const bool is_mistyped = is_pmid_mistyped(listed, scratch);
-    const unsigned borrowed =
-        study->merge_fill != NULL && has_identifier(study) ? (unsigned)study->merge_fill->fields : 0;
+    const unsigned confirmed = evd_retraction_kind_of(study).is_by_title ? EVD_FIELDS_RETRACTION : 0;
     unsigned foreign = 0;
     for (size_t i = 0; i < sizeof marks / sizeof *marks; i++) {
         const bool is_given = marks[i].by_doi.size_bytes > 0 || (marks[i].by_pmid.size_bytes > 0 && !is_mistyped);
-        if (is_given || !evd_mark_is_listed(marks[i].own) || evd_mark_is_by_title(marks[i].own)) continue;
-        if ((borrowed & marks[i].field) != 0 || evd_text_equal(marks[i].own, marks[i].by_pmid))
+        if (is_given || !evd_mark_is_listed(marks[i].own) || marks[i].field == confirmed) continue;
+        if (is_of_other_papers(listed, marks[i].field, scratch) || evd_text_equal(marks[i].own, marks[i].by_pmid))
             foreign |= marks[i].field;
     }
     return foreign;
@@ -43,7 +59,7 @@ bool evd_retraction_matches_equal(const struct evd_retraction_match *a, const st
     if (a == NULL || b == NULL) return a == b;
     return evd_text_equal(a->mark, b->mark) && evd_text_equal(a->doi, b->doi) &&
            evd_text_equal(a->first_author, b->first_author) && evd_text_equal(a->journal, b->journal) &&
-           a->year == b->year;
+           a->year == b->year && a->is_replaced == b->is_replaced;
 }
 
 bool evd_study_may_be_retracted(const struct evd_study *study) {

@@ -24,6 +24,7 @@ static unsigned take_fields(const struct evd_merge *merge, const struct evd_stud
     if (evd_study_has_only_name(merge->primary) && !evd_study_has_only_name(from)) blank |= EVD_FIELDS_TITLE;
     unsigned fields = wanted & evd_study_row_fields(&offered) & blank & ~merge->withheld & ~foreign_marks(merge, from);
     evd_study_set_fields(merge->primary, &offered, fields);
+    if (fields & EVD_FIELDS_RETRACTION) merge->primary->retraction_kind = from->retraction_kind;
     return fields;
 }
 

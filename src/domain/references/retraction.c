@@ -1,6 +1,7 @@
 #include "evidenced/domain/references/retraction.h"
 
 #include "evidenced/base/buffer.h"
+#include "evidenced/domain/references/retraction_status.h"
 #include "evidenced/domain/references/study_fields.h"
 #include "evidenced/domain/references/study_identity.h"
 #include "evidenced/domain/references/subjects.h"
@@ -94,14 +95,14 @@ bool evd_studies_are_other_papers(const struct evd_study *a, const struct evd_st
     return evd_papers_differ(&first, &second, scratch);
 }
 
-void evd_study_note_retraction(struct evd_study *study, const struct evd_study *before, int64_t now_ms) {
-    if (evd_study_is_retracted(study) && !evd_study_is_retracted(before)) study->retracted_at = now_ms;
+bool evd_is_retracted_duplicate(const struct evd_study *merged, const struct evd_study *primary,
+                                struct evd_arena *scratch) {
+    return evd_study_is_retracted(merged) && !evd_study_is_retracted(primary) &&
+           evd_studies_are_other_papers(merged, primary, scratch);
 }
 
 bool evd_study_was_retracted(const struct evd_study *study, int64_t then_ms) {
-    if (study->retracted_at != 0) return study->retracted_at <= then_ms && evd_study_is_retracted(study);
-    const struct evd_study earlier = evd_study_extended_by(study, then_ms);
-    return evd_study_is_retracted(&earlier);
+    return evd_retraction_status_at(study, then_ms).is_retracted;
 }
 
 struct evd_text evd_retraction_in_note(struct evd_text note) {

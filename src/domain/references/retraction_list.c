@@ -10,8 +10,6 @@
 #include <string.h>
 
 #define MARK_PREFIX "Retraction Watch: "
-#define REPLACED    "retracted and replaced"
-#define BY_TITLE    ", matched by title"
 
 enum { EXPECTED_ROWS = 65536, FEWEST_TITLE_WORDS = 4, SHORT_NAME_BYTES = 100 };
 
@@ -200,7 +198,7 @@ static struct evd_text mark_of(const struct evd_listed_notice *notice, const str
 }
 
 static const char *retraction_name(const struct evd_listed_notice *notice) {
-    return notice != NULL && notice->is_replaced ? REPLACED : "retracted";
+    return notice != NULL && notice->is_replaced ? "retracted and replaced" : "retracted";
 }
 
 bool evd_listed_marks(const struct evd_retraction_shard *shard, evd_uuid paper, struct evd_arena *arena,
@@ -218,6 +216,11 @@ bool evd_listed_marks(const struct evd_retraction_shard *shard, evd_uuid paper, 
                                .concern = mark_of(concern, reinstatement, "expression of concern", arena)};
     if (naming != NULL) ret_marks->doi = naming->paper_doi;
     return true;
+}
+
+bool evd_listed_is_replaced(const struct evd_retraction_shard *shard, evd_uuid paper) {
+    const struct evd_listed_notice *retraction = shard == NULL ? NULL : latest(shard, paper, EVD_NATURE_RETRACTION);
+    return retraction != NULL && retraction->is_replaced;
 }
 
 /* A paper is often online in the year before that of its issue. */
@@ -249,23 +252,14 @@ struct evd_retraction_match *evd_listed_match(const struct evd_retraction_shard 
     }
     if (found == NULL) return NULL;
     const struct evd_text mark =
-        evd_text_print(arena, "%s" BY_TITLE, mark_of(found, NULL, retraction_name(found), arena).bytes);
+        evd_text_print(arena, "%s, matched by title", mark_of(found, NULL, retraction_name(found), arena).bytes);
     const struct evd_retraction_match match = {.mark = evd_text_cut(mark, EVD_LIMIT_NAME_BYTES),
                                                .doi = found->paper_doi,
                                                .first_author = found->first_author,
                                                .journal = found->journal,
-                                               .year = found->year};
+                                               .year = found->year,
+                                               .is_replaced = found->is_replaced};
     return evd_arena_copy(arena, &match, sizeof match);
-}
-
-bool evd_mark_is_replacement(struct evd_text mark) {
-    return evd_text_starts_with(mark, EVD_TEXT(MARK_PREFIX REPLACED));
-}
-
-bool evd_mark_is_by_title(struct evd_text mark) {
-    const size_t size_bytes = strlen(BY_TITLE);
-    return evd_mark_is_listed(mark) && mark.size_bytes > size_bytes &&
-           memcmp(mark.bytes + mark.size_bytes - size_bytes, BY_TITLE, size_bytes) == 0;
 }
 
 bool evd_mark_is_listed(struct evd_text mark) {

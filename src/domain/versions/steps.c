@@ -281,37 +281,3 @@ struct evd_analysis_change evd_analysis_change_of(const struct evd_review_pair *
         run.change.warning = evd_names_join(sides_warning(run.last.better), " ", shift.warning, arena);
     return run.change;
 }
-
-/* Some studies. */
-
-static bool is_other(const void *studies, evd_uuid each) {
-    return !evd_uuids_contain(*(const struct evd_uuids *)studies, each);
-}
-
-static bool has_rows_of(const struct evd_analysis_result *result, struct evd_uuids studies) {
-    for (size_t i = 0; i < result->rows.count; i++)
-        if (evd_uuids_contain(studies, result->rows.items[i].study)) return true;
-    return false;
-}
-
-struct evd_analysis_impact *evd_analysis_impact_of(const struct evd_analysis *analysis,
-                                                   const struct evd_analysis_plan *plan,
-                                                   const struct evd_review_data *data, struct evd_uuids studies,
-                                                   struct evd_arena *arena) {
-    const struct evd_form_data *form = evd_review_data_form(data, analysis->definition->form);
-    bool has_any = false;
-    for (size_t i = 0; form != NULL && i < studies.count; i++)
-        has_any |= evd_uuid_map_get(&form->by_study, studies.items[i]) != NULL;
-    if (!has_any) return NULL;
-    const struct stop with = stop_of(analysis, (struct evd_review_state){plan, data}, arena, arena);
-    if (!has_rows_of(with.result, studies)) return NULL;
-    const struct evd_review_state rest = {plan, filtered(data, form, is_other, &studies, arena)};
-    struct evd_analysis_impact impact = {.analysis = analysis->id,
-                                         .name = with.name,
-                                         .with = with.totals,
-                                         .without = stop_of(analysis, rest, arena, arena).totals};
-    const struct evd_shift shift = evd_shift_of(impact.with, impact.without, arena);
-    impact.shift = evd_name_of(shift.kind);
-    impact.warning = shift.warning;
-    return evd_arena_copy(arena, &impact, sizeof impact);
-}

@@ -1,12 +1,10 @@
 #include "export/manuscript/reader_page.h"
 
-#include "evidenced/domain/references/retraction.h"
 #include "evidenced/formats/reader/page.h"
 #include "evidenced/records/json.h"
-#include "evidenced/workflow/batch.h"
-#include "evidenced/workflow/merge.h"
 #include "export/manuscript/manuscript.h"
 #include "export/versions/analyses.h"
+#include "export/versions/later_marks.h"
 #include "export/versions/versions.h"
 
 const struct evd_parameter evd_parameter_authors = {
@@ -62,30 +60,6 @@ static void present_read(struct evd_call *call, const struct evd_export_stream *
 
 /* A saved version. */
 
-static void read_marks(struct evd_call *call, struct evd_reader_page *page) {
-    const struct evd_version_content *content = page->content;
-    const size_t count = content->studies.count;
-    struct evd_uuids *retracted = &page->retracted_now, *doubted = &page->doubted_now;
-    retracted->items = EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, count);
-    doubted->items = EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, count);
-    if (count > EVD_BATCH_RECORDS) evd_reader_begin_long(call);
-    for (size_t first = 0; first < count; first += EVD_BATCH_RECORDS) {
-        const struct evd_study *studies[EVD_BATCH_RECORDS] = {0};
-        struct evd_reader_scope scope = evd_reader_scope_inherit(call);
-        for (size_t i = 0; i < EVD_BATCH_RECORDS && first + i < count; i++)
-            EVD_WANT(call, STUDY, content->studies.items[first + i].id, &studies[i]);
-        evd_reader_fetch(call);
-        for (size_t i = 0; i < EVD_BATCH_RECORDS && first + i < count; i++) {
-            const struct evd_study *primary = evd_study_primary_read(call, studies[i]);
-            if (primary != NULL && evd_study_is_retracted(primary))
-                retracted->items[retracted->count++] = content->studies.items[first + i].id;
-            if (primary != NULL && primary->concern.size_bytes > 0)
-                doubted->items[doubted->count++] = content->studies.items[first + i].id;
-        }
-        evd_reader_scope_end(call, &scope);
-    }
-}
-
 /* Reads the file of GetVersionContent, and replaces it with the page. */
 static void version_read(struct evd_call *call, const struct evd_export_stream *stream) {
     const struct evd_project *project = NULL;
@@ -101,8 +75,8 @@ static void version_read(struct evd_call *call, const struct evd_export_stream *
         return;
     }
     struct evd_reader_page page = {.content = &content, .title = project->name};
-    read_marks(call, &page);
-    file->outcome = write_page(call, page, &file->content);
+    file->outcome = evd_later_marks_read(call, &content, &page);
+    if (file->outcome.code == EVD_OK) file->outcome = write_page(call, page, &file->content);
 }
 
 const struct evd_export_source evd_source_version_reader_page = EVD_BLINDED_FILE_SOURCE(version_read);

@@ -12,6 +12,7 @@
 #include "evidenced/domain/manuscript/prose.h"
 #include "evidenced/domain/manuscript/results/not_pooled.h"
 #include "evidenced/domain/manuscript/retractions.h"
+#include "evidenced/domain/references/retraction_status.h"
 #include "evidenced/domain/versions/changes.h"
 #include "evidenced/formats/figures/figure_pages.h"
 #include "evidenced/formats/references/citation.h"
@@ -97,12 +98,15 @@ static struct evd_cited_studies read_references(struct evd_manuscript_reading *r
         for (size_t i = 0; i < batch.count && done < count; i++, done++) {
             struct evd_manuscript_reference reference =
                 evd_reference_of_study(&batch.studies[i], list->studies.items[done].label, arena);
-            reference.text = evd_names_join(reference.text, " ", evd_retraction_of_reference(&batch.studies[i]), arena);
+            const struct evd_retraction_status status =
+                evd_retraction_status_at(&batch.studies[i], evd_stamp_ms(reading->report->request.stamp));
+            reference.text = evd_names_join(reference.text, " ", evd_retraction_of_reference(status), arena);
             evd_builder_add_source(reading->builder, reference);
             if (!list->is_of_exclusions)
                 evd_retraction_facts_add(
-                    &reading->retractions, &batch.studies[i], list->studies.items[done].main_report,
-                    evd_retraction_match_is_dismissed(reading->call, &batch.studies[i], dismissed_by), arena);
+                    &reading->retractions, &batch.studies[i], status, list->studies.items[done].main_report,
+                    evd_retraction_match_is_dismissed(reading->call, reference.study, status.match, dismissed_by),
+                    arena);
             cited.untitled += batch.studies[i].title.size_bytes == 0;
             size_bytes += reference.text.size_bytes + reference.fields->authors.size_bytes;
         }

@@ -106,8 +106,8 @@ static struct evd_outcome read_side(const struct comparison *comparison, struct 
     if (outcome.code == EVD_OK) outcome = evd_report_grade(call, report, &findings);
     if (outcome.code != EVD_OK) return outcome;
     evd_version_ratings_add(&findings, comparison->arena, &side->summary);
-    const int64_t marks_ms = side->version == NULL ? INT64_MAX : evd_stamp_ms(side->stamp);
-    return evd_version_studies_read(call, report, included, marks_ms, comparison->arena, &side->summary);
+    return evd_version_studies_read(call, report, included, evd_stamp_ms(side->stamp), comparison->arena,
+                                    &side->summary);
 }
 
 /* What became of the earlier records. */
@@ -116,7 +116,8 @@ static struct evd_record_fate fate_of(const struct comparison *comparison, const
     struct evd_call *call = comparison->call;
     const evd_stamp stamp = comparison->after.stamp;
     const struct evd_study *study = evd_screened_study_at(call, comparison->rules.workflow, stored, stamp);
-    struct evd_record_fate fate = {.is_retracted = comparison->after.version == NULL && evd_study_is_retracted(stored)};
+    struct evd_record_fate fate = {.is_retracted = comparison->after.version == NULL &&
+                                                   evd_study_was_retracted(stored, evd_stamp_ms(stamp))};
     for (size_t depth = 0; evd_study_is_merged(study) && depth < EVD_LIMIT_STUDY_ALIASES; depth++) {
         EVD_WANT(call, STUDY, study->removed->merged_into, &stored);
         evd_reader_fetch(call);

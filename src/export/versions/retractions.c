@@ -1,10 +1,12 @@
 /* The marked studies that the review holds or held, each with its versions, and every result without it. */
 #include "export/versions/retractions.h"
 
+#include "evidenced/domain/checks/acceptance.h"
 #include "evidenced/domain/checks/retractions.h"
 #include "evidenced/domain/references/listed_study.h"
 #include "evidenced/domain/references/retraction.h"
 #include "evidenced/domain/references/retraction_list.h"
+#include "evidenced/domain/references/retraction_status.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/domain/versions/totals.h"
@@ -12,6 +14,7 @@
 #include "evidenced/formats/references/citation.h"
 #include "evidenced/records/json.h"
 #include "evidenced/records/list.h"
+#include "evidenced/workflow/merge.h"
 
 struct listing {
     struct evd_outcome outcome;
@@ -41,13 +44,16 @@ struct evd_retraction_coverage evd_retraction_coverage_read(struct evd_call *cal
     return coverage;
 }
 
-bool evd_retraction_match_is_dismissed(struct evd_call *call, const struct evd_study *study, evd_stamp stamp) {
-    const struct evd_finding_acceptance *acceptance;
-    if (!evd_study_may_be_retracted(study)) return false;
-    const evd_uuid finding = evd_retraction_match_finding(study, evd_call_arena(call));
-    EVD_WANT(call, FINDING_ACCEPTANCE, evd_acceptance_id(call->ids.project, finding), &acceptance);
+bool evd_retraction_match_is_dismissed(struct evd_call *call, evd_uuid study, const struct evd_retraction_match *match,
+                                       evd_stamp stamp) {
+    const struct evd_finding_acceptance *acceptance, *reopened;
+    if (match == NULL) return false;
+    const evd_uuid id =
+        evd_acceptance_id(call->ids.project, evd_retraction_match_finding(study, match, evd_call_arena(call)));
+    EVD_WANT(call, FINDING_ACCEPTANCE, id, &acceptance);
+    EVD_WANT(call, FINDING_ACCEPTANCE, evd_reopened_acceptance_id(call->ids.project, id), &reopened);
     evd_reader_fetch(call);
-    return acceptance != NULL && acceptance->base.stamp <= stamp;
+    return evd_finding_was_accepted(acceptance, reopened, stamp);
 }
 
 static bool has_retracted_link(struct evd_call *call, const struct evd_study *study, evd_stamp stamp) {
@@ -74,11 +80,15 @@ void evd_result_studies_mark_retracted(struct evd_call *call, evd_stamp stamp, s
                                                      has_retracted_link(call, each->study, stamp));
 }
 
-/* A study that nobody has screened or extracted is in no version. */
-static bool may_matter(const struct evd_study *study) {
+/* A record that nobody has screened, extracted or linked is in no version. A merged one's primary usually has its mark.
+ */
+static bool may_matter(struct evd_call *call, const struct evd_study *study) {
     const struct evd_canonical_summary *summary = evd_summary_of(study);
-    return (summary->profiles.count > 0 || summary->tasks.count > 0) &&
-           (study->removed == NULL || evd_uuid_is_nil(study->removed->merged_into)) &&
+    if (evd_study_is_merged(study)) {
+        const struct evd_study *primary = evd_study_is_retracted(study) ? evd_study_primary_read(call, study) : NULL;
+        return primary != NULL && evd_is_retracted_duplicate(study, primary, evd_call_arena(call));
+    }
+    return (summary->profiles.count > 0 || summary->tasks.count > 0 || study->link_changes.count > 0) &&
            (study->concern.size_bytes > 0 || evd_study_is_retracted(study));
 }
 
@@ -92,12 +102,13 @@ static void add_study(struct evd_call *call, struct listing *listing, const stru
     listing->view.studies.items[listing->view.studies.count++] = (struct evd_retracted_study){
         .study = study->base.id,
         .is_retracted = is_retracted,
+        .is_replaced = evd_retraction_kind_of(study).is_replaced,
         .mark = evd_text_copy(call->arena, is_retracted ? study->retraction : study->concern)};
 }
 
 static void add_match(struct evd_call *call, struct listing *listing, const struct evd_study *study) {
     if (!evd_study_may_be_retracted(study) || !evd_study_is_included_so_far(study)) return;
-    if (evd_retraction_match_is_dismissed(call, study, UINT64_MAX)) return;
+    if (evd_retraction_match_is_dismissed(call, study->base.id, study->retraction_match, UINT64_MAX)) return;
     if (listing->view.matches.count == EVD_LIMIT_RETRACTED_STUDIES) {
         listing->outcome = evd_size_exceeded(call->arena, EVD_LIMIT_RETRACTED_STUDIES, "studies that may be retracted");
         return;
@@ -121,7 +132,7 @@ static void read_marked(struct evd_call *call, struct listing *listing) {
         struct evd_reader_scope scope = evd_reader_scope_begin(call);
         const struct evd_study_batch batch = evd_study_batch_read(call, after);
         for (size_t i = 0; i < batch.count && listing->outcome.code == EVD_OK; i++) {
-            if (may_matter(batch.items[i])) add_study(call, listing, batch.items[i]);
+            if (may_matter(call, batch.items[i])) add_study(call, listing, batch.items[i]);
             add_match(call, listing, batch.items[i]);
             after = (struct evd_study_cursor){batch.items[i]->added_at, batch.items[i]->base.id};
         }

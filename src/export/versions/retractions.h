@@ -11,8 +11,9 @@ extern const struct evd_export_source evd_source_retractions;
 /** The latest comparison with a list up to the stamp. Fetches. */
 struct evd_retraction_coverage evd_retraction_coverage_read(struct evd_call *call, evd_stamp stamp);
 
-/** Was its match by title dismissed in the checks by that stamp, and not reopened? Fetches only if it has a match. */
-bool evd_retraction_match_is_dismissed(struct evd_call *call, const struct evd_study *study, evd_stamp stamp);
+/** Was the study's match by title dismissed in the checks at that stamp? Fetches, unless `match` is NULL. */
+bool evd_retraction_match_is_dismissed(struct evd_call *call, evd_uuid study, const struct evd_retraction_match *match,
+                                       evd_stamp stamp);
 
 /** For a read hook: sets each study's `is_retracted` as of the stamp. Fetches only if one has linked reports. */
 void evd_result_studies_mark_retracted(struct evd_call *call, evd_stamp stamp, struct evd_result_study *studies,

@@ -21,6 +21,7 @@ void evd_retraction_checks_add_citation(struct evd_retraction_checks *retraction
 void evd_retraction_checks_finish(struct evd_retraction_checks *retractions);
 
 /** The id of the finding about a study that may be retracted. */
-evd_uuid evd_retraction_match_finding(const struct evd_study *study, struct evd_arena *scratch);
+evd_uuid evd_retraction_match_finding(evd_uuid study, const struct evd_retraction_match *match,
+                                      struct evd_arena *scratch);
 
 #endif

@@ -13,7 +13,8 @@
 #define EVD_NOTICE_RECOMPUTED                                                                                          \
     "Only this version's flow diagram was stored. The rest comes from the data of that time and the software named "   \
     "below, and may differ from what was published."
-#define EVD_NOTICE_OUTDATED_RATING "The rating of certainty is outdated: the result has changed since it was rated."
+#define EVD_NOTICE_CALCULATED_LATER "This was calculated from the version's data after it was saved."
+#define EVD_NOTICE_OUTDATED_RATING  "The rating of certainty is outdated: the result has changed since it was rated."
 
 /* With the numbers and their sources. */
 #define EVD_NOTICE_SOURCES                                                                                             \

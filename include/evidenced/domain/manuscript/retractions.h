@@ -27,15 +27,16 @@ struct evd_retraction_facts {
 };
 
 /** "Retracted.", "Retracted and replaced." or nothing, for the end of a report's reference. A constant. */
-struct evd_text evd_retraction_of_reference(const struct evd_study *report);
+struct evd_text evd_retraction_of_reference(struct evd_retraction_status status);
 
 /** The result without all retracted studies. NULL if the analysis has none. In the arena; `pooled` is not set. */
 struct evd_analysis_retractions *evd_analysis_retractions_of(const struct evd_pooling *pooling,
                                                              struct evd_arena *arena);
 
-/** `main_report` is nil if the report stands for its study. */
-void evd_retraction_facts_add(struct evd_retraction_facts *facts, const struct evd_study *report, evd_uuid main_report,
-                              bool is_match_dismissed, struct evd_arena *arena);
+/** `status` is the report's at the cut. `main_report` is nil if the report stands for its study. */
+void evd_retraction_facts_add(struct evd_retraction_facts *facts, const struct evd_study *report,
+                              struct evd_retraction_status status, evd_uuid main_report, bool is_match_dismissed,
+                              struct evd_arena *arena);
 
 /** For the methods: a paragraph on the comparison with the list. Nothing without a list. */
 void evd_retractions_write_methods(const struct evd_retraction_facts *facts, struct evd_builder *builder);

@@ -8,11 +8,12 @@
 struct evd_listed_study {
     const struct evd_study *study;
     struct evd_study_row by_doi, by_pmid;
+    const struct evd_study **aliases; /* the study's, if it has a mark from one of them; each may be NULL */
 };
 
 /**
  * The fields with a mark of the list that belongs to another paper: the study got it through a PMID that its DOI
- * contradicts, or from a merged record, and its own identifiers give none.
+ * contradicts, or from a merged record of another publication, and its own identifiers give none.
  */
 unsigned evd_listed_study_foreign_marks(const struct evd_listed_study *listed, struct evd_arena *scratch);
 

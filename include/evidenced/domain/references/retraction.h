@@ -22,13 +22,11 @@ bool evd_dois_contradict(struct evd_text a, struct evd_text b, struct evd_arena 
 bool evd_papers_differ(const struct evd_study_row *a, const struct evd_study_row *b, struct evd_arena *scratch);
 bool evd_studies_are_other_papers(const struct evd_study *a, const struct evd_study *b, struct evd_arena *scratch);
 
-/** After a change of a study's fields: records the time if that change marked it as retracted. */
-void evd_study_note_retraction(struct evd_study *study, const struct evd_study *before, int64_t now_ms);
+/** Is `merged` retracted, although the study that it was merged into is another publication and is not? */
+bool evd_is_retracted_duplicate(const struct evd_study *merged, const struct evd_study *primary,
+                                struct evd_arena *scratch);
 
-/**
- * Is the study marked, and was it already at that time? Releases up to 0.5.0 recorded no time for a mark. Theirs counts
- * from when an import or merge first filled in such a field, or else from the study's creation.
- */
+/** Was it marked at that time? See evd_retraction_status_at. */
 bool evd_study_was_retracted(const struct evd_study *study, int64_t then_ms);
 
 /** The part of a publication type or a database's note that reports a retraction; empty if none does. Borrows. */

@@ -81,6 +81,9 @@ struct evd_shard_change evd_retraction_shard_merge(const struct evd_retraction_s
 bool evd_listed_marks(const struct evd_retraction_shard *shard, evd_uuid paper, struct evd_arena *arena,
                       struct evd_study_row *ret_marks);
 
+/** Did a corrected version come with the paper's latest retraction? `shard` may be NULL. */
+bool evd_listed_is_replaced(const struct evd_retraction_shard *shard, evd_uuid paper);
+
 /**
  * The retracted paper under this key of a title whose year is unknown or within one of `year`, which may be 0. NULL if
  * there is none, or if it was reinstated. In the arena.
@@ -88,13 +91,8 @@ bool evd_listed_marks(const struct evd_retraction_shard *shard, evd_uuid paper, 
 struct evd_retraction_match *evd_listed_match(const struct evd_retraction_shard *shard, evd_uuid title, int64_t year,
                                               struct evd_arena *arena);
 
-/** Does the list say that a corrected version replaced the paper with this `retraction`? */
-bool evd_mark_is_replacement(struct evd_text mark);
-
-/** Did a person confirm this `retraction`, after a match by title? No identifier has to support it. */
-bool evd_mark_is_by_title(struct evd_text mark);
-
-/** Did this `retraction` or `concern` come from the list? */
+/** Has this `retraction` or `concern` the form that the list gives? Release 0.6.0 stored nothing else about its source.
+ */
 bool evd_mark_is_listed(struct evd_text mark);
 
 /** Is it removed, or excluded by any screening? */

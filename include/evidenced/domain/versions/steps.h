@@ -30,10 +30,4 @@ struct evd_analysis_change evd_analysis_change_of(const struct evd_review_pair *
                                                   const struct evd_analysis_result *published, struct evd_arena *arena,
                                                   struct evd_arena *scratch, struct evd_change_formats *ret_formats);
 
-/** The analysis's result with and without the studies. NULL if none of them has a row in it. In the arena. */
-struct evd_analysis_impact *evd_analysis_impact_of(const struct evd_analysis *analysis,
-                                                   const struct evd_analysis_plan *plan,
-                                                   const struct evd_review_data *data, struct evd_uuids studies,
-                                                   struct evd_arena *arena);
-
 #endif

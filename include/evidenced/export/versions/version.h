@@ -29,9 +29,10 @@ struct evd_study_impacts {
 };
 
 /**
- * For a read hook: one item for each of the studies at present, included or not, and then one for each of the newest 50
- * versions that includes it. A record counts as the study that it is merged into or is a report of, then or now. An
- * item lists the analyses in which that study has a row, each with its result without it.
+ * For a read hook: one item for each of the studies at present, included or not, unless it is merged. Then one for
+ * each of the newest 50 versions that holds it or a record that was merged into it. A record counts as the study that
+ * it was a report of at that time. An item lists the analyses in which that study has a row, each with its result
+ * without it.
  *
  * A long read, which uses all of call->parts.arenas. The result is in the attempt's arena. SizeLimitExceeded;
  * StoreCorrupt.

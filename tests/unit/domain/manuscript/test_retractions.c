@@ -1,6 +1,7 @@
 #include "../../../support/test.h"
 
 #include "evidenced/domain/manuscript/retractions.h"
+#include "evidenced/domain/references/retraction_status.h"
 
 static struct evd_arena arena;
 
@@ -12,7 +13,8 @@ static const char *text_of(const struct evd_retraction_check *check, struct evd_
         reports[i].base.id = (evd_uuid){{(uint8_t)(i + 1)}};
         evd_builder_add_source(builder,
                                (struct evd_manuscript_reference){.study = reports[i].base.id, .text = EVD_TEXT("R")});
-        evd_retraction_facts_add(&facts, &reports[i], evd_uuid_nil(), false, &arena);
+        evd_retraction_facts_add(&facts, &reports[i], evd_retraction_status_at(&reports[i], INT64_MAX), evd_uuid_nil(),
+                                 false, &arena);
     }
     (void)evd_builder_section(builder, 1, "all", EVD_TEXT("All"));
     evd_retractions_write_methods(&facts, builder);

@@ -1,5 +1,6 @@
 #include "../../../support/test.h"
 #include "evidenced/domain/analysis/pooling.h"
+#include "evidenced/domain/versions/impact.h"
 #include "evidenced/domain/versions/steps.h"
 #include "evidenced/domain/versions/totals.h"
 
@@ -115,16 +116,19 @@ START_TEST(sorting_an_arm_that_an_earlier_study_had_changes_the_definition) {
 }
 END_TEST
 
+static const struct evd_analysis_impact *impact_of(struct evd_review_state state, evd_uuid study) {
+    const struct evd_impact_basis basis =
+        evd_impact_basis_of(state.plan->analyses.items, state.plan, state.data, &arena, &scratch);
+    return evd_analysis_impact_of(&basis, (struct evd_uuids){&study, 1}, &arena, &scratch);
+}
+
 START_TEST(only_a_study_with_a_row_has_an_impact) {
     const struct evd_review_pair pair = begin(false);
     const evd_uuid second = {{3, 2}};
-    const struct evd_analysis_impact *impact =
-        evd_analysis_impact_of(pair.after.plan->analyses.items, pair.after.plan, pair.after.data,
-                               (struct evd_uuids){(evd_uuid[]){second}, 1}, &arena);
+    const struct evd_analysis_impact *impact = impact_of(pair.after, second);
     ck_assert_str_eq(text(impact->without->text), "−2.00 (95% CI −4.77 to 0.77; 1 study)");
     ck_assert_int_eq(impact->shift.value, EVD_NOW_HOLDS_NO_EFFECT);
-    ck_assert_ptr_null(evd_analysis_impact_of(pair.before.plan->analyses.items, pair.before.plan, pair.before.data,
-                                              (struct evd_uuids){(evd_uuid[]){second}, 1}, &arena));
+    ck_assert_ptr_null(impact_of(pair.before, second));
     end();
 }
 END_TEST

@@ -7,9 +7,9 @@ import { Card, Empty, Loaded, Note, Page } from '../../ui/layout';
 import { ImpactTable } from './impact-table';
 import { MatchCard } from './match-card';
 
-function markName({ retracted, mark }: Schemas['RetractedStudy']): string {
+function markName({ retracted, replaced }: Schemas['RetractedStudy']): string {
   if (!retracted) return 'expression of concern';
-  return mark.startsWith('Retraction Watch: retracted and replaced') ? 'retracted and replaced' : 'retracted';
+  return replaced ? 'retracted and replaced' : 'retracted';
 }
 
 export function RetractionsPage() {
