@@ -282,8 +282,8 @@ struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const str
     step(&run, &evd_command_list_own_votes, 2, 8, NULL);
     step(&run, &evd_command_set_highlights, 0, 5, json_of("{'baseVersion':0,'include':['trial']}"));
     step(&run, &evd_command_get_highlights, 1, 2, NULL);
-    step(&run, &evd_command_accept_finding, 0, 5, screening_body(&evd_command_accept_finding));
-    step(&run, &evd_command_reopen_finding, 0, 5, screening_body(&evd_command_reopen_finding));
+    step(&run, &evd_command_accept_finding, 0, 6, screening_body(&evd_command_accept_finding));
+    step(&run, &evd_command_reopen_finding, 0, 7, screening_body(&evd_command_reopen_finding));
     step(&run, &evd_command_withdraw_vote, 2, 17, json_of("{'baseDecision':%s}", first.text));
     run_reports(&run);
     run_analyses(&run);
