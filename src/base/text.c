@@ -81,9 +81,20 @@ static size_t sequence_of(uint8_t first, uint8_t *ret_low, uint8_t *ret_high) {
     return 0;
 }
 
+/* Most text is ASCII, so this takes eight bytes at a time. */
+static size_t skip_ascii(struct evd_text text, size_t at) {
+    for (uint64_t eight; at + sizeof eight <= text.size_bytes; at += sizeof eight) {
+        memcpy(&eight, text.bytes + at, sizeof eight);
+        if ((eight & UINT64_C(0x8080808080808080)) != 0) break;
+    }
+    while (at < text.size_bytes && (uint8_t)text.bytes[at] < 0x80)
+        at++;
+    return at;
+}
+
 bool evd_text_is_utf8(struct evd_text text) {
     const uint8_t *bytes = (const uint8_t *)text.bytes;
-    for (size_t at = 0; at < text.size_bytes;) {
+    for (size_t at = skip_ascii(text, 0); at < text.size_bytes; at = skip_ascii(text, at)) {
         uint8_t low, high;
         size_t size = sequence_of(bytes[at], &low, &high);
         if (size == 0 || size > text.size_bytes - at) return false;

@@ -15,22 +15,12 @@ struct decoding {
 
 static bool decode_document(struct decoding *decoding, const struct evd_type *type, bson_iter_t *iter, void *to);
 
-/* Most texts are ASCII, so their beginning is looked at eight bytes at a time. */
-static bool is_utf8(struct evd_text text) {
-    size_t plain = 0;
-    for (uint64_t eight; plain + sizeof eight <= text.size_bytes; plain += sizeof eight) {
-        memcpy(&eight, text.bytes + plain, sizeof eight);
-        if ((eight & UINT64_C(0x8080808080808080)) != 0) break;
-    }
-    return evd_text_is_utf8((struct evd_text){text.bytes + plain, text.size_bytes - plain});
-}
-
 static bool read_text(const bson_iter_t *iter, uint32_t max_bytes, struct evd_text *ret_text) {
     uint32_t size_bytes = 0;
     if (!BSON_ITER_HOLDS_UTF8(iter)) return false;
     const char *bytes = bson_iter_utf8(iter, &size_bytes);
     struct evd_text text = {bytes, size_bytes};
-    if (size_bytes > max_bytes || !is_utf8(text)) return false;
+    if (size_bytes > max_bytes || !evd_text_is_utf8(text)) return false;
     *ret_text = text;
     return true;
 }

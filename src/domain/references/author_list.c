@@ -39,6 +39,9 @@ static bool contains(struct evd_text text, char c) {
 static bool share_word(struct evd_text a, struct evd_text b) {
     while (a.size_bytes > 0) {
         const struct evd_text word = evd_key_take_word(&a);
+        if (word.size_bytes > 0 && b.size_bytes > 0 &&
+            memmem(b.bytes, b.size_bytes, word.bytes, word.size_bytes) == NULL)
+            continue; /* the usual case, and cheaper than splitting `b` */
         for (struct evd_text rest = b; rest.size_bytes > 0;)
             if (evd_text_equal(word, evd_key_take_word(&rest))) return true;
     }

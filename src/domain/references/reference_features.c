@@ -30,7 +30,12 @@ static struct evd_text take_until(struct evd_text *text, const char *separators)
 }
 
 struct evd_text evd_key_take_word(struct evd_text *key) {
-    return take_until(key, " :");
+    struct evd_text word = {key->bytes, 0};
+    while (word.size_bytes < key->size_bytes && key->bytes[word.size_bytes] != ' ' &&
+           key->bytes[word.size_bytes] != ':')
+        word.size_bytes++;
+    *key = after(*key, word.size_bytes + 1);
+    return word;
 }
 
 struct evd_text evd_key_letters(struct evd_text key, char buffer[EVD_LIMIT_NAME_BYTES]) {

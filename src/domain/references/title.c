@@ -1,5 +1,6 @@
 #include "evidenced/domain/references/title.h"
 
+#include "evidenced/base/ascii.h"
 #include "evidenced/base/limits.h"
 #include "evidenced/domain/fold.h"
 
@@ -19,7 +20,7 @@ struct key {
     char separator; /* written before the next letter; 0: none */
 };
 
-static void append(struct key *key, struct evd_text text) {
+static inline void append(struct key *key, struct evd_text text) {
     if (key->size_bytes + text.size_bytes >= sizeof key->bytes) return;
     if (key->separator != 0 && key->size_bytes > 0) key->bytes[key->size_bytes++] = key->separator;
     key->separator = 0;
@@ -66,6 +67,11 @@ static size_t markup_bytes(struct evd_text text) {
 struct evd_text evd_title_key(struct evd_text title, struct evd_arena *arena) {
     struct key key = {.size_bytes = 0};
     while (title.size_bytes > 0) {
+        if (is_letter(title.bytes[0])) { /* needs no Unicode table */
+            append(&key, (struct evd_text){&(char){evd_ascii_lower(title.bytes[0])}, 1});
+            title = skip(title, 1);
+            continue;
+        }
         size_t markup = markup_bytes(title);
         int32_t points[EVD_FOLDED_POINTS];
         title = skip(title, markup);

@@ -22,6 +22,10 @@ static bool is_letter(char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
 }
 
+static bool is_letter_or_digit(char c) {
+    return is_letter(c) || (c >= '0' && c <= '9');
+}
+
 static bool is_line_end(char c) {
     return c == '\r' || c == '\n';
 }
@@ -91,12 +95,15 @@ static void append_point(struct evd_search_word *word, int32_t point) {
 }
 
 /* These two return the bytes that they took from the text at `at`, or 0 when the word ended before it. */
-static size_t take_ascii(struct evd_search_word *word, char c, size_t at) {
-    if (!is_letter(c) && (c < '0' || c > '9')) return word->size_bytes == 0;
+static size_t take_ascii(struct evd_search_word *word, struct evd_text text, size_t at) {
+    if (!is_letter_or_digit(text.bytes[at])) return word->size_bytes == 0;
     if (word->is_character) return 0;
-    if (word->size_bytes < sizeof word->bytes) word->bytes[word->size_bytes++] = (char)((unsigned char)c | 0x20U);
-    word->end = at + 1;
-    return 1;
+    size_t end = at, size_bytes = word->size_bytes;
+    for (; end < text.size_bytes && is_letter_or_digit(text.bytes[end]); end++)
+        if (size_bytes < sizeof word->bytes) word->bytes[size_bytes++] = (char)((unsigned char)text.bytes[end] | 0x20U);
+    word->size_bytes = size_bytes;
+    word->end = end;
+    return end - at;
 }
 
 static size_t take_character(struct evd_search_word *word, struct evd_text text, size_t at) {
@@ -117,8 +124,8 @@ bool evd_search_word_next(struct evd_search_word *word, struct evd_text text) {
     for (size_t at = word->end, taken = 1; at < text.size_bytes && taken > 0; at += taken) {
         char c = text.bytes[at];
         if (word->size_bytes == 0) word->start = at;
-        taken =
-            (unsigned char)c < 0x80 && c != '<' && c != '&' ? take_ascii(word, c, at) : take_character(word, text, at);
+        taken = (unsigned char)c < 0x80 && c != '<' && c != '&' ? take_ascii(word, text, at)
+                                                                : take_character(word, text, at);
     }
     return word->size_bytes > 0;
 }
