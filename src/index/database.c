@@ -15,7 +15,7 @@ static const char settings[] = "PRAGMA page_size = 4096; PRAGMA journal_mode = W
 #define WORDS_TABLE "fts5 (" EVD_SEARCH_COLUMN_NAMES ", content = '', columnsize = 0, tokenize = 'ascii')"
 
 /*
- * After a change here, change EVD_LISTING_RULES.
+ * After a change of a table or an index, change EVD_LISTING_RULES.
  *
  * `words` stores no text, and before SQLite 3.43 such a table cannot delete a row. A changed text is therefore added as
  * the study's next revision, with the rowid (revision << 32 | number), and matches of earlier revisions are ignored.
@@ -36,7 +36,8 @@ static const char schema[] =
     "CREATE TABLE alias (number INTEGER, alias INTEGER, PRIMARY KEY (number, alias)) WITHOUT ROWID;"
     "CREATE INDEX by_alias ON alias (alias);"
     "CREATE VIRTUAL TABLE words USING " WORDS_TABLE ";"
-    "INSERT INTO words (words, rank) VALUES ('automerge', 8);" /* batches are small: rewrite them less often */
+    "INSERT INTO words (words, rank) VALUES ('automerge', 8);"       /* batches are small: rewrite them less often */
+    "INSERT INTO words (words, rank) VALUES ('hashsize', 16777216);" /* one segment for a batch */
     "COMMIT;";
 
 /* The SQL function matched(number). */
@@ -139,6 +140,10 @@ int64_t evd_sql_run(struct evd_sql *sql, const char *literal, const int64_t *num
     int64_t value = evd_sql_step(sql, statement) ? sqlite3_column_int64(statement, 0) : 0;
     (void)sqlite3_reset(statement);
     return value;
+}
+
+void evd_sql_execute(struct evd_sql *sql, const char *statements) {
+    if (sql->error == SQLITE_OK) evd_sql_check(sql, sqlite3_exec(sql->connection, statements, NULL, NULL, NULL));
 }
 
 int64_t evd_sql_hash(evd_uuid digest) {

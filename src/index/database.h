@@ -62,6 +62,9 @@ bool evd_sql_step(struct evd_sql *sql, sqlite3_stmt *statement);
 /** Runs a literal whose parameters are numbers. Returns the first value of its first row, or 0. */
 int64_t evd_sql_run(struct evd_sql *sql, const char *literal, const int64_t *numbers);
 
+/** Runs statements without keeping them prepared. A pragma needs this: it takes effect when it is prepared. */
+void evd_sql_execute(struct evd_sql *sql, const char *statements);
+
 /** The 64 bits that stand for a facet or a digest. */
 int64_t evd_sql_hash(evd_uuid digest);
 

@@ -83,14 +83,16 @@ static int64_t facet_hash_of(const struct evd_index_change *change) {
     return (int64_t)sum;
 }
 
-/* Returns the study's number. */
+/* Returns the study's number. With a call of an SQL function, SQLite would copy each changed page to a journal. */
 static int64_t replace_row(struct evd_sql *sql, const struct evd_study *study, struct evd_sql_study row,
                            struct evd_arena *scratch) {
-    const int64_t numbers[] = {row.number, presence_of(study), row.revision, row.text_hash, row.facet_hash};
+    const int64_t numbers[] = {presence_of(study), row.revision, row.text_hash, row.facet_hash};
     sqlite3_stmt *replace = evd_sql_statement(
         sql, "REPLACE INTO study (number, presence, revision, text_hash, facet_hash, title, author, year, added, id)"
-             " VALUES (nullif(?, 0), ?, ?, ?, ?, ?, ?, ?, ?, ?)");
-    int parameter = 1;
+             " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)");
+    if (replace != NULL) (void)sqlite3_clear_bindings(replace); /* NULL takes the next number */
+    if (row.number != 0) evd_sql_bind_number(sql, replace, 1, row.number);
+    int parameter = 2;
     for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++)
         evd_sql_bind_number(sql, replace, parameter++, numbers[i]);
     for (enum evd_study_sort sort = EVD_SORT_TITLE; sort <= EVD_SORT_ADDED; sort++)
@@ -156,7 +158,7 @@ void evd_sql_changes_write(struct evd_sql *sql, const struct evd_index_changes *
             write_facets(sql, number_of(sql, change->id), change);
         evd_arena_rewind(&scratch, mark);
     }
-    /* Last and in order: FTS5 starts a new segment at a lower rowid, and at statements on other tables. */
+    /* Last and in order: FTS5 starts a new segment at a lower rowid, and at a savepoint. */
     qsort(texts, changes->count, sizeof *texts, compare_rowids);
     for (size_t i = 0; has_words && i < changes->count; i++) {
         if (texts[i].rowid != 0)
@@ -164,4 +166,6 @@ void evd_sql_changes_write(struct evd_sql *sql, const struct evd_index_changes *
         evd_arena_rewind(&scratch, mark);
     }
     evd_arena_done(&scratch);
+    /* Writes the segment now. Otherwise its memory would stay, and a later batch or query would take the time. */
+    if (has_words) evd_sql_execute(sql, "SAVEPOINT segment; RELEASE segment");
 }

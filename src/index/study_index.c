@@ -252,11 +252,6 @@ struct search {
     struct evd_sql *matcher; /* owned; may be NULL */
 };
 
-/* Not prepared once, because a pragma takes effect when it is prepared. */
-static void execute(struct evd_sql *sql, const char *statements) {
-    if (sql->error == SQLITE_OK) evd_sql_check(sql, sqlite3_exec(sql->connection, statements, NULL, NULL, NULL));
-}
-
 /*
  * The changes never reach the disk, which may be full. So their pages must not spill from the cache, and an outermost
  * savepoint must not be released: that commits its pages even after ROLLBACK TO.
@@ -264,14 +259,14 @@ static void execute(struct evd_sql *sql, const char *statements) {
 static void query_with_changes(struct evd_sql *sql, struct search *search, struct evd_index_result *result) {
     const struct evd_index_changes *changes = search->changes;
     bool is_outermost = sql->error == SQLITE_OK && sqlite3_get_autocommit(sql->connection);
-    if (changes->count > 0) execute(sql, "PRAGMA cache_spill = 1000000; SAVEPOINT recent");
+    if (changes->count > 0) evd_sql_execute(sql, "PRAGMA cache_spill = 1000000; SAVEPOINT recent");
     evd_sql_changes_write(sql, changes, false);
     if (search->query->match.bytes != NULL)
         evd_sql_matches_resolve(sql, changes, search->query->also, &search->matches);
     evd_sql_query(sql, search->query, &search->matches, search->deadline_ms, result);
     if (changes->count == 0) return;
-    execute(sql, is_outermost ? "ROLLBACK" : "ROLLBACK TO recent; RELEASE recent");
-    execute(sql, "PRAGMA cache_spill = 1"); /* the default: when the cache is full */
+    evd_sql_execute(sql, is_outermost ? "ROLLBACK" : "ROLLBACK TO recent; RELEASE recent");
+    evd_sql_execute(sql, "PRAGMA cache_spill = 1"); /* the default: when the cache is full */
 }
 
 static enum evd_index_status find_without_file(struct search *search, struct evd_index_result *result) {

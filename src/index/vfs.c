@@ -156,6 +156,8 @@ static int open_file(sqlite3_vfs *vfs, const char *path, sqlite3_file *file, int
 }
 
 static void register_vfs(void) {
+    /* Before SQLite's first use. Its statistics, which nothing reads, take a global mutex for every allocation. */
+    (void)sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
     plain_vfs = sqlite3_vfs_find("unix-excl"); /* connections share the log's index on the heap, not in a file */
     assert(plain_vfs != NULL);
     shim_vfs = *plain_vfs;

@@ -11,7 +11,8 @@
 #include "evidenced/workflow/study_feed.h"
 #include "evidenced/workflow/study_update.h"
 
-enum { PERIOD_MS = 1000, BATCH = 200, PACED_BATCH = 16 };
+enum { PERIOD_MS = 1000, PAGE = 200, PACED_PAGE = 16 };
+enum { BATCH_PAGES = 5, BATCH_BYTES = 6 << 20 }; /* of one feed; the page that passes the size is the last */
 
 struct indexing {
     struct evd_index_changes changes;
@@ -30,7 +31,7 @@ static bool is_ahead_of_store(struct evd_call *call, const struct evd_feed_curso
 
 /* Fewer changes are left to the queries, or to the next visit. With several daemons a seal takes about a second. */
 static size_t least_to_seal(struct evd_call *call) {
-    if (evd_job_run_of(call)->sealed != 0) return BATCH;
+    if (evd_job_run_of(call)->sealed != 0) return PAGE;
     return evd_call_is_alone(call) ? 1 : EVD_UNSEALED_STUDIES;
 }
 
@@ -52,18 +53,33 @@ static evd_stamp stamp_to_seal(struct evd_call *call, const struct evd_feed_prog
     return newest < now ? newest : now;
 }
 
+/* True: the page was full, so more may follow. */
+static bool read_page(struct evd_call *call, struct indexing *state, const struct evd_workflow *workflow,
+                      enum evd_feed feed, size_t limit, evd_stamp sealed) {
+    struct evd_feed_page page = evd_feed_read(call, feed, &state->progress.cursors[feed], limit);
+    while (page.count > 0 && page.records[page.count - 1]->stamp > sealed)
+        page.count--;
+    if (page.count == 0) return false;
+    const struct evd_record *last = page.records[page.count - 1];
+    evd_feed_changes_add(&state->changes, page, workflow, evd_call_arena(call));
+    evd_feed_progress_advance(&state->progress, feed, (struct evd_feed_cursor){last->stamp, last->id});
+    return page.count == limit;
+}
+
+/*
+ * A batch becomes one segment of the text index, whose cost depends mostly on its distinct words. So a large batch is
+ * cheaper for each study. But a Save can wait for a processor as long as a batch takes, so a paced one takes about 2
+ * ms.
+ */
 static void read_batch(struct evd_call *call, struct indexing *state, const struct evd_workflow *workflow,
                        evd_stamp sealed) {
-    /* A paced batch takes about 2 ms. A Save can wait for a processor that long. */
-    size_t batch = evd_call_is_paced(call) ? PACED_BATCH : BATCH;
+    const struct evd_arena *arena = evd_call_arena(call);
+    const bool is_paced = evd_call_is_paced(call);
+    const size_t limit = is_paced ? PACED_PAGE : PAGE, most_pages = is_paced ? 1 : BATCH_PAGES;
     for (enum evd_feed feed = EVD_FEED_STAGES; feed <= EVD_FEED_CITATIONS; feed++) {
-        struct evd_feed_page page = evd_feed_read(call, feed, &state->progress.cursors[feed], batch);
-        while (page.count > 0 && page.records[page.count - 1]->stamp > sealed)
-            page.count--;
-        if (page.count == 0) continue;
-        const struct evd_record *last = page.records[page.count - 1];
-        evd_feed_changes_add(&state->changes, page, workflow, evd_call_arena(call));
-        evd_feed_progress_advance(&state->progress, feed, (struct evd_feed_cursor){last->stamp, last->id});
+        const size_t end_bytes = arena->held_bytes + BATCH_BYTES;
+        for (size_t pages = 0; pages < most_pages && arena->held_bytes < end_bytes; pages++)
+            if (!read_page(call, state, workflow, feed, limit, sealed)) break;
     }
 }
 
