@@ -206,6 +206,17 @@ START_TEST(a_paced_indexer_takes_its_backlog_in_parts_and_misses_no_study) {
 }
 END_TEST
 
+START_TEST(a_batch_takes_several_pages_and_misses_no_study) {
+    begin();
+    for (unsigned from = 0; from < 1200; from += 300)
+        add_numbered(from, from + 300);
+    ck_assert_uint_eq(run_job(&evd_job_index_studies, 2000), 4); /* the seal, 1,000 studies, 200, the commit */
+    ck_assert_uint_eq(unindexed(), 0);
+    ck_assert_uint_eq(search("all", 500), 1200);
+    end();
+}
+END_TEST
+
 START_TEST(an_import_is_indexed_while_it_runs) {
     struct imports imports;
     char *csv = imports_csv(1000, 1500);
@@ -334,6 +345,7 @@ EVD_TEST_MAIN("commands: search", a_change_under_a_clock_that_was_set_back_is_fo
               the_index_records_of_earlier_releases_are_deleted, only_an_identifier_finds_a_merged_study,
               words_match_whatever_their_case_accents_and_markup, identifiers_come_first_and_corrections_show_at_once,
 
-              an_import_is_indexed_while_it_runs, a_paced_indexer_takes_its_backlog_in_parts_and_misses_no_study,
+              a_batch_takes_several_pages_and_misses_no_study, an_import_is_indexed_while_it_runs,
+              a_paced_indexer_takes_its_backlog_in_parts_and_misses_no_study,
               pages_merge_index_and_backlog_and_a_rare_word_bounds_the_reads,
               an_export_finds_a_pasted_reference_that_is_not_indexed)

@@ -66,6 +66,18 @@ START_TEST(utf8_is_told_from_what_only_looks_like_it) {
 }
 END_TEST
 
+START_TEST(ascii_around_a_sequence_does_not_change_its_verdict) {
+    for (size_t i = 0; i < COUNT(utf8); i++)
+        for (size_t at = 0; at < 20; at++) {
+            char bytes[40];
+            memset(bytes, 'a', sizeof bytes);
+            memcpy(bytes + at, utf8[i].text.bytes, utf8[i].text.size_bytes);
+            const struct evd_text text = {bytes, sizeof bytes};
+            ck_assert_msg(evd_text_is_utf8(text) == utf8[i].is_utf8, "row %zu at %zu", i, at);
+        }
+}
+END_TEST
+
 /* Encode every scalar value, and every would-be surrogate, by hand. */
 START_TEST(every_scalar_value_is_utf8_and_of_length_one_and_no_surrogate_is) {
     for (uint32_t value = 0; value <= 0x10FFFF; value++) {
@@ -188,6 +200,7 @@ START_TEST(copied_and_printed_texts_are_terminated) {
 END_TEST
 
 EVD_TEST_MAIN("base: text", utf8_is_told_from_what_only_looks_like_it,
+              ascii_around_a_sequence_does_not_change_its_verdict,
               every_scalar_value_is_utf8_and_of_length_one_and_no_surrogate_is, a_text_is_as_long_as_its_characters,
               numbers_are_digits_that_fit_and_nothing_else, texts_are_ordered_by_bytes_and_a_prefix_comes_first,
               case_is_ignored_in_ascii_only, white_space_is_trimmed_at_the_ends_only,
