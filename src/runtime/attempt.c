@@ -8,6 +8,7 @@
 #include "evidenced/base/crash.h"
 #include "evidenced/base/limits.h"
 #include "evidenced/base/stamp.h"
+#include "evidenced/base/thread.h"
 #include "evidenced/domain/people/account.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
@@ -309,6 +310,7 @@ static enum evd_store_status commit_checked(struct evd_call *call) {
     EVD_CALL_CRASH_POINT(call, DERIVED);
     if (call->writes->count == 0) return EVD_STORE_OK;
     const struct evd_text losses = evd_access_log_lines(call);
+    evd_thread_give_way(false); /* other commits queue behind this one */
     enum evd_store_status status = commit(call);
     if (losses.size_bytes > 0 && (status == EVD_STORE_OK || status == EVD_STORE_UNKNOWN)) log_losses(call, losses);
     return status;

@@ -83,6 +83,10 @@ bool evd_call_is_paced(const struct evd_call *call) {
     return evd_pacer_is_active(&call->runtime->pacing.pacer, now_us(call->runtime));
 }
 
+bool evd_pacing_applies(const struct evd_call *call) {
+    return is_background(call) && evd_call_is_paced(call);
+}
+
 size_t evd_call_batch_size(const struct evd_call *call, size_t most) {
     return evd_call_is_paced(call) ? (most + EVD_PACED_BATCH_DIVISOR - 1) / EVD_PACED_BATCH_DIVISOR : most;
 }

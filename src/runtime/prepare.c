@@ -2,6 +2,7 @@
  * What happens once for each call, before any attempt: its body becomes the typed request, and the request a digest.
  */
 #include "evidenced/base/buffer.h"
+#include "evidenced/base/thread.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/json.h"
 #include "evidenced/records/keys.h"
@@ -80,11 +81,13 @@ static void write_back_body(const struct evd_call *call) {
 /* Hashes without making a spooled body resident. */
 static void hash_in_steps(const struct evd_call *call, struct evd_text text, struct evd_sha256_running *running) {
     enum { STEP_BYTES = 4 << 20 };
+    evd_thread_give_way(text.size_bytes > STEP_BYTES);
     for (size_t at = 0; at < text.size_bytes; at += STEP_BYTES) {
         size_t left_bytes = text.size_bytes - at;
         evd_sha256_add(running, text.bytes + at, left_bytes < STEP_BYTES ? left_bytes : STEP_BYTES);
         evd_call_evict_body(call);
     }
+    evd_thread_give_way(false);
 }
 
 struct evd_sha256 evd_call_body_sha256(const struct evd_call *call) {

@@ -166,6 +166,9 @@ void evd_memory_release_parts(struct evd_call *call);
 /** Does a person wait for it to write something? Starting background work does not count. */
 bool evd_command_is_interactive(const struct evd_command *command);
 
+/** Is it background work, while interactive commands are arriving? */
+bool evd_pacing_applies(const struct evd_call *call);
+
 /** Around each attempt. False: the call is parked, until `take` returns it. */
 bool evd_pacing_enter(struct evd_runtime *runtime, struct evd_call *call);
 void evd_pacing_leave(struct evd_runtime *runtime, const struct evd_call *call);

@@ -14,6 +14,7 @@
 #include "evidenced/base/crash.h"
 #include "evidenced/base/limits.h"
 #include "evidenced/base/random.h"
+#include "evidenced/base/thread.h"
 #include "evidenced/index/study_index.h"
 #include "evidenced/records/json.h"
 #include "runtime/private.h"
@@ -277,8 +278,10 @@ static bool attempt_once(struct evd_runtime *runtime, struct evd_call *call) {
     call->long_read.is_open = call->long_read.is_needed;
     if (!call->long_read.is_open) evd_inflight_enter(runtime->in_flight, call);
     EVD_CALL_CRASH_POINT(call, ATTEMPT_REGISTERED);
-    evd_crash_points_mute(call->is_background); /* for the points inside the store */
+    evd_crash_points_mute(call->is_background);    /* for the points inside the store */
+    evd_thread_give_way(evd_pacing_applies(call)); /* until its commit */
     bool again = evd_attempt_run(runtime, call);
+    evd_thread_give_way(false);
     evd_crash_points_mute(false);
     evd_locking_end_attempt(call);
     if (!call->long_read.is_open) leave_registry(runtime, call);

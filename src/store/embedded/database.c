@@ -10,6 +10,7 @@
 
 #include "evidenced/base/limits.h"
 #include "evidenced/base/text.h"
+#include "evidenced/base/thread.h"
 
 #include <assert.h>
 #include <dirent.h>
@@ -86,9 +87,20 @@ static void renew_manifests(rocksdb_options_t *options) {
     rocksdb_free(unknown_option);
 }
 
+/* One thread for flushes and one for compactions, for the whole process. Saves must not wait for their processors. */
+static void start_background_threads(void) {
+    rocksdb_env_t *system = rocksdb_create_default_env();
+    evd_thread_give_way(true);
+    rocksdb_env_set_high_priority_background_threads(system, BACKGROUND_JOBS / 2);
+    rocksdb_env_set_background_threads(system, BACKGROUND_JOBS / 2);
+    evd_thread_give_way(false);
+    rocksdb_env_destroy(system);
+}
+
 void evd_database_options_init(struct evd_database_options *options, uint64_t write_buffer_bytes,
                                uint64_t block_cache_bytes) {
     uint64_t buffer_bytes = write_buffer_bytes / 4;
+    start_background_threads();
     options->cache = rocksdb_cache_create_lru(block_cache_bytes);
     options->table = table_new(options->cache);
     options->records_table = table_new(options->cache);
