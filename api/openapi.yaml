@@ -23663,6 +23663,12 @@ paths:
           schema:
             type: string
             format: uuid
+        - name: uncached
+          in: query
+          description: Compute everything again, without the server's cache. The result is the same, and may take much longer.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -30066,6 +30072,12 @@ paths:
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
+        - name: uncached
+          in: query
+          description: Compute everything again, without the server's cache. The result is the same, and may take much longer.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -31622,6 +31634,12 @@ paths:
           schema:
             type: string
             format: uuid
+        - name: uncached
+          in: query
+          description: Compute everything again, without the server's cache. The result is the same, and may take much longer.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -31989,6 +32007,12 @@ paths:
           schema:
             type: string
             format: uuid
+        - name: uncached
+          in: query
+          description: Compute everything again, without the server's cache. The result is the same, and may take much longer.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -32071,6 +32095,12 @@ paths:
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
+        - name: uncached
+          in: query
+          description: Compute everything again, without the server's cache. The result is the same, and may take much longer.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -32159,6 +32189,12 @@ paths:
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
+        - name: uncached
+          in: query
+          description: Compute everything again, without the server's cache. The result is the same, and may take much longer.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -32462,6 +32498,12 @@ paths:
             enum:
               - paper
               - supplement
+        - name: uncached
+          in: query
+          description: Compute everything again, without the server's cache. The result is the same, and may take much longer.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -33101,6 +33143,12 @@ paths:
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
+        - name: uncached
+          in: query
+          description: Compute everything again, without the server's cache. The result is the same, and may take much longer.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -33219,6 +33267,12 @@ paths:
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
+        - name: uncached
+          in: query
+          description: Compute everything again, without the server's cache. The result is the same, and may take much longer.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:
@@ -33470,6 +33524,12 @@ paths:
             includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
           schema:
             type: string
+        - name: uncached
+          in: query
+          description: Compute everything again, without the server's cache. The result is the same, and may take much longer.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IfNoneMatch"
         - $ref: "#/components/parameters/PreferEndMark"
       responses:

@@ -1,5 +1,7 @@
 #include "evidenced/base/uuid_map.h"
 
+#include "evidenced/base/uuid_map_digest.h"
+
 struct evd_uuid_map_node {
     evd_uuid key;
     void *value;
@@ -30,4 +32,16 @@ void evd_uuid_map_put(struct evd_uuid_map *map, evd_uuid key, void *value) {
     if (*link == NULL) *link = EVD_NEW(map->arena, struct evd_uuid_map_node);
     (*link)->key = key;
     (*link)->value = value;
+}
+
+evd_uuid evd_uuid_map_digest(const struct evd_uuid_map *map) {
+    evd_uuid digest = evd_uuid_nil();
+    for (size_t i = 0; i < map->bucket_count; i++)
+        for (const struct evd_uuid_map_node *node = map->buckets[i]; node != NULL; node = node->next) {
+            const struct evd_text key = evd_uuid_part(&node->key);
+            const evd_uuid term = evd_uuid_derive("mapKey", &key, 1);
+            for (size_t at = 0; at < sizeof digest.bytes; at++)
+                digest.bytes[at] ^= term.bytes[at]; /* no key comes twice */
+        }
+    return digest;
 }

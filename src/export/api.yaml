@@ -3,6 +3,7 @@ queries:
   asOf: |
     Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
     includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
+  uncached: Compute everything again, without the server's cache. The result is the same, and may take much longer.
   formatVersion: |
     1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
     the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the

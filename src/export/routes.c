@@ -1,4 +1,5 @@
 /* The export routes. Each differs only in its source, content type and parameters. */
+#include "evidenced/runtime/result_cache.h"
 #include "export/analyses/analyses.h"
 #include "export/analyses/grade.h"
 #include "export/analyses/not_pooled.h"
@@ -29,6 +30,7 @@
 #define STUDIES    &evd_parameter_as_of, &evd_parameter_ids_only
 #define SESSIONS   &evd_parameter_gold, STUDIES, &evd_parameter_names, &evd_parameter_format_version
 #define REFERENCES &evd_parameter_as_of, &evd_parameter_all_fields
+#define UNCACHED   &evd_parameter_uncached
 #define FLOW       &evd_parameter_as_of, EVD_FLOW_PARAMETERS
 #define UPDATE     FLOW, &evd_parameter_previous
 #define CSV(...)   .content_type = EVD_EXPORT_CSV_TYPE, .query = EVD_QUERY(TEXT, __VA_ARGS__)
@@ -48,7 +50,7 @@ EXPORT(manifest, "ExportManifest", FORM("manifest.json"), form_manifest, .query 
 EXPORT(results_csv, "ExportResultsCsv", FORM("results.csv"), results, CSV(&evd_parameter_as_of));
 EXPORT(results_xlsx, "ExportResultsXlsx", FORM("results.xlsx"), results, XLSX(&evd_parameter_as_of));
 EXPORT(codebook, "ExportCodebook", FORM("results-codebook.csv"), codebook, CSV(&evd_parameter_as_of));
-EXPORT(effects, "ExportEffects", FORM("effects.csv"), effects, CSV(&evd_parameter_as_of));
+EXPORT(effects, "ExportEffects", FORM("effects.csv"), effects, CSV(&evd_parameter_as_of, UNCACHED));
 EXPORT(left_out, "ExportLeftOut", FORM("left-out.csv"), left_out, CSV(&evd_parameter_as_of));
 EXPORT(bias_table, "ExportBiasTable", FORM("risk-of-bias.csv"), bias_table, CSV(&evd_parameter_as_of));
 EXPORT(traffic_light, "ExportTrafficLight", FORM("risk-of-bias-traffic-light.svg"), traffic_light,
@@ -86,15 +88,16 @@ EXPORT(codebook_xlsx, "ExportCodebookXlsx", FORM("results-codebook.xlsx"), codeb
 EXPORT(effects_xlsx, "ExportEffectsXlsx", FORM("effects.xlsx"), effects, XLSX(&evd_parameter_as_of));
 EXPORT(left_out_xlsx, "ExportLeftOutXlsx", FORM("left-out.xlsx"), left_out, XLSX(&evd_parameter_as_of));
 EXPORT(bias_table_xlsx, "ExportBiasTableXlsx", FORM("risk-of-bias.xlsx"), bias_table, XLSX(&evd_parameter_as_of));
-EXPORT(checks, "GetChecks", "checks", checks, .query = EVD_QUERY(EVD_FLOW_PARAMETERS, &evd_parameter_previous),
-       .answer = &evd_type_review_checks);
+EXPORT(checks, "GetChecks", "checks", checks,
+       .query = EVD_QUERY(EVD_FLOW_PARAMETERS, &evd_parameter_previous, UNCACHED), .answer = &evd_type_review_checks);
 EXPORT(characteristics_csv, "ExportCharacteristicsCsv", FORM("characteristics.csv"), characteristics,
        CSV(&evd_parameter_as_of, &evd_parameter_format_version));
 EXPORT(characteristics_xlsx, "ExportCharacteristicsXlsx", FORM("characteristics.xlsx"), characteristics,
        XLSX(&evd_parameter_as_of, &evd_parameter_format_version));
-EXPORT(paper, "ExportPaper", "exports/paper.zip", paper, .content_type = "application/zip", .query = EVD_QUERY(UPDATE));
+EXPORT(paper, "ExportPaper", "exports/paper.zip", paper, .content_type = "application/zip",
+       .query = EVD_QUERY(UPDATE, UNCACHED));
 EXPORT(manuscript, "ExportManuscript", "exports/manuscript.json", manuscript,
-       .query = EVD_QUERY(UPDATE, &evd_parameter_part), .answer = &evd_type_manuscript);
+       .query = EVD_QUERY(UPDATE, &evd_parameter_part, UNCACHED), .answer = &evd_type_manuscript);
 EXPORT(manuscript_references, "ExportManuscriptReferences", "exports/manuscript.ris", manuscript_references,
        .content_type = EVD_EXPORT_RIS_TYPE, .query = EVD_QUERY(UPDATE, &evd_parameter_part));
 EXPORT(manuscript_markdown, "ExportManuscriptMarkdown", "exports/manuscript.md", manuscript_markdown,
@@ -106,13 +109,13 @@ EXPORT(manuscript_parts, "ExportManuscriptParts", "exports/manuscript-parts.json
 #define PLAIN_TEXT     "text/plain; charset=utf-8"
 
 EXPORT(analysis_proposals, "ProposeAnalyses", "analysis-proposals", analysis_proposals,
-       .query = EVD_QUERY(&evd_parameter_as_of), .answer = &evd_type_analysis_proposals);
-EXPORT(not_pooled, "ListResultsNotPooled", "results-not-pooled", not_pooled, .query = EVD_QUERY(&evd_parameter_as_of),
-       .answer = &evd_type_results_not_pooled);
+       .query = EVD_QUERY(&evd_parameter_as_of, UNCACHED), .answer = &evd_type_analysis_proposals);
+EXPORT(not_pooled, "ListResultsNotPooled", "results-not-pooled", not_pooled,
+       .query = EVD_QUERY(&evd_parameter_as_of, UNCACHED), .answer = &evd_type_results_not_pooled);
 EXPORT(not_pooled_csv, "ExportNotPooledCsv", "exports/not-pooled.csv", not_pooled_table, CSV(&evd_parameter_as_of));
 EXPORT(not_pooled_xlsx, "ExportNotPooledXlsx", "exports/not-pooled.xlsx", not_pooled_table, XLSX(&evd_parameter_as_of));
 EXPORT(analysis_result, "GetAnalysisResult", "analyses/{analysis}/result", analysis_result,
-       .query = EVD_QUERY(&evd_parameter_as_of), .answer = &evd_type_analysis_result);
+       .query = EVD_QUERY(&evd_parameter_as_of, UNCACHED), .answer = &evd_type_analysis_result);
 EXPORT(analysis_forest, "ExportAnalysisForest", ANALYSIS("forest.svg"), analysis_forest, SVG(&evd_parameter_as_of));
 EXPORT(analysis_funnel, "ExportAnalysisFunnel", ANALYSIS("funnel.svg"), analysis_funnel, SVG(&evd_parameter_as_of));
 EXPORT(analysis_bubble, "ExportAnalysisBubble", ANALYSIS("bubble.svg"), analysis_bubble, SVG(&evd_parameter_as_of));
@@ -126,12 +129,12 @@ EXPORT(analysis_metafor, "ExportAnalysisMetafor", ANALYSIS("metafor.R"), analysi
        .query = EVD_QUERY(&evd_parameter_as_of));
 
 EXPORT(grade_summary, "GetSummaryOfFindings", "summary-of-findings", grade_summary,
-       .query = EVD_QUERY(&evd_parameter_as_of), .answer = &evd_type_grade_summary);
+       .query = EVD_QUERY(&evd_parameter_as_of, UNCACHED), .answer = &evd_type_grade_summary);
 
 #define SYNTHESIS(file) "syntheses/{synthesis}/" file
 
 EXPORT(synthesis_result, "GetSynthesisResult", SYNTHESIS("result"), synthesis_result,
-       .query = EVD_QUERY(&evd_parameter_as_of), .answer = &evd_type_synthesis_result);
+       .query = EVD_QUERY(&evd_parameter_as_of, UNCACHED), .answer = &evd_type_synthesis_result);
 EXPORT(synthesis_table, "ExportSynthesisTable", SYNTHESIS("exports/table.csv"), synthesis_table,
        CSV(&evd_parameter_as_of));
 EXPORT(synthesis_figure, "ExportSynthesisFigure", SYNTHESIS("exports/figure.svg"), synthesis_figure,
@@ -147,7 +150,7 @@ EXPORT(version_markdown, "ExportVersionManuscript", VERSION("manuscript.md"), ve
        .content_type = "text/markdown; charset=utf-8", .query = EVD_QUERY(&evd_parameter_part));
 EXPORT(version_parts, "ExportVersionManuscriptParts", VERSION("manuscript-parts.json"), version_parts,
        .answer = &evd_type_manuscript_parts);
-EXPORT(changes, "GetChanges", VERSION("changes"), changes, .query = EVD_QUERY(CHANGES),
+EXPORT(changes, "GetChanges", VERSION("changes"), changes, .query = EVD_QUERY(CHANGES, UNCACHED),
        .answer = &evd_type_review_changes);
 EXPORT(change_steps, "ExportChangeSteps", VERSION("analyses/{analysis}/steps.svg"), change_steps, SVG(CHANGES));
 

@@ -13,6 +13,7 @@
 #include "evidenced/metrics/retractions.h"
 #include "evidenced/metrics/upgrade.h"
 #include "evidenced/operation/driver.h"
+#include "evidenced/runtime/result_cache.h"
 #include "evidenced/runtime/runtime.h"
 #include "evidenced/store/backup.h"
 #include "evidenced/store/purge.h"
@@ -51,6 +52,7 @@
     X(PURGE_PENDING, "evidenced_store_purge_pending", "Erasures whose bytes may still be on disk; NaN on MongoDB.")    \
     X(PURGE_OLDEST, "evidenced_store_purge_oldest_seconds", "Age of the oldest erasure that is not purged yet.")       \
     X(INDEX_BYTES, "evidenced_index_bytes", "Size of the study index's files, measured once a minute.")                \
+    X(CACHE_BYTES, "evidenced_report_cache_bytes", "Memory that the cache of reports holds.")                          \
     X(BUDGET, "evidenced_memory_budget_bytes", "The part of memory-mib that requests and operations share.")           \
     X(BUDGET_USED, "evidenced_memory_used_bytes", "How much of that budget they hold.")                                \
     X(MEMORY, "process_resident_memory_bytes", "Resident memory.")                                                     \
@@ -74,6 +76,9 @@
     X(INDEXED, "evidenced_index_records_total", "Changed studies, tags and citations taken into the study index.")     \
     X(INDEX_DAMAGED, "evidenced_index_damaged_total", "Study index files deleted because they were damaged.")          \
     X(CACHE_HITS, "evidenced_report_cache_hits_total", "Results reused because their project had not changed.")        \
+    X(CACHE_MISSES, "evidenced_report_cache_misses_total", "Results that were not cached for their project's state.")  \
+    X(PART_HITS, "evidenced_report_part_hits_total", "Parts of reports reused because their inputs had not changed.")  \
+    X(PART_MISSES, "evidenced_report_part_misses_total", "Parts of reports that were not cached.")                     \
     X(LOG_DROPPED, "evidenced_log_lines_dropped_total", "Log lines dropped because the reader was too slow.")
 
 enum source {
@@ -154,6 +159,14 @@ static double read_runtime(struct evd_runtime *runtime, enum source source) {
     return (double)(source == SOURCE_LANES ? now.lanes : now.in_flight);
 }
 
+static double read_cache(const struct evd_runtime *runtime, enum source source) {
+    if (runtime == NULL) return 0;
+    const struct evd_result_cache_metrics now = evd_result_cache_metrics(runtime);
+    if (source == SOURCE_CACHE_BYTES) return (double)now.size_bytes;
+    if (source == SOURCE_CACHE_MISSES) return (double)now.misses;
+    return (double)(source == SOURCE_PART_HITS ? now.part_hits : now.part_misses);
+}
+
 static double read_store(struct evd_store *store, enum source source) {
     struct evd_store_figures now;
     if (store == NULL) return 0;
@@ -232,6 +245,10 @@ static double read_source(const struct evd_figures *figures, enum source source)
     case SOURCE_CACHE_HITS:
     case SOURCE_INDEX_DAMAGED:
     case SOURCE_ATTEMPTS: return read_runtime(atomic_load(&figures->runtime), source);
+    case SOURCE_CACHE_BYTES:
+    case SOURCE_CACHE_MISSES:
+    case SOURCE_PART_HITS:
+    case SOURCE_PART_MISSES: return read_cache(atomic_load(&figures->runtime), source);
     case SOURCE_BUDGET:
     case SOURCE_BUDGET_USED:
     case SOURCE_BUDGET_REFUSALS: return read_budget(atomic_load(&figures->runtime), source);

@@ -305,6 +305,15 @@ struct evd_image evd_reader_image(const struct evd_call *call, evd_collection in
     return entry->image;
 }
 
+void evd_reader_offer(struct evd_call *call, evd_collection in, evd_uuid id, struct evd_image image) {
+    struct evd_reads *reads = call->reads;
+    const bool has_named = reads->fetched < reads->count;
+    assert(call->command->commit == EVD_COMMIT_READ && reads->admitted && image.size_bytes > 0);
+    const size_t at = add_entry(call, key_of(call, in, id));
+    if (at >= reads->fetched) reads->entries[at].image = image;
+    if (!has_named) reads->fetched = reads->count;
+}
+
 void evd_reader_forget_definitions(struct evd_call *call) {
     evd_definition_cache_clear(call->runtime->definitions);
 }

@@ -495,7 +495,7 @@ struct evd_runtime *evd_runtime_open(const struct evd_runtime_options *options) 
     runtime->locks = evd_locks_new(options->clock);
     runtime->in_flight = evd_inflight_new();
     runtime->definitions = evd_definition_cache_new(EVD_DEFINITION_CACHE_BYTES);
-    runtime->results = evd_result_cache_new();
+    runtime->results = evd_result_cache_new(options->budget);
     runtime->study_index = evd_study_index_open(options->data_directory, options->free_bytes_floor);
     size_t slots = options->workers < EVD_LIMIT_WORKERS_PER_SHARE ? 1 : options->workers / EVD_LIMIT_WORKERS_PER_SHARE;
     evd_share_init(&runtime->long_reads, slots);

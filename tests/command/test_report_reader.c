@@ -8,6 +8,7 @@
 #include "evidenced/domain/results/as_of.h"
 #include "evidenced/domain/results/flow.h"
 #include "evidenced/workflow/batch.h"
+#include "runtime/private.h"
 
 enum { SKEW_MS = 20000 };
 
@@ -93,6 +94,11 @@ static struct cost cost_of(const struct evd_command *command) {
     return cost;
 }
 
+static struct cost first_cost_of(const struct evd_command *command) {
+    evd_result_cache_expire(house.runtime->results, INT64_MAX);
+    return cost_of(command);
+}
+
 static const struct evd_command *const reports[] = {&evd_command_export_paper,       &evd_command_export_checks,
                                                     &evd_command_export_methods,     &evd_command_export_included_csv,
                                                     &evd_command_export_results_csv, &evd_command_export_left_out,
@@ -104,10 +110,10 @@ START_TEST(store_calls_grow_with_neither_votes_nor_studies_and_an_unchanged_proj
     begin();
     add_reconciled(2);
     for (size_t i = 0; i < REPORTS; i++)
-        calls[i] = cost_of(reports[i]).calls;
+        calls[i] = first_cost_of(reports[i]).calls;
     add_reconciled(20);
     for (size_t i = 0; i < REPORTS; i++) {
-        size_t now = cost_of(reports[i]).calls;
+        size_t now = first_cost_of(reports[i]).calls;
         ck_assert_msg(now == calls[i], "%s: %zu calls, and then %zu", reports[i]->name, calls[i], now);
         ck_assert_uint_eq(cost_of(reports[i]).calls, 2); /* one get, counted for the membership and the analyses */
     }
@@ -124,6 +130,22 @@ START_TEST(the_paper_reads_each_record_once_and_results_read_no_unscreened_one) 
     ck_assert_uint_eq(paper.scanned_studies, FOR_THE_CUT + EXTRACTED + EVD_BATCH_RECORDS);
     ck_assert_uint_eq(paper.gold_answers, EXTRACTED);
     ck_assert_uint_eq(cost_of(&evd_command_export_results_csv).scanned_studies, FOR_THE_CUT + EXTRACTED);
+    end();
+}
+END_TEST
+
+START_TEST(after_a_change_the_manuscript_reads_only_the_changed_study_and_its_answers) {
+    enum { EXTRACTED = 3, FOR_THE_CUT = 1 };
+    begin();
+    add_reconciled(EXTRACTED);
+    free(review_studies(&house, EVD_BATCH_RECORDS));
+    ck_assert_uint_ge(cost_of(&evd_command_export_manuscript).gold_answers, EXTRACTED);
+    add_included();
+    const struct cost after_vote = cost_of(&evd_command_export_manuscript);
+    ck_assert_uint_eq(after_vote.scanned_studies, FOR_THE_CUT + 1);
+    ck_assert_uint_eq(after_vote.gold_answers, 0);
+    add_reconciled(1);
+    ck_assert_uint_eq(cost_of(&evd_command_export_manuscript).gold_answers, 1);
     end();
 }
 END_TEST
@@ -220,6 +242,7 @@ END_TEST
 EVD_TEST_MAIN("commands: the report reader",
               store_calls_grow_with_neither_votes_nor_studies_and_an_unchanged_project_takes_one,
               the_paper_reads_each_record_once_and_results_read_no_unscreened_one,
+              after_a_change_the_manuscript_reads_only_the_changed_study_and_its_answers,
               a_namesake_that_is_excluded_after_the_cut_keeps_its_letter,
               a_flow_waits_for_a_commit_that_was_stamped_before_its_time,
               a_slow_clock_cannot_change_a_flow_and_an_unsealed_time_is_refused)

@@ -2,14 +2,13 @@
 
 #include "domain/results/arm_results.h"
 #include "domain/results/reported.h"
+#include "evidenced/domain/analysis/study_summary.h"
 #include "evidenced/domain/results/printed_result.h"
 #include "evidenced/records/keys.h"
 
-static struct evd_text keep(struct evd_final_results *finals, struct evd_text text) {
+static struct evd_text keep(struct evd_arena *arena, struct evd_text text) {
     if (text.size_bytes == 0) return (struct evd_text){0};
-    text = evd_text_cut(text, EVD_LIMIT_RESULT_NAME_BYTES);
-    finals->size_bytes += text.size_bytes;
-    return evd_text_copy(finals->arena, text);
+    return evd_text_copy(arena, evd_text_cut(text, EVD_LIMIT_RESULT_NAME_BYTES));
 }
 
 /* "Drug: 12/100", "Drug v Placebo: HR 0.80" */
@@ -38,17 +37,17 @@ static evd_uuid group_of(const struct evd_found_result *found, struct evd_uuid_m
     return evd_made_id("finalResultGroup", subject, evd_uuid_nil(), (*count)++);
 }
 
-static struct evd_final_result copy_result(struct evd_final_results *finals, const struct evd_result *from,
+static struct evd_final_result copy_result(struct evd_arena *arena, const struct evd_result *from,
                                            struct evd_arena *scratch) {
     const double participants = evd_result_number(evd_result_reported(from, EVD_MEASURE_PARTICIPANTS), scratch);
     return (struct evd_final_result){
-        .outcome = keep(finals, from->subject.outcome),
-        .time = keep(finals, from->subject.time),
-        .subgroup = keep(finals, from->subject.subgroup),
-        .unit = keep(finals, evd_result_reported(from, EVD_MEASURE_SCALE)),
-        .design = keep(finals, evd_result_reported(from, EVD_MEASURE_DESIGN)),
-        .adjusted_for = keep(finals, evd_result_reported(from, EVD_MEASURE_ADJUSTED_FOR)),
-        .numbers = keep(finals, numbers_of(from, scratch)),
+        .outcome = keep(arena, from->subject.outcome),
+        .time = keep(arena, from->subject.time),
+        .subgroup = keep(arena, from->subject.subgroup),
+        .unit = keep(arena, evd_result_reported(from, EVD_MEASURE_SCALE)),
+        .design = keep(arena, evd_result_reported(from, EVD_MEASURE_DESIGN)),
+        .adjusted_for = keep(arena, evd_result_reported(from, EVD_MEASURE_ADJUSTED_FOR)),
+        .numbers = keep(arena, numbers_of(from, scratch)),
         .participants = participants >= 1 && participants <= 1e12 ? (int64_t)participants : 0,
         .type = from->type,
         .is_change = evd_text_equal(evd_result_reported(from, EVD_MEASURE_SCORE), EVD_TEXT("change"))};
@@ -66,34 +65,55 @@ static bool has_final_results(const struct evd_result_form *form, const struct e
            !evd_reported_is_superseded(form->definition, &study->elements);
 }
 
-void evd_final_results_add(struct evd_final_results *finals, const struct evd_result_form *form,
-                           const struct evd_result_study *study, struct evd_arena *scratch) {
-    if (!has_final_results(form, study)) return;
+const struct evd_final_study *evd_final_study_of(const struct evd_outcome_history *history,
+                                                 const struct evd_result_form *form,
+                                                 const struct evd_result_study *study, struct evd_arena *arena,
+                                                 struct evd_arena *scratch) {
+    struct evd_final_study *copy = EVD_NEW(arena, struct evd_final_study);
+    if (!has_final_results(form, study)) return copy;
     struct evd_found_result *found;
     const size_t count = evd_arm_results_find(&form->effects, &study->elements, scratch, &found);
-    if (count == 0) return;
-    if (finals->result_count + count > EVD_MOST_ANALYSED_ITEMS || finals->size_bytes > EVD_MOST_FINAL_RESULT_BYTES) {
-        finals->unread_studies++;
-        return;
-    }
-    struct evd_final_study *copy = EVD_NEW(finals->arena, struct evd_final_study);
     *copy = (struct evd_final_study){.id = study->labelled->id,
                                      .form = form->id,
-                                     .label = keep(finals, study->labelled->label),
-                                     .results = EVD_NEW_ARRAY(finals->arena, struct evd_final_result, count),
+                                     .label = keep(arena, study->labelled->label),
+                                     .results = EVD_NEW_ARRAY(arena, struct evd_final_result, count),
                                      .result_count = count};
     const struct evd_naming naming = {
-        .history = finals->history, .form = form->id, .written_ms = EVD_TODAY, .read_ms = EVD_TODAY};
+        .history = history, .form = form->id, .written_ms = EVD_TODAY, .read_ms = EVD_TODAY};
     struct evd_uuid_map repeats;
     evd_uuid_map_init(&repeats, scratch, count);
     for (size_t i = 0; i < count; i++) {
         if (found[i].result.value.size_bytes == 0 || (study->waiting != NULL && study->waiting->results[i])) continue;
         found[i].result.subject.outcome = evd_outcome_name(naming, found[i].result.subject.outcome, scratch);
-        copy->results[i] = copy_result(finals, &found[i].result, scratch);
+        copy->results[i] = copy_result(arena, &found[i].result, scratch);
         copy->results[i].is_of_control = is_control(found[i].arm);
         copy->results[i].group = group_of(&found[i], &repeats, scratch);
     }
+    return copy;
+}
+
+static void own(struct evd_final_results *finals, struct evd_text *text) {
+    *text = keep(finals->arena, *text);
+    finals->size_bytes += text->size_bytes;
+}
+
+void evd_final_results_append(struct evd_final_results *finals, const struct evd_final_study *study) {
+    if (study->result_count == 0) return;
+    if (finals->result_count + study->result_count > EVD_MOST_ANALYSED_ITEMS ||
+        finals->size_bytes > EVD_MOST_FINAL_RESULT_BYTES) {
+        finals->unread_studies++;
+        return;
+    }
+    struct evd_final_study *copy = evd_arena_copy(finals->arena, study, sizeof *study);
+    copy->results = evd_arena_copy(finals->arena, study->results, study->result_count * sizeof *study->results);
+    own(finals, &copy->label);
+    for (struct evd_final_result *each = copy->results; each < copy->results + copy->result_count; each++) {
+        struct evd_text *texts[] = {&each->outcome, &each->time,         &each->subgroup, &each->unit,
+                                    &each->design,  &each->adjusted_for, &each->numbers};
+        for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
+            own(finals, texts[i]);
+    }
     *(finals->last_study == NULL ? &finals->studies : &finals->last_study->next) = copy;
     finals->last_study = copy;
-    finals->result_count += count;
+    finals->result_count += copy->result_count;
 }

@@ -5,7 +5,9 @@
 #include "domain/analysis/risk.h"
 #include "domain/results/arm_results.h"
 #include "domain/results/reported.h"
+#include "evidenced/base/uuid_map_digest.h"
 #include "evidenced/domain/analysis/sorted_names.h"
+#include "evidenced/domain/analysis/study_summary.h"
 #include "evidenced/domain/results/effect_measure.h"
 #include "evidenced/domain/results/printed_result.h"
 #include "evidenced/domain/studies/chart.h"
@@ -341,7 +343,7 @@ static void copy_results(const struct copying *copying, const struct evd_effect_
     }
     if (study->typed_outcome_count > 0)
         study->typed_outcomes = evd_arena_copy(copying->arena, typed, study->typed_outcome_count * sizeof *typed);
-    if (copying->data->item_count + study->result_count > EVD_MOST_ANALYSED_ITEMS) return;
+    if (study->result_count > EVD_MOST_ANALYSED_ITEMS) return;
     study->results = EVD_NEW_ARRAY(copying->arena, struct evd_study_result, study->result_count);
     for (size_t i = 0; i < study->result_count; i++)
         study->results[i] = copy_result(copying, &found[i]);
@@ -421,43 +423,72 @@ static bool is_new(const struct evd_review_data *data, const struct evd_study *s
            !holds_any(previous, study->linked_reports);
 }
 
-void evd_review_data_add(struct evd_review_data *data, const struct evd_result_form *form,
-                         const struct evd_result_study *study, struct evd_arena *scratch) {
-    if (!study->is_included || data->item_count > EVD_MOST_ANALYSED_ITEMS) return;
-    struct evd_form_data *to = evd_review_data_form(data, form->id);
-    if (to == NULL) to = add_form(data, form);
-    struct evd_study_data *copy = EVD_NEW(data->arena, struct evd_study_data);
-    struct copying copying = {.data = data,
-                              .form = to,
+evd_uuid evd_review_data_digest(const struct evd_review_data *data) {
+    const evd_uuid outcomes = evd_uuid_map_digest(&data->outcomes),
+                   history = evd_outcome_history_digest(&data->history);
+    const char flags[] = {(char)data->keeps_sources, (char)(data->outcomes.arena == NULL)};
+    const struct evd_text parts[] = {evd_uuid_part(&outcomes), evd_uuid_part(&history), {flags, sizeof flags}};
+    return evd_uuid_derive("reviewData", parts, sizeof parts / sizeof *parts);
+}
+
+static struct evd_form_data *find_or_add_form(struct evd_review_data *data, const struct evd_result_form *form) {
+    struct evd_form_data *found = evd_review_data_form(data, form->id);
+    return found != NULL ? found : add_form(data, form);
+}
+
+const struct evd_study_data *evd_study_data_of(struct evd_review_data *data, const struct evd_result_form *form,
+                                               const struct evd_result_study *study, struct evd_arena *arena,
+                                               struct evd_arena *scratch) {
+    if (!study->is_included || data->item_count > EVD_MOST_ANALYSED_ITEMS) return NULL;
+    /* Only what evd_review_data_digest covers. */
+    const struct evd_review_data settings = {
+        .outcomes = data->outcomes, .history = data->history, .keeps_sources = data->keeps_sources};
+    struct evd_study_data *copy = EVD_NEW(arena, struct evd_study_data);
+    struct copying copying = {.data = &settings,
+                              .form = find_or_add_form(data, form),
                               .elements = &study->elements,
                               .waiting = study->waiting,
                               .former_names = study->former_names,
                               .study = copy,
-                              .arena = data->arena,
+                              .arena = arena,
                               .scratch = scratch};
     copy->id = study->labelled->id;
-    copy->label = evd_text_copy(data->arena, study->labelled->label);
+    copy->label = evd_text_copy(arena, study->labelled->label);
     copy->reason = study->waiting != NULL ? EVD_NOT_OMITTED : study->reason;
-    if (is_new(data, study->study)) copy->new_since = evd_text_copy(data->arena, data->previous_name);
-    copy->form_seq = study->answered_seq != 0 ? study->answered_seq : study->elements.form_seq;
+    copy->form_seq = study->elements.form_seq;
     copy->is_imported = study->study != NULL && study->study->origin != NULL && study->study->origin->has_answers;
     if (study->study != NULL) copy->year = (int)study->study->year;
-    copy->is_retracted = study->is_retracted;
     if (copy->reason == EVD_NOT_OMITTED) {
         copy_bias(&copying, study, &form->bias);
         if (evd_reported_is_superseded(form->definition, &study->elements)) copy->reason = EVD_OMITTED_FORM_CHANGED;
     }
-    if (copy->reason == EVD_NOT_OMITTED && to->has_results) {
+    if (copy->reason == EVD_NOT_OMITTED && copying.form->has_results) {
         copy_arms(&copying);
         copy_results(&copying, &form->effects);
         copy->traits = traits_of(&copying, &study->elements.items[0]);
         if (study->waiting != NULL) copy->waiting_traits = waiting_traits_of(&copying);
     }
+    return copy;
+}
+
+void evd_review_data_append(struct evd_review_data *data, const struct evd_result_form *form,
+                            const struct evd_result_study *study, const struct evd_study_data *summary) {
+    if (summary == NULL || data->item_count > EVD_MOST_ANALYSED_ITEMS) return;
+    struct evd_form_data *to = find_or_add_form(data, form);
+    struct evd_study_data *copy = evd_arena_copy(data->arena, summary, sizeof *summary);
+    if (is_new(data, study->study)) copy->new_since = evd_text_copy(data->arena, data->previous_name);
+    if (study->answered_seq != 0) copy->form_seq = study->answered_seq;
+    copy->is_retracted = study->is_retracted;
     *(to->last_study == NULL ? &to->studies : &to->last_study->next) = copy;
     to->last_study = copy;
     to->study_count++;
     evd_uuid_map_put(&to->by_study, copy->id, copy);
     data->item_count += 1 + copy->arm_count + copy->result_count;
+}
+
+void evd_review_data_add(struct evd_review_data *data, const struct evd_result_form *form,
+                         const struct evd_result_study *study, struct evd_arena *scratch) {
+    evd_review_data_append(data, form, study, evd_study_data_of(data, form, study, data->arena, scratch));
 }
 
 struct evd_outcome evd_review_data_refuse(const struct evd_review_data *data, struct evd_arena *arena) {

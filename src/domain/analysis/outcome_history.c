@@ -1,6 +1,7 @@
 #include "evidenced/domain/analysis/outcome_history.h"
 
 #include "evidenced/domain/analysis/method.h"
+#include "evidenced/domain/analysis/study_summary.h"
 #include "evidenced/domain/results/measure.h"
 #include "evidenced/records/list.h"
 
@@ -303,4 +304,17 @@ const struct evd_analysis_plan *evd_plan_renamed(const struct evd_analysis_plan 
         each->sorted_as = evd_outcome_name(naming, each->sorted_as, arena);
     }
     return to;
+}
+
+evd_uuid evd_outcome_history_digest(const struct evd_outcome_history *history) {
+    evd_uuid digest = evd_uuid_nil();
+    for (const struct evd_outcome_span *span = history->newest; span != NULL; span = span->older) {
+        const struct evd_outcome_span *next = span->next != NULL ? span->next : span;
+        const int64_t numbers[] = {span->from_ms, span->until_ms, span->first_seq, span->is_released, next->from_ms};
+        const struct evd_text parts[] = {evd_uuid_part(&digest), evd_uuid_part(&span->form),
+                                         span->name.name,        span->first_name.name,
+                                         next->name.name,        {(const char *)numbers, sizeof numbers}};
+        digest = evd_uuid_derive("outcomeSpan", parts, sizeof parts / sizeof *parts);
+    }
+    return digest;
 }

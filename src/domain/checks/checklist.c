@@ -79,8 +79,30 @@ evd_uuid evd_checklist_finding_id(struct evd_checklist_case observed) {
     return id;
 }
 
+struct evd_recorded_case {
+    struct evd_checklist_case observed;
+    struct evd_recorded_case *next;
+};
+
+static void record(struct evd_recorded_cases *cases, struct evd_checklist_case observed) {
+    struct evd_recorded_case *copy = EVD_NEW(cases->arena, struct evd_recorded_case);
+    copy->observed = observed;
+    copy->observed.detail = evd_text_copy(cases->arena, observed.detail);
+    *(cases->last == NULL ? &cases->first : &cases->last->next) = copy;
+    cases->last = copy;
+}
+
+void evd_checklist_add_recorded(struct evd_checklist *checklist, const struct evd_recorded_cases *cases) {
+    for (const struct evd_recorded_case *each = cases->first; each != NULL; each = each->next)
+        evd_checklist_add(checklist, each->observed);
+}
+
 void evd_checklist_add(struct evd_checklist *checklist, struct evd_checklist_case observed) {
     observed = normalised(observed);
+    if (checklist->recording != NULL) {
+        record(checklist->recording, observed);
+        return;
+    }
     struct evd_checklist_finding *finding = finding_of(checklist, &observed);
     const evd_uuid digest = digest_of(&observed, false);
     evd_checklist_add_fact(&finding->id, evd_uuid_part(&digest));

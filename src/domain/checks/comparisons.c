@@ -71,37 +71,47 @@ static void add_name(const struct addition *to, enum list list, struct evd_text 
     names->last = name;
 }
 
-static void add_direction(const struct addition *to, const struct evd_result *result) {
-    struct evd_text scale = evd_result_reported(result, EVD_MEASURE_SCALE);
-    bool is_known = evd_result_reported(result, EVD_MEASURE_DIRECTION).size_bytes > 0,
-         has_scale = evd_result_pooled_type(result) == EVD_RESULT_CONTINUOUS;
-    if (scale.size_bytes == 0 || !has_scale) scale = EVD_TEXT("results without a scale");
-    if (has_scale) add_name(to, SCALES, scale);
-    if (has_scale && !is_known) add_name(to, UNDIRECTED, scale);
-    if (!is_known) return;
-    bool is_lower = evd_text_equal(evd_result_reported(result, EVD_MEASURE_DIRECTION), EVD_TEXT("lower"));
-    add_name(to, is_lower ? LOWER : HIGHER, scale);
-    if (evd_uuid_map_get(to->by_key, key_of(to, is_lower ? HIGHER : LOWER, scale)) != NULL)
-        add_name(to, CONTRADICTED, scale);
+static void add_direction(const struct addition *to, const struct evd_compared_effect *effect) {
+    if (effect->has_scale) add_name(to, SCALES, effect->scale);
+    if (effect->has_scale && !effect->has_direction) add_name(to, UNDIRECTED, effect->scale);
+    if (!effect->has_direction) return;
+    add_name(to, effect->is_lower_better ? LOWER : HIGHER, effect->scale);
+    if (evd_uuid_map_get(to->by_key, key_of(to, effect->is_lower_better ? HIGHER : LOWER, effect->scale)) != NULL)
+        add_name(to, CONTRADICTED, effect->scale);
+}
+
+struct evd_compared_effect evd_compared_effect_of(const struct evd_effect *effect, struct evd_arena *arena,
+                                                  struct evd_arena *scratch) {
+    const struct evd_result *result = effect->treatment;
+    const struct evd_text scale = evd_result_reported(result, EVD_MEASURE_SCALE),
+                          direction = evd_result_reported(result, EVD_MEASURE_DIRECTION);
+    struct evd_compared_effect compared = {.outcome = evd_text_copy(arena, result->subject.outcome),
+                                           .scale = EVD_TEXT("results without a scale"),
+                                           .has_scale = evd_result_pooled_type(result) == EVD_RESULT_CONTINUOUS,
+                                           .has_direction = direction.size_bytes > 0,
+                                           .is_lower_better = evd_text_equal(direction, EVD_TEXT("lower"))};
+    assert(evd_result_needs_control(result) == (effect->control != NULL));
+    if (scale.size_bytes > 0 && compared.has_scale) compared.scale = evd_text_copy(arena, scale);
+    if (effect->control != NULL) {
+        compared.treatment = evd_text_copy(arena, evd_arm_without_dose(result->subject.arm, scratch));
+        compared.comparator = evd_text_copy(arena, evd_arm_without_dose(effect->control->subject.arm, scratch));
+    } else if (result->type == EVD_RESULT_ESTIMATE) {
+        /* The estimates of two doses cannot be combined as their arms could. */
+        compared.treatment = evd_text_copy(arena, result->subject.arm);
+        compared.comparator = evd_text_copy(arena, evd_result_reported(result, EVD_MEASURE_COMPARATOR));
+    }
+    return compared;
 }
 
 void evd_comparison_checks_add(struct evd_comparison_checks *comparisons, struct evd_checks *checks, evd_uuid study,
-                               const struct evd_effect *effect) {
-    const struct evd_result *result = effect->treatment;
+                               const struct evd_compared_effect *effect) {
     const struct addition to = {.by_key = &comparisons->by_key,
                                 .checks = checks,
-                                .outcome = outcome_of(comparisons, checks, result->subject.outcome),
+                                .outcome = outcome_of(comparisons, checks, effect->outcome),
                                 .study = study};
-    assert(evd_result_needs_control(result) == (effect->control != NULL));
-    add_direction(&to, result);
-    if (effect->control != NULL) {
-        add_name(&to, TREATMENTS, evd_arm_without_dose(result->subject.arm, checks->scratch));
-        add_name(&to, COMPARATORS, evd_arm_without_dose(effect->control->subject.arm, checks->scratch));
-    } else if (result->type == EVD_RESULT_ESTIMATE) {
-        /* The estimates of two doses cannot be combined as their arms could. */
-        add_name(&to, TREATMENTS, result->subject.arm);
-        add_name(&to, COMPARATORS, evd_result_reported(result, EVD_MEASURE_COMPARATOR));
-    }
+    add_direction(&to, effect);
+    add_name(&to, TREATMENTS, effect->treatment);
+    add_name(&to, COMPARATORS, effect->comparator);
 }
 
 /* The finding names one study for each name. `headings` has NULL for a list that is in order. */

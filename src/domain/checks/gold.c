@@ -223,16 +223,38 @@ static void note_doubt(const struct evd_form_checks *results, const struct evd_r
     note(results, study, observed);
 }
 
-/* The analyses of an imported review keep similar outcomes apart on purpose. */
-static void add_to_groups(struct evd_form_checks *results, const struct evd_result_study *study) {
-    if (study->study != NULL && study->study->origin != NULL && study->study->origin->has_analyses) return;
-    for (size_t i = 0; i < study->effects.effect_count; i++) {
-        const struct evd_result *result = study->effects.effects[i].treatment;
-        const struct evd_result_subject subject =
-            evd_spellings_apply(&results->spellings, result->subject, results->checks->arena, results->checks->scratch);
-        evd_analysis_groups_add(&results->groups, study->labelled->id, evd_result_pooled_type(result), subject,
-                                evd_result_effect_unit(result), results->checks->arena);
-    }
+struct checked_effect {
+    struct evd_compared_effect compared;
+    struct evd_text time, subgroup, unit;
+    enum evd_result_type type;
+};
+
+struct evd_checked_study {
+    evd_uuid id;
+    struct evd_recorded_cases cases;
+    struct checked_effect *effects;
+    size_t effect_count;
+    bool is_grouped; /* the analyses of an imported review keep similar outcomes apart on purpose */
+    struct evd_slip_checks slips;
+    const struct evd_other_form_study *in_other_forms;
+    struct evd_texts registrations;
+};
+
+static struct checked_effect checked_effect_of(const struct evd_effect *effect, struct evd_arena *arena,
+                                               struct evd_arena *scratch) {
+    const struct evd_result *result = effect->treatment;
+    return (struct checked_effect){.compared = evd_compared_effect_of(effect, arena, scratch),
+                                   .time = evd_text_copy(arena, result->subject.time),
+                                   .subgroup = evd_text_copy(arena, result->subject.subgroup),
+                                   .unit = evd_text_copy(arena, evd_result_effect_unit(result)),
+                                   .type = evd_result_pooled_type(result)};
+}
+
+static void add_to_groups(struct evd_form_checks *results, evd_uuid study, const struct checked_effect *effect) {
+    struct evd_result_subject subject = {
+        .outcome = effect->compared.outcome, .time = effect->time, .subgroup = effect->subgroup};
+    subject = evd_spellings_apply(&results->spellings, subject, results->checks->arena, results->checks->scratch);
+    evd_analysis_groups_add(&results->groups, study, effect->type, subject, effect->unit, results->checks->arena);
 }
 
 /* One finding for the form, which names one study of each group. */
@@ -269,17 +291,11 @@ static bool is_doubt(enum evd_omission_reason reason) {
     return reason == EVD_OMITTED_OUTDATED || reason == EVD_OMITTED_QUERIED;
 }
 
-void evd_form_checks_add(struct evd_form_checks *results, const struct evd_result_study *study) {
+/* What needs no other study. */
+static void check_alone(const struct evd_form_checks *results, const struct evd_result_study *study) {
     struct evd_omission *omissions = NULL;
-    add_to_groups(results, study);
-    for (size_t i = 0; i < study->effects.effect_count; i++) {
-        evd_comparison_checks_add(&results->comparisons, results->checks, study->labelled->id,
-                                  &study->effects.effects[i]);
+    for (size_t i = 0; i < study->effects.effect_count; i++)
         check_overlap(results, study, &study->effects.effects[i]);
-    }
-    evd_slip_checks_add(&results->slips, results->checks, &results->analysed, results->form->id, study);
-    evd_other_forms_add(results->checks, &results->analysed, results->form, study);
-    evd_check_answered_registrations(results->checks, study->labelled->id, &study->elements);
     if (is_doubt(study->reason)) note_doubt(results, study);
     size_t count = evd_result_study_omissions(study, results->form, results->checks->scratch, &omissions);
     for (size_t i = 0; i < count; i++)
@@ -287,6 +303,42 @@ void evd_form_checks_add(struct evd_form_checks *results, const struct evd_resul
     for (size_t at = 0; at < study->elements.count; at++)
         for (size_t i = 0; i < study->elements.items[at].answer_count; i++)
             check_quotes(results, study, &study->elements.items[at], &study->elements.items[at].answers[i]);
+}
+
+const struct evd_checked_study *evd_checked_study_of(const struct evd_form_checks *results,
+                                                     const struct evd_result_study *study, struct evd_arena *arena) {
+    struct evd_checked_study *checked = EVD_NEW(arena, struct evd_checked_study);
+    /* Without a viewer or names, so that the result is the same for everybody. */
+    struct evd_checks own = {
+        .checklist = results->checks->checklist, .arena = arena, .scratch = results->checks->scratch};
+    const struct evd_form_checks alone = {.checks = &own, .form = results->form, .analysed = results->analysed};
+    *checked = (struct evd_checked_study){
+        .id = study->labelled->id,
+        .cases.arena = arena,
+        .effects = EVD_NEW_ARRAY(arena, struct checked_effect, study->effects.effect_count),
+        .effect_count = study->effects.effect_count,
+        .is_grouped = study->study == NULL || study->study->origin == NULL || !study->study->origin->has_analyses,
+        .registrations = evd_answered_registrations(&study->elements, arena)};
+    for (size_t i = 0; i < checked->effect_count; i++)
+        checked->effects[i] = checked_effect_of(&study->effects.effects[i], arena, own.scratch);
+    own.checklist->recording = &checked->cases;
+    evd_slip_checks_add(&checked->slips, &own, &alone.analysed, alone.form->id, study);
+    evd_other_forms_add(&own, &alone.analysed, alone.form, study);
+    check_alone(&alone, study);
+    own.checklist->recording = NULL;
+    checked->in_other_forms = own.in_other_forms;
+    return checked;
+}
+
+void evd_form_checks_add(struct evd_form_checks *results, const struct evd_checked_study *study) {
+    for (const struct checked_effect *each = study->effects; each < study->effects + study->effect_count; each++) {
+        if (study->is_grouped) add_to_groups(results, study->id, each);
+        evd_comparison_checks_add(&results->comparisons, results->checks, study->id, &each->compared);
+    }
+    evd_slip_checks_append(&results->slips, results->checks, &study->slips);
+    evd_other_forms_append(results->checks, study->in_other_forms);
+    evd_check_registrations(results->checks, study->id, study->registrations);
+    evd_checklist_add_recorded(results->checks->checklist, &study->cases);
 }
 
 static void mark_listed_outcomes(struct evd_form_checks *results) {

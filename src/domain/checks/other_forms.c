@@ -19,11 +19,10 @@ static bool may_be_of(const struct evd_analysis_definition *definition, struct e
            evd_text_equal(arm_is, definition->intervention) || evd_text_equal(comparator_is, definition->intervention);
 }
 
-static struct evd_other_form_study *add_study(struct evd_checks *checks, const struct evd_result_form *form,
-                                              evd_uuid id) {
+static struct evd_other_form_study *add_study(struct evd_checks *checks, struct evd_text form, evd_uuid id) {
     struct evd_other_form_study *study = EVD_NEW(checks->arena, struct evd_other_form_study);
     *study = (struct evd_other_form_study){
-        .next = checks->in_other_forms, .id = id, .form = evd_text_copy(checks->arena, form->name)};
+        .next = checks->in_other_forms, .id = id, .form = evd_text_copy(checks->arena, form)};
     return checks->in_other_forms = study;
 }
 
@@ -42,10 +41,16 @@ void evd_other_forms_add(struct evd_checks *checks, const struct evd_analysed *a
         for (; each != NULL; each = each->next) {
             assert(each->at < EVD_LIMIT_ANALYSES);
             if (!may_be_of(each->definition, arm_is, comparator_is, result)) continue;
-            if (own == NULL) own = add_study(checks, form, study->labelled->id);
+            if (own == NULL) own = add_study(checks, form->name, study->labelled->id);
             own->fits[each->at] = true;
         }
     }
+}
+
+void evd_other_forms_append(struct evd_checks *checks, const struct evd_other_form_study *study) {
+    if (study == NULL) return;
+    assert(study->next == NULL);
+    memcpy(add_study(checks, study->form, study->id)->fits, study->fits, sizeof study->fits);
 }
 
 void evd_other_forms_check(struct evd_checks *checks, size_t at, const struct evd_analysis_result *result) {

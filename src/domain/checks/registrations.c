@@ -2,6 +2,7 @@
 
 #include "evidenced/domain/studies/link.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
 
 enum { EXPECTED_REGISTRATIONS = 1024, SHORT_ANSWER_BYTES = 100 };
 
@@ -38,7 +39,13 @@ void evd_check_record_registrations(struct evd_checks *checks, const struct evd_
         add(checks, study->base.id, numbers[i]);
 }
 
-void evd_check_answered_registrations(struct evd_checks *checks, evd_uuid study, const struct evd_elements *elements) {
+void evd_check_registrations(struct evd_checks *checks, evd_uuid study, struct evd_texts numbers) {
+    for (size_t i = 0; i < numbers.count; i++)
+        add(checks, study, numbers.items[i]);
+}
+
+struct evd_texts evd_answered_registrations(const struct evd_elements *elements, struct evd_arena *arena) {
+    struct evd_texts found = {0};
     struct evd_text numbers[EVD_MOST_REGISTRATIONS];
     for (size_t at = 0; elements->count > 0 && at < elements->items->answer_count; at++) {
         const struct evd_dataset_answer *answer = &elements->items->answers[at];
@@ -46,7 +53,8 @@ void evd_check_answered_registrations(struct evd_checks *checks, evd_uuid study,
         if (answer->question->kind != EVD_QUESTION_TEXT || value->kind != EVD_ANSWER_TEXT ||
             value->text.size_bytes > SHORT_ANSWER_BYTES)
             continue;
-        for (size_t i = 0, count = evd_registrations_in(value->text, checks->scratch, numbers); i < count; i++)
-            add(checks, study, numbers[i]);
+        for (size_t i = 0, count = evd_registrations_in(value->text, arena, numbers); i < count; i++)
+            EVD_LIST_PUT(arena, found, NULL, &numbers[i]);
     }
+    return found;
 }

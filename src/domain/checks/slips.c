@@ -228,6 +228,27 @@ void evd_slip_checks_add(struct evd_slip_checks *slips, struct evd_checks *check
     }
 }
 
+void evd_slip_checks_append(struct evd_slip_checks *slips, struct evd_checks *checks,
+                            const struct evd_slip_checks *of_study) {
+    const size_t count = of_study->count < MOST_ROWS - slips->count ? of_study->count : MOST_ROWS - slips->count;
+    slips->unchecked_count += of_study->unchecked_count + of_study->count - count;
+    if (count == 0) return;
+    struct evd_slip_row *rows = EVD_NEW_ARRAY(checks->arena, struct evd_slip_row, count);
+    const struct evd_text label = evd_text_copy(checks->arena, of_study->last->label);
+    size_t at = of_study->count;
+    for (const struct evd_slip_row *row = of_study->last; row != NULL; row = row->previous) {
+        if (--at >= count) continue;
+        rows[at] = *row;
+        rows[at].label = label;
+        rows[at].subject = evd_text_copy(checks->arena, row->subject);
+        rows[at].results = evd_text_copy(checks->arena, row->results);
+        rows[at].numbers.study = slips->count;
+        rows[at].previous = at == 0 ? slips->last : &rows[at - 1];
+    }
+    slips->last = &rows[count - 1];
+    slips->count += count;
+}
+
 /* Marks the later rows of the first one's study that have its numbers and its hint. Returns how many there are. */
 static size_t mark_repeats(struct evd_slip_row **rows, size_t count) {
     size_t repeats = 0;

@@ -202,6 +202,12 @@ static bool stands_as_imported(const struct evd_study *study, bool waits) {
     return !waits || (status != EVD_ORIGIN_INCLUDED && status != EVD_ORIGIN_EXCLUDED);
 }
 
+bool evd_study_checks_read_texts(const struct evd_study_checks *studies, const struct evd_cut_study *study) {
+    bool is_included =
+        studies->flow != NULL ? study->flow.key == EVD_FLOW_INCLUDED : study->facts.included_by.count > 0;
+    return is_included || study->labelled.rank == EVD_LABEL_IN_FORM;
+}
+
 void evd_study_checks_add(struct evd_study_checks *studies, const struct evd_cut_study *study) {
     if (study->facts.is_gone) {
         evd_retraction_checks_add_merged(&studies->retractions, study->stored);
@@ -220,8 +226,7 @@ void evd_study_checks_add(struct evd_study_checks *studies, const struct evd_cut
     check_extractors(studies, study->stored);
     check_standings(studies, study->stored, &study->facts);
     if (studies->flow != NULL) compare_with_forms(studies, study);
-    bool is_included = studies->flow != NULL ? key == EVD_FLOW_INCLUDED : study->facts.included_by.count > 0;
-    if (!is_included && study->labelled.rank != EVD_LABEL_IN_FORM) return;
+    if (!evd_study_checks_read_texts(studies, study)) return;
     evd_check_record_registrations(studies->checks, study->stored);
     evd_retraction_checks_add_included(&studies->retractions, study->stored);
 }

@@ -2,7 +2,6 @@
 #include "export/analyses/analyses.h"
 
 #include "evidenced/domain/analysis/proposals.h"
-#include "evidenced/domain/analysis/sorted_names.h"
 #include "evidenced/domain/manuscript/methods/synthesis.h"
 #include "evidenced/formats/figures/figure_pages.h"
 #include "evidenced/formats/figures/meta_plots.h"
@@ -10,15 +9,11 @@
 #include "evidenced/formats/tables/meta_csv.h"
 #include "evidenced/formats/tables/network_csv.h"
 #include "evidenced/records/json.h"
-#include "evidenced/records/keys.h"
-#include "evidenced/runtime/result_cache.h"
 #include "evidenced/workflow/analysis_plan.h"
 #include "evidenced/workflow/grade_set.h"
 #include "evidenced/workflow/synthesis_set.h"
 #include "export/analyses/analysis_report.h"
 #include "export/results/results.h"
-
-enum { MOST_CACHED_DATA_BYTES = 10 * EVD_MIB };
 
 typedef struct evd_figure_pages page_maker(const struct evd_meta_report *report, struct evd_arena *arena);
 
@@ -49,43 +44,6 @@ static struct evd_report_analyses *read_analyses(struct evd_call *call, unsigned
     return file->outcome.code == EVD_OK ? report->analyses : NULL;
 }
 
-/* Equal for the definitions that read the same data. */
-static evd_uuid data_id(struct evd_call *call, const struct evd_report_analyses *analyses) {
-    const struct evd_analysis_definition *definition = analyses->items->definition;
-    const struct evd_sorted_names sorted = evd_sorted_names_of(analyses->plan, evd_call_arena(call));
-    const struct evd_texts names = evd_analysis_outcome_names(&sorted, definition, evd_call_arena(call));
-    evd_uuid id = evd_made_id("analysisData", call->ids.project, definition->form, 0);
-    for (size_t i = 0; i < names.count; i++) {
-        const struct evd_text parts[] = {evd_uuid_part(&id), evd_uuid_part(&definition->bias_form), names.items[i]};
-        id = evd_uuid_derive("analysisData", parts, sizeof parts / sizeof *parts);
-    }
-    return id;
-}
-
-/* The analysis in the path. Its data are cached apart from its files, which each edit changes. */
-static const struct evd_report_analyses *read_analysis(struct evd_call *call, struct file *file) {
-    struct evd_arena *arena = evd_call_arena(call);
-    struct evd_report cached = {.request = {.parts = EVD_REPORT_ONE_ANALYSIS, .stamp = call->cut.stamp},
-                                .totals = arena};
-    evd_reader_begin_long(call);
-    if (!evd_export_shows_revision(call)) return read_analyses(call, EVD_REPORT_ONE_ANALYSIS, file);
-    file->outcome = evd_report_analyses_read(call, &cached);
-    if (file->outcome.code != EVD_OK) return NULL;
-    const evd_uuid id = data_id(call, cached.analyses);
-    const struct evd_text packed = evd_result_cache_get_current(call, id, arena);
-    if (packed.size_bytes > 0) {
-        evd_review_data_unpack(&cached.analyses->data, packed);
-        return cached.analyses;
-    }
-    struct evd_report_analyses *read = read_analyses(call, EVD_REPORT_ONE_ANALYSIS, file);
-    if (read != NULL && read->data.arena->held_bytes <= MOST_CACHED_DATA_BYTES) {
-        struct evd_arena_mark mark = evd_arena_mark(arena);
-        evd_result_cache_put_current(call, id, evd_review_data_pack(&read->data, arena));
-        evd_arena_rewind(arena, mark);
-    }
-    return read;
-}
-
 static struct evd_text json_of(const struct evd_type *type, const void *view, struct evd_arena *arena) {
     struct evd_buffer out;
     evd_buffer_init(&out, arena, EVD_KIB);
@@ -104,7 +62,7 @@ static struct evd_text pages_of(page_maker *make_pages, const struct evd_meta_re
 static void read_file(struct evd_call *call, evd_meta_writer *write, page_maker *make_pages) {
     struct file *file = EVD_CALL_STATE(call, file);
     struct evd_arena *arena = evd_call_arena(call);
-    const struct evd_report_analyses *analyses = read_analysis(call, file);
+    const struct evd_report_analyses *analyses = read_analyses(call, EVD_REPORT_ONE_ANALYSIS, file);
     if (analyses == NULL) return;
     struct evd_pooling *pooling = pool(analyses, 0, arena);
     const struct evd_meta_report report = evd_analysis_report(pooling, arena);
@@ -132,7 +90,7 @@ static void proposals_read(struct evd_call *call, const struct evd_export_stream
 static void network_read(struct evd_call *call, const struct evd_export_stream *stream) {
     struct file *file = EVD_CALL_STATE(call, file);
     struct evd_arena *scratch = evd_call_arena(call), *arena = EVD_NEW(scratch, struct evd_arena);
-    const struct evd_report_analyses *analyses = read_analysis(call, file);
+    const struct evd_report_analyses *analyses = read_analyses(call, EVD_REPORT_ONE_ANALYSIS, file);
     (void)stream;
     if (analyses == NULL) return;
     evd_arena_init_child(arena, scratch, EVD_LIMIT_CALL_ARENA_BYTES);

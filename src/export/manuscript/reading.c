@@ -18,9 +18,10 @@
 #include "evidenced/formats/references/citation.h"
 #include "evidenced/records/list.h"
 #include "export/analyses/analyses.h"
-#include "export/analyses/analysis_report.h"
 #include "export/analyses/grade.h"
 #include "export/analyses/not_pooled.h"
+#include "export/manuscript/described.h"
+#include "export/manuscript/written.h"
 #include "export/report/parts.h"
 #include "export/syntheses/syntheses.h"
 #include "export/versions/retractions.h"
@@ -68,17 +69,44 @@ struct evd_manuscript_reading *evd_manuscript_begin(struct evd_call *call, struc
     return reading;
 }
 
-void evd_manuscript_add_study(void *self, const struct evd_result_form *form, const struct evd_result_study *study) {
-    struct evd_manuscript_reading *reading = self;
+static struct evd_described_form *described_of(const struct evd_manuscript_reading *reading,
+                                               const struct evd_result_form *form) {
+    struct evd_described_form *described = reading->forms;
+    while (described->form != form)
+        described++;
+    return described;
+}
+
+static void note_study(struct evd_manuscript_reading *reading) {
     size_t size_bytes = 0;
-    if (reading->outcome.code != EVD_OK) return;
     for (size_t i = 0; i < reading->report->form_count; i++) {
-        struct evd_described_form *described = &reading->forms[i];
-        if (described->form == form) evd_described_form_add(described, study, evd_call_arena(reading->call));
-        reading->report->methods.forms[i].used_tools = described->used_tools;
-        size_bytes += described->size_bytes;
+        reading->report->methods.forms[i].used_tools = reading->forms[i].used_tools;
+        size_bytes += reading->forms[i].size_bytes;
     }
     if (size_bytes > EVD_MANUSCRIPT_BYTES) reading->outcome = too_long(reading->call);
+}
+
+void evd_manuscript_add_study(void *self, const struct evd_result_form *form, const struct evd_result_study *study) {
+    struct evd_manuscript_reading *reading = self;
+    if (reading->outcome.code != EVD_OK) return;
+    evd_described_form_add(described_of(reading, form), study, evd_call_arena(reading->call));
+    note_study(reading);
+}
+
+static const void *make_description(void *self, const struct evd_result_form *form,
+                                    const struct evd_result_study *study, struct evd_arena *arena,
+                                    struct evd_arena *scratch) {
+    const struct evd_manuscript_reading *reading = self;
+    if (reading->outcome.code != EVD_OK || !study->is_included) return NULL;
+    return evd_study_description_of(described_of(reading, form), study, arena, scratch);
+}
+
+static void append_description(void *self, const struct evd_result_form *form, const struct evd_result_study *study,
+                               const void *description) {
+    struct evd_manuscript_reading *reading = self;
+    if (reading->outcome.code != EVD_OK) return;
+    evd_described_form_append(described_of(reading, form), study->labelled, description);
+    note_study(reading);
 }
 
 /* Reading. */
@@ -174,23 +202,18 @@ static int64_t count_open_findings(const struct evd_review_checks *checks, evd_u
 
 static void pool_analyses(struct evd_manuscript_reading *reading) {
     struct evd_report_analyses *stored = reading->report->analyses;
-    struct evd_arena *arena = reading->report->totals, *scratch = evd_call_arena(reading->call);
+    struct evd_arena *arena = reading->report->totals;
     size_t size_bytes = 0;
     reading->outcome = evd_review_data_refuse(&stored->data, reading->call->arena);
+    if (reading->outcome.code != EVD_OK) return;
+    const struct evd_analysis_writing writing = evd_analysis_writing_begin(reading->call, reading->report);
     reading->analyses.items = EVD_NEW_ARRAY(arena, struct evd_written_analysis, stored->count);
     for (size_t i = 0; i < stored->count && reading->outcome.code == EVD_OK; i++) {
-        struct evd_arena_mark mark = evd_arena_mark(scratch);
-        const struct evd_pooling *pooling = evd_analysis_pool(&stored->items[i], stored->plan, &stored->data, scratch);
-        const struct evd_meta_report meta = evd_analysis_report(pooling, scratch);
         struct evd_written_analysis *written = &reading->analyses.items[reading->analyses.count++];
-        *written = evd_written_analysis_of(&meta, &pooling->view, &evd_journal_renderer, arena, scratch);
+        *written = evd_analysis_write(&writing, i);
         written->open_findings = count_open_findings(reading->checks, written->id);
-        if (pooling->without_retracted != NULL)
-            written->without_retracted = evd_text_copy(arena, evd_analysis_retractions_of(pooling, scratch)->text);
-        evd_final_results_account(&stored->finals, i, pooling, stored->plan, &stored->data, scratch);
         size_bytes += written->size_bytes;
         if (size_bytes > EVD_MANUSCRIPT_BYTES) reading->outcome = too_long(reading->call);
-        evd_arena_rewind(scratch, mark);
     }
     for (size_t i = 0; i < reading->analyses.count; i++)
         reading->analyses.items[i].not_pooled = evd_studies_not_pooled_in(&stored->finals, i);
@@ -335,7 +358,12 @@ struct evd_outcome evd_manuscript_finish(struct evd_manuscript_reading *reading,
 
 struct evd_outcome evd_manuscript_visit_forms(struct evd_manuscript_reading *reading) {
     const struct evd_report *report = reading->report;
-    const struct evd_study_visitor visitor = {.visit = evd_manuscript_add_study, .self = reading};
+    const struct evd_summariser summariser = {.make = make_description,
+                                              .append = append_description,
+                                              .self = reading,
+                                              .context = evd_uuid_derive("description", NULL, 0),
+                                              .holder = report->totals};
+    const struct evd_study_visitor visitor = {.summariser = &summariser};
     for (size_t i = 0; i < report->form_count && reading->outcome.code == EVD_OK; i++) {
         struct evd_outcome outcome = evd_report_visit(reading->call, report, &report->forms[i], visitor);
         if (outcome.code != EVD_OK) return outcome;

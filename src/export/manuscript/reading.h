@@ -25,7 +25,7 @@ struct evd_manuscript_reading *evd_manuscript_begin(struct evd_call *call, struc
 /** A visitor of studies, whose `self` is the reading. */
 void evd_manuscript_add_study(void *reading, const struct evd_result_form *form, const struct evd_result_study *study);
 
-/** Visit every form with that visitor. Fetches. SizeLimitExceeded; StoreCorrupt. */
+/** Visit every form to the same effect. Fetches. SizeLimitExceeded; StoreCorrupt. */
 struct evd_outcome evd_manuscript_visit_forms(struct evd_manuscript_reading *reading);
 
 /** After every form was visited. `checks` may be NULL. */

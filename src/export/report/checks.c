@@ -138,21 +138,28 @@ static void read_authors(struct evd_call *call, struct evd_checks *checks, const
 }
 
 void evd_report_checks_add(struct evd_call *call, struct evd_report_checks *reading, struct evd_cut_studies studies) {
+    const struct evd_study **whole = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, studies.count);
+    for (size_t i = 0; i < studies.count; i++) /* the walk may have left out the abstract */
+        if (evd_study_checks_read_texts(&reading->studies, &studies.items[i]))
+            EVD_WANT(call, STUDY, studies.items[i].labelled.id, &whole[i]);
+    evd_reader_fetch(call);
     for (size_t i = 0; i < studies.count; i++) {
-        read_authors(call, &reading->checks, &studies.items[i]);
-        evd_study_checks_add(&reading->studies, &studies.items[i]);
+        struct evd_cut_study study = studies.items[i];
+        if (whole[i] != NULL) study.stored = whole[i];
+        read_authors(call, &reading->checks, &study);
+        evd_study_checks_add(&reading->studies, &study);
         evd_study_labels_add(&reading->labels, studies.items[i].labelled, reading->checks.arena);
     }
 }
 
 void evd_report_checks_add_citations(struct evd_call *call, struct evd_report_checks *reading,
-                                     const struct evd_batch *batch) {
-    const struct evd_citation *const *citations = (const struct evd_citation *const *)batch->records;
-    for (size_t i = 0; i < batch->count; i++) {
+                                     struct evd_records batch) {
+    const struct evd_citation *const *citations = (const struct evd_citation *const *)batch.items;
+    for (size_t i = 0; i < batch.count; i++) {
         evd_study_checks_add_citation(&reading->studies, citations[i]);
         evd_unsearched_add_citation(&reading->unsearched, citations[i]);
     }
-    check_merges(&reading->checks, evd_doubtful_matches_read(call, citations, batch->count));
+    check_merges(&reading->checks, evd_doubtful_matches_read(call, citations, batch.count));
 }
 
 /* The findings. */

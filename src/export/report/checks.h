@@ -25,11 +25,19 @@ struct evd_gold_checks {
     const struct evd_report_form *form;
     struct evd_comparison comparison; /* without candidates */
     struct evd_form_checks results;
+    evd_uuid head_digest;                  /* of the form as it is now, with its history */
+    struct evd_arena *of_batch;            /* holds cached parts */
+    struct evd_contradiction_cases *known; /* by study of the batch */
 };
 
-/** In the attempt's arena. Both fetch. */
-struct evd_gold_checks *evd_gold_checks_new(struct evd_call *call, struct evd_report_checks *reading,
-                                            const struct evd_report_form *form);
-void evd_gold_checks_add(struct evd_call *call, struct evd_gold_checks *checks, const struct evd_gold_batch *batch);
+/** In the attempt's arena. Adds the summariser of the form's results. All three fetch. */
+struct evd_gold_checks *evd_gold_checks_new(struct evd_call *call, const struct evd_report *report,
+                                            struct evd_summarisers *summarisers);
+void evd_gold_checks_begin_batch(struct evd_call *call, struct evd_gold_checks *checks,
+                                 const struct evd_gold_batch *batch);
+
+/** The work on a study of that batch, as far as the caller may see it. It needs a reader scope of its own. */
+void evd_gold_checks_add_work(struct evd_call *call, const struct evd_gold_checks *checks,
+                              const struct evd_gold_batch *batch, size_t at);
 
 #endif

@@ -31,19 +31,22 @@ static void define(struct evd_result_form *form, const struct evd_form_version *
 }
 
 static enum evd_outcome_code read_version(struct evd_call *call, const struct evd_report_request *request,
-                                          struct evd_result_form *form, int64_t seq) {
+                                          struct evd_report_form *listed, int64_t seq) {
+    struct evd_result_form *form = &listed->results;
     const struct evd_form_version *version;
     EVD_WANT(call, FORM_VERSION, evd_form_version_id(call->ids.project, form->id, seq), &version);
     evd_reader_fetch(call);
     if (version == NULL) return EVD_STORE_IS_CORRUPT;
     if (version->base.stamp > request->stamp) return EVD_OK;
+    listed->digest = evd_digest_with(listed->digest, &evd_type_form_version, version, evd_call_arena(call));
     if (form->definition == NULL) define(form, version, request->arena);
     if ((request->parts & EVD_REPORT_COLUMNS) == 0) return EVD_OK;
     return evd_dataset_add(&form->dataset, version) ? EVD_OK : EVD_SIZE_LIMIT_EXCEEDED;
 }
 
 static struct evd_outcome read_form(struct evd_call *call, const struct evd_report_request *request,
-                                    struct evd_result_form *form) {
+                                    struct evd_report_form *listed) {
+    struct evd_result_form *form = &listed->results;
     const struct evd_form *head;
     const struct evd_deleted_definition *deleted;
     EVD_WANT(call, FORM, form->id, &head);
@@ -56,7 +59,7 @@ static struct evd_outcome read_form(struct evd_call *call, const struct evd_repo
     enum evd_outcome_code code = EVD_OK;
     for (int64_t seq = head != NULL ? head->published_seq : deleted->form_seq; seq > 0 && code == EVD_OK; seq--) {
         struct evd_reader_scope scope = evd_reader_scope_inherit(call);
-        code = read_version(call, request, form, seq);
+        code = read_version(call, request, listed, seq);
         evd_reader_scope_end(call, &scope);
     }
     if (code == EVD_SIZE_LIMIT_EXCEEDED)
@@ -74,7 +77,7 @@ struct evd_outcome evd_report_forms_read(struct evd_call *call, struct evd_repor
     for (size_t i = 0; i < ids.count; i++) {
         struct evd_report_form *form = &report->forms[report->form_count];
         *form = (struct evd_report_form){.results.id = ids.items[i]};
-        struct evd_outcome outcome = read_form(call, request, &form->results);
+        struct evd_outcome outcome = read_form(call, request, form);
         if (outcome.code == EVD_NOT_FOUND && !are_named) continue;
         if (outcome.code != EVD_OK) return outcome;
         evd_uuid_map_init(&form->gold, request->arena, EXPECTED_GOLD);

@@ -8,26 +8,68 @@
 #include "evidenced/domain/sessions/pin_map.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/runtime/result_cache.h"
 #include "evidenced/workflow/answers.h"
 #include "evidenced/workflow/draft_copies.h"
 #include "evidenced/workflow/resolution.h"
 #include "evidenced/workflow/review.h"
 #include "evidenced/workflow/tasks.h"
+#include "export/analyses/analyses.h"
 #include "export/report/checks.h"
 
 #include <assert.h>
 
 enum { PREFETCHED_DRAFTS = 4000, PREFETCHED_ANSWERS = 12000 };
 
-struct evd_gold_checks *evd_gold_checks_new(struct evd_call *call, struct evd_report_checks *reading,
-                                            const struct evd_report_form *form) {
-    struct evd_gold_checks *checks = EVD_NEW(evd_call_arena(call), struct evd_gold_checks);
+/* Where reconciled gold differs from its candidates. Finding that out takes the answers of all of them. */
+struct evd_contradiction_cases {
+    evd_uuid id;                            /* in the cache; nil: they are not cached */
+    const struct evd_recorded_cases *cases; /* NULL after a miss */
+};
+
+static const void *make_summary(void *self, const struct evd_result_form *form, const struct evd_result_study *study,
+                                struct evd_arena *arena, struct evd_arena *scratch) {
+    (void)form, (void)scratch;
+    return evd_checked_study_of(self, study, arena);
+}
+
+static void append_summary(void *self, const struct evd_result_form *form, const struct evd_result_study *study,
+                           const void *summary) {
+    (void)form, (void)study;
+    evd_form_checks_add(self, summary);
+}
+
+struct evd_gold_checks *evd_gold_checks_new(struct evd_call *call, const struct evd_report *report,
+                                            struct evd_summarisers *summarisers) {
+    struct evd_arena *arena = evd_call_arena(call);
+    struct evd_report_checks *reading = report->checks;
+    const struct evd_result_form *form = &summarisers->form->results;
+    const struct evd_analysis_plan *plan = report->analyses->plan;
+    struct evd_gold_checks *checks = EVD_NEW(arena, struct evd_gold_checks);
     const struct evd_form *head;
-    *checks = (struct evd_gold_checks){
-        .reading = reading, .form = form, .results = {.checks = &reading->checks, .form = &form->results}};
-    EVD_WANT(call, FORM, form->results.id, &head);
+    *checks = (struct evd_gold_checks){.reading = reading,
+                                       .form = summarisers->form,
+                                       .results = {.checks = &reading->checks,
+                                                   .form = form,
+                                                   .analysed = evd_analysed_of(&reading->checks, plan, form->id)},
+                                       .of_batch = summarisers->of_batch};
+    EVD_WANT(call, FORM, form->id, &head);
     evd_reader_fetch(call);
-    if (head != NULL) checks->comparison = evd_comparison_read(call, head); /* only a form without work is deleted */
+    if (head != NULL) { /* only a form without work is deleted */
+        checks->comparison = evd_comparison_read(call, head);
+        checks->head_digest = evd_digest_with(evd_uuid_nil(), &evd_type_form, head, arena);
+    }
+    for (size_t i = 0; i < checks->comparison.history.count; i++)
+        checks->head_digest = evd_digest_with(checks->head_digest, &evd_type_definition_event,
+                                              checks->comparison.history.events[i], arena);
+    /* Only the studies of an analysed form have their arms' former names. */
+    const evd_uuid name = evd_made_id("checks", form->id, form->id, evd_report_analyses_need(report, form));
+    evd_summarisers_add(
+        summarisers, (struct evd_summariser){.make = make_summary,
+                                             .append = append_summary,
+                                             .self = &checks->results,
+                                             .context = evd_digest_with(name, &evd_type_analysis_plan, plan, arena)});
     return checks;
 }
 
@@ -69,8 +111,27 @@ static void prefetch_packs(struct evd_call *call, const struct evd_pin_map *cons
     evd_reader_fetch(call);
 }
 
-static void prefetch(struct evd_call *call, const struct evd_report_checks *reading,
-                     const struct evd_gold_batch *batch) {
+static struct evd_contradiction_cases find_contradictions(struct evd_call *call, const struct evd_gold_checks *checks,
+                                                          const struct evd_result_study *study) {
+    struct evd_arena *arena = evd_call_arena(call);
+    if (study->gold == NULL || evd_uuid_is_nil(study->gold->saved) || !evd_result_cache_serves(call))
+        return (struct evd_contradiction_cases){0};
+    const struct evd_uuids inputs = evd_task_inputs_read(call, study->study, study->gold->form);
+    const struct evd_text parts[] = {evd_uuid_part(&checks->head_digest),
+                                     {(const char *)inputs.items, inputs.count * sizeof *inputs.items},
+                                     {(const char *)&study->reason, sizeof study->reason}};
+    evd_uuid id = evd_uuid_derive("contradictions", parts, sizeof parts / sizeof *parts);
+    id = evd_digest_with(id, &evd_type_study, study->study, arena);
+    id = evd_digest_with(id, &evd_type_gold_snapshot, study->gold, arena);
+    return (struct evd_contradiction_cases){.id = id, .cases = evd_cached_part_borrow(call, id, checks->of_batch)};
+}
+
+void evd_gold_checks_begin_batch(struct evd_call *call, struct evd_gold_checks *checks,
+                                 const struct evd_gold_batch *batch) {
+    const struct evd_report_checks *reading = checks->reading;
+    checks->known = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_contradiction_cases, batch->count);
+    for (size_t i = 0; i < batch->count; i++)
+        checks->known[i] = find_contradictions(call, checks, &batch->studies[i]);
     const struct evd_pin_map **maps =
         EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_pin_map *, batch->count *EVD_PREFETCHED_PEOPLE);
     const struct evd_record *unused;
@@ -84,6 +145,7 @@ static void prefetch(struct evd_call *call, const struct evd_report_checks *read
             (void)want_session_drafts(call, study, summary);
         if (i * reading->member_count < PREFETCHED_DRAFTS) (void)want_task(call, reading, study, gold->form);
         if (evd_uuid_is_nil(gold->saved)) continue; /* it is compared only if its candidates have changed */
+        if (checks->known[i].cases != NULL) continue;
         EVD_WANT(call, RECONCILIATION_VERSION, gold->saved, &unused);
         for (size_t at = 0; at < gold->inputs.count && at < EVD_PREFETCHED_PEOPLE; at++) {
             EVD_WANT(call, FORM_SESSION_VERSION, gold->inputs.items[at], &unused);
@@ -143,10 +205,32 @@ static void check_reconcilers(struct evd_call *call, struct evd_report_checks *r
     evd_check_reconciled_task(&reading->checks, gold, &reconciled);
 }
 
+static void check_contradictions(struct evd_call *call, const struct evd_gold_checks *checks,
+                                 const struct evd_result_study *exported, const struct evd_gold_snapshot *gold) {
+    evd_check_contradictions(&checks->reading->checks, gold, exported->reason == EVD_OMITTED_OUTDATED,
+                             evd_gold_contradictions_read(call, exported->study, &checks->comparison, gold));
+}
+
+static const struct evd_recorded_cases *cache_contradictions(struct evd_call *call,
+                                                             const struct evd_gold_checks *checks,
+                                                             const struct evd_result_study *exported, evd_uuid id) {
+    struct evd_checklist *checklist = checks->reading->checks.checklist;
+    struct evd_cached_part *part = evd_cached_part_new(call, checks->of_batch);
+    struct evd_recorded_cases *cases = EVD_NEW(evd_cached_part_arena(part), struct evd_recorded_cases);
+    cases->arena = evd_cached_part_arena(part);
+    checklist->recording = cases;
+    check_contradictions(call, checks, exported, exported->gold);
+    checklist->recording = NULL;
+    evd_cached_part_share(call, id, part, cases);
+    return cases;
+}
+
 /* Against the latest gold, which a publication since the cut may have replaced. */
-static void check_work(struct evd_call *call, const struct evd_gold_checks *checks,
-                       const struct evd_result_study *exported) {
+void evd_gold_checks_add_work(struct evd_call *call, const struct evd_gold_checks *checks,
+                              const struct evd_gold_batch *batch, size_t at) {
+    const struct evd_result_study *exported = &batch->studies[at];
     const struct evd_study *study = exported->study;
+    if (study == NULL) return;
     struct evd_report_checks *reading = checks->reading;
     const struct evd_report_gold *known = evd_uuid_map_get(&checks->form->gold, study->base.id);
     const struct evd_gold_snapshot *gold;
@@ -157,16 +241,11 @@ static void check_work(struct evd_call *call, const struct evd_gold_checks *chec
     if (!evd_view_sees_form_work(call, reading->workflow, study, gold->form)) return;
     check_reviewers(call, reading, study, gold);
     check_reconcilers(call, reading, study, gold);
-    evd_check_contradictions(&reading->checks, gold, exported->reason == EVD_OMITTED_OUTDATED,
-                             evd_gold_contradictions_read(call, study, &checks->comparison, gold));
-}
-
-void evd_gold_checks_add(struct evd_call *call, struct evd_gold_checks *checks, const struct evd_gold_batch *batch) {
-    prefetch(call, checks->reading, batch);
-    for (size_t i = 0; i < batch->count; i++) {
-        struct evd_reader_scope scope = evd_reader_scope_inherit(call);
-        evd_form_checks_add(&checks->results, &batch->studies[i]);
-        if (batch->studies[i].study != NULL) check_work(call, checks, &batch->studies[i]);
-        evd_reader_scope_end(call, &scope);
+    struct evd_contradiction_cases found = checks->known[at];
+    if (evd_uuid_is_nil(found.id) || !evd_uuid_equal(gold->base.id, exported->gold->base.id)) {
+        check_contradictions(call, checks, exported, gold);
+        return;
     }
+    if (found.cases == NULL) found.cases = cache_contradictions(call, checks, exported, found.id);
+    evd_checklist_add_recorded(reading->checks.checklist, found.cases);
 }

@@ -54,7 +54,7 @@ static void read_former_names(struct evd_call *call, const struct evd_result_for
     size_t open = 0;
     for (size_t i = 0; i < batch->count; i++) {
         const struct evd_result_study *study = &batch->studies[i];
-        if (study->gold == NULL || evd_uuid_is_nil(study->gold->previous)) continue;
+        if (study->elements.count == 0 || evd_uuid_is_nil(study->gold->previous)) continue; /* no answers were read */
         trails[i] = (struct trail){.arms = evd_arm_history_new(&form->effects, &study->elements, evd_call_arena(call)),
                                    .snapshot = study->gold};
         open++;

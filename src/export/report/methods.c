@@ -22,6 +22,7 @@ enum { EXPECTED_COUNTERS = 256, BATCH_STUDIES = 100, BATCH_ANSWERS = 20000 };
 
 struct evd_report_methods {
     struct evd_report *report;
+    struct evd_decision_copy *decisions;
     struct evd_uuid_map counters;
     struct evd_buffer *extracted; /* by form: the ids of its studies that have gold */
     struct evd_uuid_map exposed;  /* by session: the first version for which its client declared an exposure */
@@ -46,13 +47,14 @@ static struct evd_text reasons_of(const struct evd_profile_definition *definitio
     return evd_buffer_text(&labels);
 }
 
-struct evd_report_methods *evd_report_methods_new(struct evd_report *report) {
+struct evd_report_methods *evd_report_methods_new(struct evd_report *report, struct evd_decision_copy *decisions) {
     assert(report->rules != NULL);
     const struct evd_flow_rules *rules = report->rules;
     struct evd_arena *arena = report->totals;
     struct evd_report_methods *draft = EVD_NEW(arena, struct evd_report_methods);
     struct evd_methods *methods = &report->methods;
     draft->report = report;
+    draft->decisions = decisions;
     evd_uuid_map_init(&draft->counters, arena, EXPECTED_COUNTERS);
     methods->screening_count = rules->count;
     methods->screenings = EVD_NEW_ARRAY(arena, struct evd_methods_screening, rules->count);
@@ -86,16 +88,17 @@ struct evd_report_methods *evd_report_methods_new(struct evd_report *report) {
 /* Screening. */
 
 /* The votes, then those that they corrected, and so on: one store call for each step back. */
-static void prefetch_votes(struct evd_call *call, const struct evd_profile *profile, struct evd_cut_studies studies) {
+static void prefetch_votes(struct evd_call *call, struct evd_decision_copy *copy, const struct evd_profile *profile,
+                           struct evd_cut_studies studies) {
     const struct evd_decision **votes =
         EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_decision *, studies.count *EVD_PREFETCHED_PEOPLE);
     size_t count = 0;
     for (size_t i = 0; i < studies.count; i++) {
         const struct evd_profile_summary *entry = evd_screening_find(studies.items[i].screened, profile->base.id);
         for (size_t at = 0; at < entry->votes.count && at < EVD_PREFETCHED_PEOPLE; at++)
-            EVD_WANT(call, DECISION, entry->votes.items[at].decision, &votes[count++]);
+            evd_decision_copy_want(copy, entry->votes.items[at].decision, &votes[count++]);
         if (entry->votes.count == 0 && entry->adjudication != NULL)
-            EVD_WANT(call, DECISION, entry->adjudication->decision, &votes[count++]);
+            evd_decision_copy_want(copy, entry->adjudication->decision, &votes[count++]);
     }
     while (count > 0) {
         size_t fetched = count;
@@ -103,7 +106,9 @@ static void prefetch_votes(struct evd_call *call, const struct evd_profile *prof
         count = 0;
         for (size_t i = 0; i < fetched; i++) {
             const struct evd_decision *vote = votes[i];
-            if (vote != NULL) EVD_WANT(call, DECISION, vote->previous, &votes[count++]);
+            if (vote == NULL) continue;
+            evd_decision_copy_add(copy, vote);
+            evd_decision_copy_want(copy, vote->previous, &votes[count++]);
         }
     }
 }
@@ -197,7 +202,7 @@ static void add_priority(struct evd_call *call, struct evd_report *report, size_
 
 void evd_report_methods_add(struct evd_call *call, struct evd_report_methods *draft, struct evd_cut_studies studies) {
     for (size_t i = 0; i < draft->report->rules->count; i++) {
-        prefetch_votes(call, draft->report->rules->profiles[i].head, studies);
+        prefetch_votes(call, draft->decisions, draft->report->rules->profiles[i].head, studies);
         add_priority(call, draft->report, i, studies);
     }
     for (size_t i = 0; i < studies.count; i++)
@@ -396,6 +401,7 @@ static void add_imports(struct evd_call *call, struct evd_report *report, const 
 void evd_report_methods_finish(struct evd_call *call, struct evd_report_methods *draft) {
     struct evd_report *report = draft->report;
     assert(report->counted.flow != NULL);
+    evd_decision_copy_finish(draft->decisions);
     report->methods.flow = report->counted.flow;
     report->methods.previous_end_ms = report->counted.previous_end_ms;
     for (struct evd_batch batch = evd_batch_of(EVD_INDEX_operations); evd_batch_next(call, &batch);)

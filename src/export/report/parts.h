@@ -3,8 +3,8 @@
 #define EXPORT_REPORT_PARTS_H
 
 #include "evidenced/domain/checks/gold.h"
-#include "evidenced/workflow/batch.h"
-#include "export/report/report.h"
+#include "export/report/record_copy.h"
+#include "export/report/summaries.h"
 
 /* Of a study's reviewers, so many have their records fetched with the batch. The rest cost further calls. */
 enum { EVD_PREFETCHED_PEOPLE = 8 };
@@ -21,7 +21,7 @@ void evd_study_labels_add(struct evd_study_labels *labels, struct evd_labelled_s
 bool evd_report_is_previous(const struct evd_report *report, evd_uuid study);
 
 /** The walk through the studies that the report needs, in the order they were added. */
-struct evd_batch evd_report_study_batch(struct evd_call *call, const struct evd_report *report);
+struct evd_copy_walk *evd_report_study_walk(struct evd_call *call, const struct evd_report *report);
 
 struct evd_outcome evd_report_forms_read(struct evd_call *call, struct evd_report *report);
 void evd_report_gold_heads_read(struct evd_call *call, struct evd_report *report);
@@ -38,13 +38,13 @@ void evd_report_lists_begin(struct evd_report *report);
 void evd_report_lists_add(struct evd_report *report, struct evd_cut_studies studies);
 void evd_report_lists_finish(struct evd_call *call, struct evd_report *report);
 
-struct evd_report_methods *evd_report_methods_new(struct evd_report *report);
+struct evd_report_methods *evd_report_methods_new(struct evd_report *report, struct evd_decision_copy *decisions);
 void evd_report_methods_add(struct evd_call *call, struct evd_report_methods *draft, struct evd_cut_studies studies);
 void evd_report_methods_finish(struct evd_call *call, struct evd_report_methods *draft);
 
 struct evd_report_checks *evd_report_checks_new(struct evd_call *call, const struct evd_report *report);
 void evd_report_checks_add(struct evd_call *call, struct evd_report_checks *reading, struct evd_cut_studies studies);
 void evd_report_checks_add_citations(struct evd_call *call, struct evd_report_checks *reading,
-                                     const struct evd_batch *batch);
+                                     struct evd_records batch);
 
 #endif

@@ -91,12 +91,12 @@ static struct evd_cut_study read_study(struct walk *walk, const struct evd_study
     return study;
 }
 
-static void add_studies(struct walk *walk, const struct evd_batch *batch) {
+static void add_studies(struct walk *walk, struct evd_records batch) {
     struct evd_call *call = walk->call;
     struct evd_report *report = walk->report;
-    struct evd_cut_studies studies = {.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_cut_study, batch->count)};
-    for (size_t i = 0; i < batch->count; i++) {
-        const struct evd_study *stored = batch->records[i];
+    struct evd_cut_studies studies = {.items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_cut_study, batch.count)};
+    for (size_t i = 0; i < batch.count; i++) {
+        const struct evd_study *stored = batch.items[i];
         if (stored->added_at > evd_stamp_ms(report->request.stamp)) break;
         const struct evd_cut_study study = studies.items[studies.count++] = read_study(walk, stored);
         if (walk->flow.tally != NULL) evd_flow_walk_add_study(&walk->flow, stored, study.screened);
@@ -116,10 +116,11 @@ static void add_studies(struct walk *walk, const struct evd_batch *batch) {
 static void read_citations(struct walk *walk) {
     struct evd_report_checks *checks = walk->report->checks;
     if (walk->flow.tally == NULL && checks == NULL) return;
-    for (struct evd_batch batch = evd_batch_of(EVD_INDEX_citations_of_study); evd_batch_next(walk->call, &batch);) {
+    struct evd_copy_walk *citations = evd_copy_walk_new(walk->call, walk->report, EVD_COPY_OF_CITATIONS);
+    for (struct evd_records batch; evd_copy_walk_next(citations, &batch);) {
         for (size_t i = 0; walk->flow.tally != NULL && i < batch.count; i++)
-            evd_flow_walk_add_citation(&walk->flow, batch.records[i]);
-        if (checks != NULL) evd_report_checks_add_citations(walk->call, checks, &batch);
+            evd_flow_walk_add_citation(&walk->flow, batch.items[i]);
+        if (checks != NULL) evd_report_checks_add_citations(walk->call, checks, batch);
     }
 }
 
@@ -194,10 +195,12 @@ static struct evd_outcome read_records(struct evd_call *call, struct evd_report 
     if (outcome.code != EVD_OK) return outcome;
     if (report->form_count > 0) evd_report_gold_heads_read(call, report);
     if (has_any(report, EVD_REPORT_LISTS)) evd_report_lists_begin(report);
-    if (has_any(report, EVD_REPORT_METHODS)) walk.methods = evd_report_methods_new(report);
+    struct evd_copy_walk *studies = evd_report_study_walk(call, report);
+    if (has_any(report, EVD_REPORT_METHODS))
+        walk.methods = evd_report_methods_new(report, evd_decision_copy_new(call, report, evd_copy_walk_id(studies)));
     if (has_any(report, EVD_REPORT_CHECKS)) report->checks = evd_report_checks_new(call, report);
-    for (struct evd_batch batch = evd_report_study_batch(call, report); evd_batch_next(call, &batch);)
-        add_studies(&walk, &batch);
+    for (struct evd_records batch; evd_copy_walk_next(studies, &batch);)
+        add_studies(&walk, batch);
     if (walk.listed_count > EVD_MOST_LABELLED_STUDIES && has_any(report, EVD_REPORT_STUDIES | EVD_REPORT_LISTS))
         return evd_size_exceeded(evd_call_arena(call), EVD_MOST_LABELLED_STUDIES, "included studies in this export");
     read_citations(&walk);
@@ -232,40 +235,58 @@ struct evd_outcome evd_report_read(struct evd_call *call, struct evd_report_requ
     return outcome;
 }
 
-static void visit_batch(struct evd_arena *arena, const struct evd_report *report, const struct evd_report_form *form,
-                        const struct evd_gold_batch *batch, struct evd_study_visitor visitor) {
-    bool is_analysed = evd_report_analyses_need(report, &form->results);
-    for (size_t i = 0; i < batch->count; i++) {
-        struct evd_arena_mark mark = evd_arena_mark(arena);
-        if (is_analysed) evd_review_data_add(&report->analyses->data, &form->results, &batch->studies[i], arena);
-        if (has_any(report, EVD_REPORT_FINAL_RESULTS))
-            evd_final_results_add(&report->analyses->finals, &form->results, &batch->studies[i], arena);
-        evd_report_syntheses_add(report, &form->results, &batch->studies[i], arena);
-        if (visitor.visit != NULL) visitor.visit(visitor.self, &form->results, &batch->studies[i]);
-        evd_arena_rewind(arena, mark);
+struct visit {
+    struct evd_call *call;
+    const struct evd_report *report;
+    struct evd_study_visitor visitor;
+    struct evd_summarisers summarisers;
+    struct evd_gold_checks *checks; /* may be NULL */
+};
+
+static struct evd_gold_batch visit_batch(const struct visit *visit, struct evd_gold_cursor cursor) {
+    struct evd_call *call = visit->call;
+    const struct evd_report *report = visit->report;
+    const struct evd_result_form *form = &visit->summarisers.form->results;
+    struct evd_study_summaries *summaries = NULL;
+    const struct evd_gold_batch batch = evd_gold_batch_read_for(call, report, &visit->summarisers, cursor, &summaries);
+    const bool is_analysed = evd_report_analyses_need(report, form),
+               is_synthesised = evd_report_syntheses_need(report, form->id);
+    if (is_analysed) evd_gold_batch_add_history(call, form, &batch);
+    if (is_analysed || is_synthesised)
+        evd_result_studies_mark_retracted(call, report->request.stamp, batch.studies, batch.count);
+    if (is_synthesised) evd_gold_batch_add_answered_versions(call, &batch);
+    if (visit->checks != NULL) evd_gold_checks_begin_batch(call, visit->checks, &batch);
+    for (size_t i = 0; i < batch.count; i++) {
+        const struct evd_result_study *study = &batch.studies[i];
+        struct evd_reader_scope scope = evd_reader_scope_inherit(call);
+        evd_study_summaries_make(call, &visit->summarisers, study, &summaries[i]);
+        evd_study_summaries_append(&visit->summarisers, study, &summaries[i]);
+        if (visit->checks != NULL) evd_gold_checks_add_work(call, visit->checks, &batch, i);
+        evd_report_syntheses_add(report, form, study, evd_call_arena(call));
+        evd_reader_scope_end(call, &scope);
+        const struct evd_arena_mark mark = evd_arena_mark(evd_call_arena(call));
+        if (visit->visitor.visit != NULL) visit->visitor.visit(visit->visitor.self, form, study);
+        evd_arena_rewind(evd_call_arena(call), mark);
     }
+    evd_arena_reset(visit->summarisers.of_batch);
+    return batch;
 }
 
 struct evd_outcome evd_report_visit(struct evd_call *call, const struct evd_report *report,
                                     const struct evd_report_form *form, struct evd_study_visitor visitor) {
     struct evd_reader_scope whole = evd_reader_scope_inherit(call);
-    struct evd_gold_checks *checks = report->checks == NULL ? NULL : evd_gold_checks_new(call, report->checks, form);
-    if (checks != NULL)
-        checks->results.analysed = evd_analysed_of(checks->results.checks, report->analyses->plan, form->results.id);
+    struct visit visit = {
+        .call = call, .report = report, .visitor = visitor, .summarisers = evd_report_summarisers(report, form)};
+    visit.summarisers.needs_answers = visitor.visit != NULL || evd_report_syntheses_need(report, form->results.id);
+    if (visitor.summariser != NULL) evd_summarisers_add(&visit.summarisers, *visitor.summariser);
+    if (report->checks != NULL) visit.checks = evd_gold_checks_new(call, report, &visit.summarisers);
     struct evd_gold_batch batch = {0};
     while (batch.outcome.code == EVD_OK && batch.after.next < form->studies.count) {
         struct evd_reader_scope scope = evd_reader_scope_inherit(call);
-        batch = evd_gold_batch_read(call, report, form, batch.after);
-        const bool is_analysed = evd_report_analyses_need(report, &form->results);
-        if (is_analysed) evd_gold_batch_add_history(call, &form->results, &batch);
-        if (is_analysed || evd_report_syntheses_need(report, form->results.id))
-            evd_result_studies_mark_retracted(call, report->request.stamp, batch.studies, batch.count);
-        if (evd_report_syntheses_need(report, form->results.id)) evd_gold_batch_add_answered_versions(call, &batch);
-        if (checks != NULL) evd_gold_checks_add(call, checks, &batch);
-        visit_batch(evd_call_arena(call), report, form, &batch, visitor);
+        batch = visit_batch(&visit, batch.after);
         evd_reader_scope_end(call, &scope);
     }
-    if (checks != NULL) evd_form_checks_finish(&checks->results, report->analyses->plan);
+    if (visit.checks != NULL) evd_form_checks_finish(&visit.checks->results, report->analyses->plan);
     evd_reader_scope_end(call, &whole);
     return batch.outcome;
 }

@@ -58,6 +58,7 @@ struct evd_report_gold {
 
 struct evd_report_form {
     struct evd_result_form results;
+    evd_uuid digest;                 /* of its versions up to the cut */
     struct evd_study_labels studies; /* in their order; a tag is an enum evd_omission_reason */
     struct evd_uuid_map gold;        /* struct evd_report_gold by study */
 };
@@ -105,6 +106,7 @@ struct evd_outcome evd_report_read(struct evd_call *call, struct evd_report_requ
 struct evd_study_visitor {
     void (*visit)(void *self, const struct evd_result_form *form, const struct evd_result_study *study);
     void *self;
+    const struct evd_summariser *summariser; /* may be NULL; unlike `visit`, it can spare the reading of answers */
 };
 
 /** In the same attempt: read all of a form's gold, check it if the report has checks, and visit it unless `visit` is

@@ -6,7 +6,7 @@
 
 #include <assert.h>
 
-enum { MOST_CACHED_BYTES = EVD_LIMIT_RESULT_CACHE_BYTES / 8 };
+enum { MOST_GATHERED_BYTES = EVD_LIMIT_RESULT_CACHE_BYTES / 8 };
 
 const struct evd_parameter evd_parameter_names = {.name = "names", .kind = EVD_PARAMETER_FLAG};
 const struct evd_parameter evd_parameter_ids_only = {.name = "idsOnly", .kind = EVD_PARAMETER_FLAG};
@@ -152,14 +152,19 @@ struct evd_outcome evd_export_stream_refuse(struct evd_call *call) {
     return stream->part.source->refuse == NULL ? evd_ok() : stream->part.source->refuse(call, stream);
 }
 
-/* With its cut, which the response's headers name. */
+/* With its cut, which the response's headers name. The pieces before the last are gathered in the call's memory. */
 static void cache_piece(struct evd_call *call, struct evd_export_stream *stream) {
-    if (!call->cut.is_sealed || stream->sent.size_bytes + call->receipt.size_bytes > MOST_CACHED_BYTES)
+    if (!call->cut.is_sealed ||
+        (call->stream.more && stream->sent.size_bytes + call->receipt.size_bytes > MOST_GATHERED_BYTES))
         stream->revision = 0;
     if (stream->revision == 0) return;
-    if (stream->sent.size_bytes == 0) evd_buffer_add(&stream->sent, &call->cut, sizeof call->cut);
-    evd_buffer_add_text(&stream->sent, call->receipt);
-    if (!call->stream.more) evd_result_cache_put_current(call, stream->cache_id, evd_buffer_text(&stream->sent));
+    if (call->stream.more) {
+        evd_buffer_add_text(&stream->sent, call->receipt);
+        return;
+    }
+    const struct evd_text pieces[] = {
+        {(const char *)&call->cut, sizeof call->cut}, evd_buffer_text(&stream->sent), call->receipt};
+    evd_result_cache_put_pieces(call, stream->cache_id, pieces, sizeof pieces / sizeof *pieces);
 }
 
 static void send_cached(struct evd_call *call, struct evd_text packed) {

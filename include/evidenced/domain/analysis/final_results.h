@@ -61,8 +61,13 @@ struct evd_final_results {
     size_t accounted_count; /* of analyses */
 };
 
-/** Copies the study's results to the arena of `finals`, if it is included and has final answers. */
-void evd_final_results_add(struct evd_final_results *finals, const struct evd_result_form *form,
-                           const struct evd_result_study *study, struct evd_arena *scratch);
+/** Wholly in the arena. It has no results unless the study is included and has final answers. */
+const struct evd_final_study *evd_final_study_of(const struct evd_outcome_history *history,
+                                                 const struct evd_result_form *form,
+                                                 const struct evd_result_study *study, struct evd_arena *arena,
+                                                 struct evd_arena *scratch);
+
+/** Copies it to the arena of `finals`. */
+void evd_final_results_append(struct evd_final_results *finals, const struct evd_final_study *study);
 
 #endif

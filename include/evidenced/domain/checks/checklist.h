@@ -47,7 +47,14 @@ struct evd_checklist_finding {
     evd_uuid last_study;
 };
 
+/* Cases that are kept to be added later. Starts zeroed but for the arena. */
+struct evd_recorded_cases {
+    struct evd_arena *arena;
+    struct evd_recorded_case *first, *last;
+};
+
 struct evd_checklist {
+    struct evd_recorded_cases *recording; /* while it is not NULL, cases go there instead */
     struct evd_checklist_finding *findings[EVD_CHECKLIST_KINDS][EVD_MOST_FINDINGS_OF_KIND + 1];
     size_t counts[EVD_CHECKLIST_KINDS];
     struct evd_uuid_map by_key;
@@ -58,6 +65,8 @@ struct evd_checklist *evd_checklist_new(struct evd_arena *arena);
 
 /** Copies what it keeps. Consecutive cases of a finding that have one study count it once. */
 void evd_checklist_add(struct evd_checklist *checklist, struct evd_checklist_case observed);
+
+void evd_checklist_add_recorded(struct evd_checklist *checklist, const struct evd_recorded_cases *cases);
 
 /** Add to a digest of facts, which starts as nil. The order does not matter. */
 void evd_checklist_add_fact(evd_uuid *digest, struct evd_text fact);

@@ -24,8 +24,12 @@ struct evd_form_checks {
     struct evd_slip_checks slips;
 };
 
-/** Add the form's studies in the order of their labels, then finish. */
-void evd_form_checks_add(struct evd_form_checks *results, const struct evd_result_study *study);
+/** What one study gives the checks, wholly in the arena. Reads `form` and `analysed`, and changes nothing. */
+const struct evd_checked_study *evd_checked_study_of(const struct evd_form_checks *results,
+                                                     const struct evd_result_study *study, struct evd_arena *arena);
+
+/** Add the form's studies in the order of their labels, then finish. Copies what it keeps. */
+void evd_form_checks_add(struct evd_form_checks *results, const struct evd_checked_study *study);
 void evd_form_checks_finish(struct evd_form_checks *results, const struct evd_analysis_plan *plan);
 
 #endif

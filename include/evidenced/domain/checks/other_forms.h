@@ -14,6 +14,9 @@
 void evd_other_forms_add(struct evd_checks *checks, const struct evd_analysed *analysed,
                          const struct evd_result_form *form, const struct evd_result_study *study);
 
+/** Copies what evd_other_forms_add has remembered of one study in other checks. That may be NULL. */
+void evd_other_forms_append(struct evd_checks *checks, const struct evd_other_form_study *study);
+
 /** After all forms: a finding for each such study that the plan's analysis number `at` neither pools nor excludes. */
 void evd_other_forms_check(struct evd_checks *checks, size_t at, const struct evd_analysis_result *result);
 

@@ -9,6 +9,7 @@
 void evd_check_record_registrations(struct evd_checks *checks, const struct evd_study *study);
 
 /** Reads the short texts that are asked once. A long one may well discuss other trials. */
-void evd_check_answered_registrations(struct evd_checks *checks, evd_uuid study, const struct evd_elements *elements);
+struct evd_texts evd_answered_registrations(const struct evd_elements *elements, struct evd_arena *arena);
+void evd_check_registrations(struct evd_checks *checks, evd_uuid study, struct evd_texts numbers);
 
 #endif

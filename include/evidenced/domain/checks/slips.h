@@ -16,6 +16,10 @@ struct evd_slip_checks {
 void evd_slip_checks_add(struct evd_slip_checks *slips, struct evd_checks *checks, const struct evd_analysed *analysed,
                          evd_uuid form, const struct evd_result_study *study);
 
+/** Copies the rows of one study that were added to checks of their own. */
+void evd_slip_checks_append(struct evd_slip_checks *slips, struct evd_checks *checks,
+                            const struct evd_slip_checks *of_study);
+
 /** A finding rests on its row's own numbers, so an acceptance outlasts changes to other studies. */
 void evd_slip_checks_finish(const struct evd_slip_checks *slips, struct evd_checks *checks, evd_uuid form);
 

@@ -24,4 +24,7 @@ void evd_study_checks_add(struct evd_study_checks *studies, const struct evd_cut
 void evd_study_checks_add_citation(struct evd_study_checks *studies, const struct evd_citation *citation);
 void evd_study_checks_finish(struct evd_study_checks *studies);
 
+/** Do they read the abstract of this study? They do for one that is included. */
+bool evd_study_checks_read_texts(const struct evd_study_checks *studies, const struct evd_cut_study *study);
+
 #endif

@@ -117,9 +117,7 @@ static const struct evd_pooling *pool_copies(const struct example *example, size
     struct evd_analysis_plan plan = {.sorting = &sorting, .analyses = {&analysis, 1}};
     const char *names = strchr(example->settings, '|');
     if (names != NULL) plan.outcome_sorting = read_json(&evd_type_outcome_sorting, "{'version':1", names + 1);
-    struct evd_review_data unpacked = {.arena = &arena};
-    evd_review_data_unpack(&unpacked, evd_review_data_pack(&(struct evd_review_data){.forms = &form}, &arena));
-    return evd_analysis_pool(&analysis, &plan, &unpacked, &arena);
+    return evd_analysis_pool(&analysis, &plan, &(struct evd_review_data){.arena = &arena, .forms = &form}, &arena);
 }
 
 static const struct evd_pooling *pool(const struct example *example) {

@@ -1,0 +1,130 @@
+/* The limit of the result cache, its share of the budget, and how long its parts live. */
+#include "../../support/test.h"
+
+#include "evidenced/base/budget.h"
+#include "evidenced/base/clock.h"
+#include "evidenced/base/limits.h"
+#include "evidenced/records/keys.h"
+#include "runtime/private.h"
+
+#define BUDGET_BYTES (160 * EVD_MIB)
+#define LIMIT_BYTES  (EVD_LIMIT_RESULT_CACHE_BYTES + BUDGET_BYTES / 10)
+#define PART_BYTES   (10 * EVD_MIB) /* four of them fit */
+
+static const struct evd_command view = {.commit = EVD_COMMIT_READ};
+static struct evd_budget budget;
+static struct evd_budget_account account;
+static struct evd_runtime runtime;
+static struct evd_call call;
+static struct evd_arena holder;
+
+static void begin(void) {
+    budget = (struct evd_budget){.limit_bytes = BUDGET_BYTES};
+    account = (struct evd_budget_account){.budget = &budget};
+    runtime.options.clock = evd_clock_system();
+    runtime.results = evd_result_cache_new(&budget);
+    call = (struct evd_call){.runtime = &runtime, .command = &view};
+    evd_arena_init(&holder, EVD_MIB);
+    holder.account = &account;
+}
+
+static void end(void) {
+    evd_arena_done(&holder);
+    evd_result_cache_free(runtime.results);
+    ck_assert_uint_eq(budget.held_bytes, 0);
+}
+
+static evd_uuid id_of(uint64_t number) {
+    return evd_made_id("part", evd_uuid_nil(), evd_uuid_nil(), number);
+}
+
+static const char *share(uint64_t number, char content) {
+    struct evd_cached_part *part = evd_cached_part_new(&call, &holder);
+    char *value = evd_arena_alloc(evd_cached_part_arena(part), PART_BYTES);
+    *value = content;
+    evd_cached_part_share(&call, id_of(number), part, value);
+    return value;
+}
+
+static const char *borrow(uint64_t number) {
+    return evd_cached_part_borrow(&call, id_of(number), &holder);
+}
+
+static void fill(void) {
+    for (uint64_t number = 0; number < 4; number++)
+        (void)share(number, 'a');
+}
+
+static size_t size_bytes(void) {
+    return evd_result_cache_metrics(&runtime).size_bytes;
+}
+
+START_TEST(the_least_recently_used_part_makes_room) {
+    begin();
+    fill();
+    evd_arena_done(&holder);
+    for (uint64_t number = 0; number < 4; number++) {
+        if (number != 1) ck_assert_ptr_nonnull(borrow(number));
+        evd_arena_done(&holder);
+    }
+    (void)share(4, 'a');
+    ck_assert_ptr_null(borrow(1));
+    ck_assert_ptr_nonnull(borrow(0));
+    ck_assert_ptr_nonnull(borrow(4));
+    ck_assert_uint_le(size_bytes(), LIMIT_BYTES);
+    end();
+}
+END_TEST
+
+START_TEST(a_part_without_room_stays_with_its_request) {
+    begin();
+    fill();
+    ck_assert_int_eq(*share(4, 'b'), 'b');
+    ck_assert_uint_ge(account.held_bytes, PART_BYTES);
+    ck_assert_ptr_null(borrow(4));
+    ck_assert_ptr_nonnull(borrow(0));
+    end();
+}
+END_TEST
+
+START_TEST(a_replaced_part_lasts_and_counts_until_its_holder_ends) {
+    begin();
+    const char *earlier = share(0, 'a');
+    (void)share(0, 'b');
+    ck_assert_int_eq(*earlier, 'a');
+    ck_assert_int_eq(*borrow(0), 'b');
+    ck_assert_uint_gt(size_bytes(), 2 * PART_BYTES);
+    evd_arena_done(&holder);
+    ck_assert_uint_lt(size_bytes(), 2 * PART_BYTES);
+    end();
+}
+END_TEST
+
+START_TEST(the_budget_pays_for_what_is_not_set_aside_and_gets_it_back) {
+    begin();
+    fill();
+    evd_arena_done(&holder);
+    ck_assert_uint_eq(account.held_bytes, 0);
+    ck_assert_uint_eq(budget.held_bytes, size_bytes() - EVD_LIMIT_RESULT_CACHE_BYTES);
+    evd_result_cache_shrink(runtime.results);
+    ck_assert_uint_eq(budget.held_bytes, 0);
+    ck_assert_uint_gt(size_bytes(), 3 * PART_BYTES);
+    end();
+}
+END_TEST
+
+START_TEST(parts_serve_neither_another_project_nor_a_command) {
+    begin();
+    (void)share(0, 'a');
+    call.ids.project = id_of(9);
+    ck_assert_ptr_null(borrow(0));
+    call.command = &(struct evd_command){.commit = EVD_COMMIT_SWAP};
+    ck_assert(!evd_result_cache_serves(&call));
+    end();
+}
+END_TEST
+
+EVD_TEST_MAIN("runtime: the result cache", the_least_recently_used_part_makes_room,
+              a_part_without_room_stays_with_its_request, a_replaced_part_lasts_and_counts_until_its_holder_ends,
+              the_budget_pays_for_what_is_not_set_aside_and_gets_it_back,
+              parts_serve_neither_another_project_nor_a_command)
