@@ -23,8 +23,8 @@ BESIDE_0.5.0 = complete-mongodb save-mongodb complete-embedded save-embedded
 BENCH_QUESTIONS ?= 200
 
 BENCH_SUITES = bench-commands \
-    $(if $(call bench-selects,checks-scale-memory paper-scale-memory manuscript-scale-memory changes-scale-memory dump-scale-memory crowd-memory project-import analysis counts),bench-reports) \
-    $(if $(call bench-selects,report-again $(addprefix trips-,idle save vote next checks paper)),bench-trips) \
+    $(if $(call bench-selects,checks-scale-memory paper-scale-memory manuscript-scale-memory changes-scale-memory dump-scale-memory report-after-vote report-after-correction crowd-memory project-import analysis counts),bench-reports) \
+    $(if $(call bench-selects,report-again report-after-vote report-after-correction $(addprefix trips-,idle save vote next checks paper)),bench-trips) \
     $(if $(call bench-selects,idle-projects),bench-idle) \
     $(if $(call bench-selects,searchable-shared query verify),bench-search) \
     $(if $(call bench-selects,peer-save-many peer-save-one peer-save-mongodb release-complete $(BESIDE_0.5.0)),bench-peers)
@@ -56,7 +56,7 @@ bench-trips: mongodb-tool
 bench-trips: REPORTS_STORE = mongodb
 
 # bench-reports: CPU time and memory of the checks, the paper and a dump, at one and ten times a usual review
-# bench-trips: MongoDB round trips, and a repeated report with two daemons
+# bench-trips: MongoDB round trips, a repeated report with two daemons, and reports after a change
 bench-reports bench-trips: reports-bench-programs
 	@EVIDENCED_BIN=$(abspath $(O)) $(bench-on-$(REPORTS_STORE)) \
 	    $(NODE) $(REPORTS_BENCH)/bench.js $(BUILD)/bench $(REVIEW_SCALE) '$(BENCH_ONLY)'

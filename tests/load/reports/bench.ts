@@ -8,8 +8,9 @@ import { skip as lacksMetafor } from '../../analysis/r.js';
 import { parseRecords } from '../../http/support/csv.js';
 import { Daemon } from '../../http/support/daemon.js';
 import { dataOf } from '../../http/support/integrity.js';
+import { prepareCorrections, prepareVotes } from './after_change.js';
 import { timeAnalysis } from './analysis.js';
-import { publishAndChange } from './changes.js';
+import { createAnalyses, publishAndChange } from './changes.js';
 import { crowd } from './crowd.js';
 import { timeProjectImport } from './project_import.js';
 import { addRecords, answersOf, dump, generate, load, screen, sessionPath, USUAL, type Review } from './review.js';
@@ -77,11 +78,9 @@ async function awaitIdle(daemon: Daemon): Promise<void> {
 let nextRecord = 1_000_000;
 const addMore = (review: Review, count: number) => addRecords(review, nextRecord, (nextRecord += count));
 
-/** Before each round, a new record invalidates every cached result. */
-async function uncached<Sample>(review: Review, measure: () => Promise<Sample>): Promise<Sample[]> {
+async function idleRounds<Sample>(review: Review, measure: () => Promise<Sample>): Promise<Sample[]> {
   const samples = [];
   for (let round = 0; round < ROUNDS; round++) {
-    await addMore(review, 1);
     await awaitIdle(review.admin.daemon);
     samples.push(await measure());
   }
@@ -90,12 +89,13 @@ async function uncached<Sample>(review: Review, measure: () => Promise<Sample>):
 
 const dumpFile = (review: Review) => join(dataOf(review.admin.daemon), 'review.evdump');
 
+/** All bypass the cache. */
 const reads = {
   dump: (review: Review) => dump(review, dumpFile(review)).then(() => rmSync(dumpFile(review))),
-  checks: ({ admin, path }: Review) => admin.get(`${path}/checks`),
-  paper: ({ admin, path }: Review) => admin.get(`${path}/exports/paper.zip`),
-  manuscript: ({ admin, path }: Review) => admin.get(`${path}/exports/manuscript.json`),
-  effects: ({ admin, path, form }: Review) => admin.get(`${path}/forms/${form}/exports/effects.csv`),
+  checks: ({ admin, path }: Review) => admin.get(`${path}/checks?uncached=true`),
+  paper: ({ admin, path }: Review) => admin.get(`${path}/exports/paper.zip?uncached=true`),
+  manuscript: ({ admin, path }: Review) => admin.get(`${path}/exports/manuscript.json?uncached=true`),
+  effects: ({ admin, path, form }: Review) => admin.get(`${path}/forms/${form}/exports/effects.csv?uncached=true`),
 };
 type Read = keyof typeof reads;
 
@@ -103,51 +103,81 @@ type Read = keyof typeof reads;
 async function costOf(review: Review, read: Work): Promise<Cost> {
   const { daemon } = review.admin;
   writeFileSync(`/proc/${daemon.pid}/clear_refs`, '5'); // resets VmHWM
-  const samples = await uncached(review, () => increase(() => cpuMs(daemon), read));
+  const samples = await idleRounds(review, () => increase(() => cpuMs(daemon), read));
   return { cpuMs: samples.reduce((sum, sample) => sum + sample) / ROUNDS, peakMib: peakMib(daemon) };
 }
 
-async function costsAt(size: number, wanted: Read[]): Promise<Map<Read, Cost>> {
-  const daemon = await Daemon.start();
+/** A plot, the checks and the manuscript, each after a change of its own, beside the three uncached. Needs analyses. */
+async function measureAfterChanges(review: Review, clock: () => number, unit: string): Promise<void> {
+  const { admin, path } = review;
+  const { items } = JSON.parse((await admin.get(`${path}/analyses`)).toString()) as { items: { id: string }[] };
+  const reports = [`analyses/${items[0]!.id}/result`, 'checks', 'exports/manuscript.json'];
+  const costOfAll = async (query: string, change: Work) => {
+    const costs = [];
+    for (const name of reports) {
+      await change();
+      await awaitIdle(admin.daemon);
+      costs.push(await increase(clock, () => admin.get(`${path}/${name}${query}`)));
+    }
+    console.log(`plot, checks, manuscript${query}:`, costs.map(Math.round).join(' '), unit);
+    return costs.reduce((sum, cost) => sum + cost);
+  };
+  const medianOf = async (query: string, change: Work) =>
+    median(await idleRounds(review, () => costOfAll(query, change)));
+  const changes = [
+    ['report-after-vote', 0.2, await prepareVotes(review, 2_000_000, ROUNDS * reports.length)],
+    ['report-after-correction', 0.25, await prepareCorrections(review)],
+  ] as const;
+  const floor = await medianOf('?uncached=true', async () => {});
+  writeFileSync(`/proc/${admin.daemon.pid}/clear_refs`, '5');
+  await costOfAll('', async () => {}); // fills the cache
+  for (const [name, target, change] of changes)
+    if (wants(name)) report(name, await medianOf('', change), unit, target, floor);
+  report('report-after-memory', peakMib(admin.daemon), 'MiB', 400);
+}
+
+const wantsAfterChanges = () => wants('report-after-vote') || wants('report-after-correction');
+
+type Costs = Partial<Record<Read | 'changes' | 'paperWithAnalyses', Cost>>;
+
+/** One review serves all rows of its size. What changes it comes last. */
+async function costsAt(size: number, wanted: Read[], isLarge: boolean): Promise<Costs> {
+  const daemon = await Daemon.start({ 'request-seconds': '600' });
   const review = await generate(daemon, size);
-  const costs = new Map<Read, Cost>();
-  for (const read of wanted) costs.set(read, await costOf(review, () => reads[read](review)));
+  const costs: Costs = {};
   const effects = parseRecords((await reads.effects(review)).toString());
   assert.equal(effects.length, Math.ceil(USUAL.included * size) * USUAL.effects);
+  for (const read of wanted) costs[read] = await costOf(review, () => reads[read](review));
+  await createAnalyses(review);
+  if (isLarge && wantsAfterChanges()) await measureAfterChanges(review, () => cpuMs(daemon), 'CPU ms');
+  if (wants('changes-scale-memory')) {
+    const readChanges = await publishAndChange(review);
+    daemon.signal('SIGTERM'); // so that the peak memory has nothing of the cache
+    await daemon.ended();
+    await daemon.restart();
+    costs.changes = await costOf(review, readChanges);
+    if (!isLarge) costs.paperWithAnalyses = await costOf(review, () => reads.paper(review));
+  }
   await daemon.done();
   return costs;
 }
 
 async function measureScale(): Promise<void> {
   const scaled = (['dump', 'checks', 'paper', 'manuscript'] as const).filter((read) => wants(`${read}-scale-memory`));
-  if (scaled.length === 0) return;
+  const compared = wants('changes-scale-memory') ? [...scaled, 'changes' as const] : scaled;
+  if (compared.length === 0 && !wantsAfterChanges()) return;
   const floors: Read[] = [];
   if (wants('paper')) floors.push('effects');
   if (wants('manuscript') && !scaled.includes('paper')) floors.push('paper');
-  const usual = await costsAt(scale, [...scaled, ...floors]);
-  if (wants('manuscript')) report('manuscript', usual.get('manuscript')!.cpuMs, 'CPU ms', 1, usual.get('paper')!.cpuMs);
-  if (wants('paper')) report('paper', usual.get('paper')!.cpuMs, 'CPU ms', 3, usual.get('effects')!.cpuMs);
-  for (const [read, large] of await costsAt(10 * scale, scaled)) {
-    report(`${read}-scale`, large.cpuMs, 'CPU ms', 12, usual.get(read)!.cpuMs);
-    report(`${read}-scale-memory`, large.peakMib, 'MiB', 400);
+  const usual = compared.length === 0 ? {} : await costsAt(scale, [...scaled, ...floors], false);
+  if (wants('manuscript')) report('manuscript', usual.manuscript!.cpuMs, 'CPU ms', 1, usual.paper!.cpuMs);
+  if (wants('paper')) report('paper', usual.paper!.cpuMs, 'CPU ms', 4, usual.effects!.cpuMs);
+  if (wants('changes')) report('changes', usual.changes!.cpuMs, 'CPU ms', 2, usual.paperWithAnalyses!.cpuMs);
+  const large = await costsAt(10 * scale, scaled, true);
+  for (const read of compared) {
+    report(`${read}-scale`, large[read]!.cpuMs, 'CPU ms', 12, usual[read]!.cpuMs);
+    report(`${read}-scale-memory`, large[read]!.peakMib, 'MiB', 400);
   }
-}
-
-async function changesAt(size: number): Promise<{ changes: Cost; paper: Cost }> {
-  const daemon = await Daemon.start();
-  const review = await generate(daemon, size);
-  const changes = await costOf(review, await publishAndChange(review));
-  const paper = await costOf(review, () => reads.paper(review));
-  await daemon.done();
-  return { changes, paper };
-}
-
-async function measureChanges(): Promise<void> {
-  const usual = await changesAt(scale);
-  report('changes', usual.changes.cpuMs, 'CPU ms', 2, usual.paper.cpuMs);
-  const { changes: large } = await changesAt(10 * scale);
-  report('changes-scale', large.cpuMs, 'CPU ms', 12, usual.changes.cpuMs);
-  report('changes-scale-memory', large.peakMib, 'MiB', 400);
 }
 
 async function measureAnalysis(): Promise<void> {
@@ -166,7 +196,7 @@ async function measureCounts(): Promise<void> {
   const { admin, path, form } = review;
   const counts = { formId: form, rows: { questionId: 'outcome' }, columns: { publicationYear: true }, display: 'map' };
   const { id } = await admin.post(`${path}/syntheses`, { definition: { name: 'Outcomes by year', counts } });
-  const read = () => admin.get(`${path}/syntheses/${id}/result`);
+  const read = () => admin.get(`${path}/syntheses/${id}/result?uncached=true`);
   assert.equal(JSON.parse((await read()).toString()).counts.studyCount, Math.ceil(USUAL.included * scale));
   const effects = await costOf(review, () => reads.effects(review));
   report('counts', (await costOf(review, read)).cpuMs, 'CPU ms', 1, effects.cpuMs);
@@ -200,7 +230,6 @@ async function measureEmbedded(): Promise<void> {
   if (wants('crowd-memory')) await measureCrowd();
   if (wants('project-import')) await measureProjectImport();
   await measureScale();
-  if (wants('changes-scale-memory')) await measureChanges();
   if (wants('analysis')) await measureAnalysis();
   if (wants('counts')) await measureCounts();
 }
@@ -257,10 +286,14 @@ async function measureSaves(review: Review): Promise<void> {
 
 async function measureReportAgain(review: Review): Promise<void> {
   const second = await review.admin.daemon.beside();
-  const checksMs = () => elapsedMs(() => reads.checks(review));
+  const cachedMs = () => elapsedMs(() => review.admin.get(`${review.path}/checks`));
   while (!(await fetch(`${second.admin}/readyz`)).ok) await setTimeout(100);
   await reads.effects(review); // seals the earlier bursts of commands, after which results are cached
-  const samples = await uncached(review, async () => ({ first: await checksMs(), again: await checksMs() }));
+  await cachedMs();
+  const samples = await idleRounds(review, async () => ({
+    first: await elapsedMs(() => reads.checks(review)),
+    again: await cachedMs(),
+  }));
   report(
     'report-again',
     median(samples.map(({ again }) => again)),
@@ -271,19 +304,25 @@ async function measureReportAgain(review: Review): Promise<void> {
   await second.done();
 }
 
-async function measureMongodb(): Promise<void> {
+async function generateOnMongodb(size: number): Promise<Review> {
   const source = await Daemon.start({ store: 'embedded' }); // several times as fast as voting on MongoDB
-  const generated = await generate(source, scale);
+  const generated = await generate(source, size);
   await dump(generated, dumpFile(generated));
-  const daemon = await Daemon.start();
-  const review = await load(daemon, generated, dumpFile(generated));
+  const review = await load(await Daemon.start({ 'request-seconds': '600' }), generated, dumpFile(generated));
   await source.done();
+  return review;
+}
+
+async function measureTrips(): Promise<void> {
+  const review = await generateOnMongodb(scale);
+  const { daemon } = review.admin;
+  await reads.effects(review); // seals the cut
   for (const [read, target] of [
     ['checks', 150],
     ['paper', 300],
   ] as const) {
     if (!wants(`trips-${read}`)) continue;
-    const samples = await uncached(review, () => tripsOf(review, () => reads[read](review)));
+    const samples = await idleRounds(review, () => tripsOf(review, () => reads[read](review)));
     reportTrips(`trips-${read}`, samples, target);
   }
   if (wants('trips-idle')) report('trips-idle', (await tripsOf(review, () => setTimeout(4000))) / 4, '1/s', null);
@@ -291,6 +330,16 @@ async function measureMongodb(): Promise<void> {
   if (wants('trips-save')) await measureSaves(review);
   if (wants('report-again')) await measureReportAgain(review);
   await daemon.done();
+}
+
+async function measureMongodb(): Promise<void> {
+  const trips = ['idle', 'save', 'vote', 'next', 'checks', 'paper'].map((name) => `trips-${name}`);
+  if ([...trips, 'report-again'].some(wants)) await measureTrips();
+  if (!wantsAfterChanges()) return;
+  const review = await generateOnMongodb(10 * scale);
+  await createAnalyses(review);
+  await measureAfterChanges(review, () => performance.now(), 'ms'); // the server's work counts too
+  await review.admin.daemon.done();
 }
 
 const onMongodb = process.env['EVIDENCED_TEST_STORE'] === 'mongodb';

@@ -11,15 +11,14 @@ export async function createAnalyses({ admin, path }: Review): Promise<void> {
     await admin.post(`${path}/analyses`, { definition, ...(at === 0 && { sorting }) });
 }
 
-/** Returns a function that reads the changes. Fails unless an analysis has a step. */
+/** After createAnalyses. Returns a function that reads the changes uncached. Fails unless an analysis has a step. */
 export async function publishAndChange(review: Review): Promise<() => Promise<Buffer>> {
   const { admin, path } = review;
   const read = async <T>(part: string) => JSON.parse((await admin.get(`${path}/${part}`)).toString()) as T;
-  await createAnalyses(review);
   const { id } = await admin.post(`${path}/versions`, { name: 'Published' });
   const { items } = await read<{ items: { studyId: string }[] }>('prisma/studies?count=total_studies_ma&limit=1');
   await admin.post(`${path}/studies/${items[0]!.studyId}/remove`, { reason: 'Retracted' });
   const { analyses } = await read<Changes>(`versions/${id}/changes`);
   assert.ok(analyses.some(({ steps }) => steps.length > 0));
-  return () => admin.get(`${path}/versions/${id}/changes`);
+  return () => admin.get(`${path}/versions/${id}/changes?uncached=true`);
 }
