@@ -2,10 +2,13 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
+import { confirm } from './support/analyses.js';
 import { Daemon } from './support/daemon.js';
 import { gradedReview, judgement, seen, summaryOf } from './support/grade.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { manuscriptOf, textOf, type Manuscript } from './support/manuscript.js';
+import { reviewOf } from './support/outcome-form.js';
+import { estimated, trial } from './support/pooling.js';
 import { body } from './support/screening.js';
 import { Published } from './support/versions.js';
 
@@ -35,6 +38,22 @@ test('each pooling method is cited where the methods name it, and an unused one 
     assert.deepEqual(citedAfter(await manuscriptOf(published.review), phrase), authors, phrase);
   }
   assert.doesNotMatch(JSON.stringify((await manuscriptOf(published.review)).references), /Viechtbauer|Mantel|Guyatt/);
+});
+
+test('a method that is named only to say that it was not used is not cited', async () => {
+  const counts = trial(
+    { format: 'events' },
+    { Drug: { events: 10, participants: 100 }, Placebo: { events: 20, participants: 100 } },
+  );
+  const review = await reviewOf(daemon, [
+    counts,
+    counts,
+    estimated({ estimateType: 'RD', scale: '%' }, ['-8', '-12', '-4']),
+  ]);
+  await confirm(review, { measure: 'RD', model: 'mantelHaenszel' });
+  const manuscript = await manuscriptOf(review);
+  assert.match(textOf(manuscript, 'synthesis'), /Mantel-Haenszel was not used, because/);
+  assert.doesNotMatch(JSON.stringify(manuscript.references), /Mantel/);
 });
 
 test('GRADE is cited once a rating exists', async () => {

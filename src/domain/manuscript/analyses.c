@@ -185,7 +185,7 @@ static size_t add_topic(struct evd_written_analyses analyses, enum evd_meta_topi
                 continue;
             count++;
             if (!writes) continue;
-            evd_works_write_citing(sentence, builder);
+            evd_work_marks_write(analyses.items[i].cited[topic], analyses.items[i].topics[topic], sentence, builder);
             if (!is_general) add_scope(scope, builder);
             evd_builder_print(builder, ". ");
         }

@@ -20,6 +20,13 @@ void evd_meta_say_if(const struct evd_meta_report *report, bool condition, const
     if (condition) evd_meta_add(evd_review_sentence(report->scope, sentence, out->arena), out);
 }
 
+void evd_meta_cite_if(bool condition, const char *sentence, uint64_t works, struct evd_work_marks *marks,
+                      struct evd_buffer *out) {
+    if (!condition) return;
+    evd_meta_add(sentence, out);
+    evd_work_marks_add(marks, works, out);
+}
+
 const char *evd_meta_excess(const struct evd_meta_report *report, struct evd_arena *arena) {
     assert(report->excess_row_count > 0);
     return EVD_META_PRINT(arena, "The analysis has %s rows, more than the limit of %s, so nothing was pooled.",

@@ -16,7 +16,8 @@ struct evd_written_analysis {
     evd_uuid id;
     struct evd_text title, comparison, outcome, measure;
     struct evd_text topics[EVD_META_TOPICS]; /* of the methods */
-    struct evd_text sides;                   /* “Aspirin” versus “Placebo”; empty unless both are named */
+    struct evd_work_marks cited[EVD_META_TOPICS];
+    struct evd_text sides; /* “Aspirin” versus “Placebo”; empty unless both are named */
     enum evd_analysis_role role;
     struct evd_text method;                         /* equal for analyses that follow the same rules */
     bool has_nothing_to_pool;                       /* fewer than two estimates */

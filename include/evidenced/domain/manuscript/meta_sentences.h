@@ -4,6 +4,7 @@
 
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/manuscript/meta_report.h"
+#include "evidenced/domain/manuscript/works.h"
 
 /** With a space before it, unless the buffer is empty. */
 void evd_meta_add(const char *sentence, struct evd_buffer *out);
@@ -12,6 +13,10 @@ void evd_meta_add_if(bool condition, const char *sentence, struct evd_buffer *ou
 /** The same for a constant sentence, in the review's words (see evd_review_sentence). */
 void evd_meta_say_if(const struct evd_meta_report *report, bool condition, const char *sentence,
                      struct evd_buffer *out);
+
+/** evd_meta_add_if for a sentence that cites a set of works at its end (see evd_work_marks_add). */
+void evd_meta_cite_if(bool condition, const char *sentence, uint64_t works, struct evd_work_marks *marks,
+                      struct evd_buffer *out);
 
 /** That the analysis has too many rows, and what the limit is. */
 const char *evd_meta_excess(const struct evd_meta_report *report, struct evd_arena *arena);

@@ -1,10 +1,16 @@
 /* The methods of the summary of findings. Each sentence needs a row that makes it true. */
 #include "domain/manuscript/grade/text.h"
+#include "evidenced/domain/manuscript/grade/section.h"
+#include "evidenced/domain/manuscript/works.h"
 #include "evidenced/domain/wording/names.h"
 
+#include <assert.h>
 #include <string.h>
 
 enum { MOST_THRESHOLD_BYTES = 600 };
+
+/* The start of the first sentence, if any row is rated. */
+#define USED_GRADE "We used GRADE"
 
 struct survey {
     size_t row_count, rated_count, confirmed_count;
@@ -78,8 +84,7 @@ static const char *assumed_risks(const struct survey *survey, const char *contro
                           has_both ? ", or to an assumed risk whose source is given with the table" : "");
 }
 
-void evd_grade_show_methods(struct evd_grade_summary *summary, const struct evd_grade_words *words,
-                            struct evd_arena *arena) {
+static struct survey survey_of(const struct evd_grade_summary *summary, struct evd_arena *arena) {
     struct survey survey = {.thresholds = ""};
     for (size_t i = 0; i < summary->tables.count; i++) {
         const struct evd_grade_table_view *table = &summary->tables.items[i];
@@ -88,6 +93,12 @@ void evd_grade_show_methods(struct evd_grade_summary *summary, const struct evd_
             add_threshold(&survey, &table->rows.items[at], arena);
         }
     }
+    return survey;
+}
+
+void evd_grade_show_methods(struct evd_grade_summary *summary, const struct evd_grade_words *words,
+                            struct evd_arena *arena) {
+    const struct survey survey = survey_of(summary, arena);
     size_t rated_count = survey.rated_count;
     const char *rated = rated_count == survey.row_count
                             ? "each outcome"
@@ -98,12 +109,12 @@ void evd_grade_show_methods(struct evd_grade_summary *summary, const struct evd_
         const char *text;
     } sentences[] = {
         {rated_count > 0,
-         EVD_META_PRINT(
-             arena,
-             "We used GRADE to rate the certainty of the evidence for %s in the summary of findings as high, "
-             "moderate, low or very low. We considered risk of bias, inconsistency, indirectness, "
-             "imprecision and publication bias.",
-             rated)},
+         EVD_META_PRINT(arena,
+                        USED_GRADE
+                        " to rate the certainty of the evidence for %s in the summary of findings as high, "
+                        "moderate, low or very low. We considered risk of bias, inconsistency, indirectness, "
+                        "imprecision and publication bias.",
+                        rated)},
         {survey.has_design[EVD_GRADE_DESIGN_RANDOMISED],
          EVD_META_PRINT(arena, "Evidence from %ss started at high certainty.", words->trial)},
         {survey.has_design[EVD_GRADE_DESIGN_ROBINS_I],
@@ -135,4 +146,20 @@ void evd_grade_show_methods(struct evd_grade_summary *summary, const struct evd_
     summary->methods.items = EVD_NEW_ARRAY(arena, struct evd_text, sizeof sentences / sizeof *sentences);
     for (size_t i = 0; i < sizeof sentences / sizeof *sentences; i++)
         if (sentences[i].is_true) summary->methods.items[summary->methods.count++] = evd_text_from(sentences[i].text);
+}
+
+void evd_grade_write_methods(const struct evd_grade_summary *summary, struct evd_builder *builder) {
+    struct evd_work_mark grade = {.at_bytes = strlen(USED_GRADE), .works = EVD_WORK_BIT(GRADE)};
+    const bool is_rated = survey_of(summary, evd_builder_arena(builder)).rated_count > 0;
+    assert(!is_rated || summary->methods.count > 0);
+    if (summary->current_count == 0 || summary->outdated_count > 0)
+        evd_builder_gap(builder, EVD_PLACE_FINDINGS, "%s ",
+                        summary->outdated_count > 0
+                            ? "Confirm the outdated ratings of certainty."
+                            : "Rate the certainty of the evidence, or say that it was not assessed.");
+    for (size_t i = 0; i < summary->methods.count; i++) {
+        const struct evd_work_marks marks = {.items = &grade, .count = is_rated && i == 0};
+        evd_work_marks_write(marks, summary->methods.items[i], summary->methods.items[i], builder);
+        evd_builder_print(builder, " ");
+    }
 }

@@ -2,31 +2,12 @@
 
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/grade/certainty.h"
-#include "evidenced/domain/manuscript/works.h"
 #include "evidenced/domain/wording/counts.h"
 #include "evidenced/domain/wording/lists.h"
 #include "evidenced/domain/wording/names.h"
 
 #include <assert.h>
 #include <string.h>
-
-void evd_grade_write_methods(const struct evd_grade_summary *summary, struct evd_builder *builder) {
-    if (summary->current_count == 0 || summary->outdated_count > 0)
-        evd_builder_gap(builder, EVD_PLACE_FINDINGS, "%s ",
-                        summary->outdated_count > 0
-                            ? "Confirm the outdated ratings of certainty."
-                            : "Rate the certainty of the evidence, or say that it was not assessed.");
-    for (size_t i = 0; i < summary->methods.count; i++) {
-        static const struct evd_text opening = EVD_TEXT_INIT("We used GRADE");
-        struct evd_text sentence = summary->methods.items[i];
-        if (evd_text_starts_with(sentence, opening)) {
-            evd_builder_text(builder, opening);
-            evd_work_cite(EVD_WORK_GRADE, builder);
-            sentence = (struct evd_text){sentence.bytes + opening.size_bytes, sentence.size_bytes - opening.size_bytes};
-        }
-        evd_builder_print(builder, EVD_TEXT_FMT " ", EVD_TEXT_ARG(sentence));
-    }
-}
 
 static struct evd_text level_named(int certainty, struct evd_builder *builder) {
     return evd_name_in_sentence(evd_text_from(evd_certainty_name(certainty)), evd_builder_arena(builder));

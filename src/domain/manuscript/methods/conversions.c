@@ -21,8 +21,8 @@ static const char *ratios_sentence(const struct evd_meta_report *report, double 
                           name, 100 * risk);
 }
 
-/* The manuscript cites a work where a sentence has its phrase in works.def. */
-void evd_meta_add_conversion_methods(const struct evd_meta_report *report, struct evd_buffer *out) {
+void evd_meta_add_conversion_methods(const struct evd_meta_report *report, struct evd_work_marks *marks,
+                                     struct evd_buffer *out) {
     const struct evd_meta_result *result = report->result;
     unsigned used = 0;
     for (size_t i = 0; i < result->row_count; i++)
@@ -31,32 +31,42 @@ void evd_meta_add_conversion_methods(const struct evd_meta_report *report, struc
     const struct evd_conversion_choices choices = evd_conversion_choices_of(report->conversions, out->arena);
     const struct {
         unsigned conversion;
+        uint64_t works;
         const char *sentence;
     } sentences[] = {
-        {EVD_META_FROM_MEDIAN, "From a median with its quartiles or range, we estimated the mean by the method of Luo "
-                               "and the standard deviation by that of Wan, assuming a normal distribution."},
-        {EVD_META_FROM_FIVE_NUMBERS,
+        {EVD_META_FROM_MEDIAN, EVD_WORK_BIT(LUO) | EVD_WORK_BIT(WAN),
+         "From a median with its quartiles or range, we estimated the mean by the method of Luo "
+         "and the standard deviation by that of Wan, assuming a normal distribution."},
+        {EVD_META_FROM_FIVE_NUMBERS, EVD_WORK_BIT(LUO) | EVD_WORK_BIT(SHI),
          "From a median with both its quartiles and its range, we estimated the mean by the method of Luo and the "
          "standard deviation by that of Shi, assuming a normal distribution."},
-        {EVD_META_SD_FROM_TEST, "We calculated missing standard deviations from the p or t value of the comparison, "
-                                "assuming equal ones in both {arms}, as in the Cochrane Handbook."},
-        {EVD_META_SE_FROM_TEST, "We calculated missing standard errors from t values, or from p values on the normal "
-                                "distribution, as in the Cochrane Handbook."},
-        {EVD_META_SD_FROM_CORRELATION,
+        {EVD_META_SD_FROM_TEST, EVD_WORK_BIT(HANDBOOK),
+         "We calculated missing standard deviations from the p or t value of the comparison, "
+         "assuming equal ones in both {arms}, as in the Cochrane Handbook."},
+        {EVD_META_SE_FROM_TEST, EVD_WORK_BIT(HANDBOOK),
+         "We calculated missing standard errors from t values, or from p values on the normal "
+         "distribution, as in the Cochrane Handbook."},
+        {EVD_META_SD_FROM_CORRELATION, EVD_WORK_BIT(HANDBOOK),
          EVD_META_PRINT(out->arena,
                         "We calculated standard deviations of changes from those at baseline and at follow-up, "
                         "assuming a correlation of %.10g, as in the Cochrane Handbook.",
                         choices.change_correlation)},
-        {EVD_META_SD_FROM_OTHERS, "Following Furukawa, we replaced a missing standard deviation by the pooled one of "
-                                  "the other studies on the same scale."},
-        {EVD_META_BY_LOGISTIC, "We converted between odds ratios and standardised mean differences by the method of "
-                               "Chinn, which assumes logistic distributions."},
-        {EVD_META_BY_POINT_BISERIAL, "We converted between correlations and standardised mean differences by the "
-                                     "formulas of Borenstein, which take the correlation as point-biserial."},
-        {EVD_META_FROM_OTHER_RATIO, ratios_sentence(report, choices.comparator_risk, out->arena)},
+        {EVD_META_SD_FROM_OTHERS, EVD_WORK_BIT(FURUKAWA),
+         "Following Furukawa, we replaced a missing standard deviation by the pooled one of "
+         "the other studies on the same scale."},
+        {EVD_META_BY_LOGISTIC, EVD_WORK_BIT(CHINN),
+         "We converted between odds ratios and standardised mean differences by the method of "
+         "Chinn, which assumes logistic distributions."},
+        {EVD_META_BY_POINT_BISERIAL, EVD_WORK_BIT(BORENSTEIN),
+         "We converted between correlations and standardised mean differences by the "
+         "formulas of Borenstein, which take the correlation as point-biserial."},
+        {EVD_META_FROM_OTHER_RATIO, isnan(choices.comparator_risk) ? 0 : EVD_WORK_BIT(ZHANG),
+         ratios_sentence(report, choices.comparator_risk, out->arena)},
     };
     for (size_t i = 0; i < sizeof sentences / sizeof *sentences; i++)
-        evd_meta_say_if(report, (used & sentences[i].conversion) != 0, sentences[i].sentence, out);
+        evd_meta_cite_if((used & sentences[i].conversion) != 0,
+                         evd_review_sentence(report->scope, sentences[i].sentence, out->arena), sentences[i].works,
+                         marks, out);
     const struct evd_meta_survey survey = evd_meta_survey_of(result);
     evd_meta_add_if(survey.has_total || survey.has_subtotal,
                     "Where an analysis also had results that needed no conversion, we repeated it with only those.",

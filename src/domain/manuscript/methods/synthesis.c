@@ -26,65 +26,100 @@ static void write_question(const struct evd_meta_report *report, struct evd_buff
     evd_meta_add_if(evd_meta_times_differ(report, true), "The forest plot gives the time of each result.", out);
 }
 
-/* A sentence that is shared between analyses has no count, and the interval and the scale have their own. */
-static void write_model(const struct evd_meta_result *result, bool is_shared, struct evd_buffer *out) {
+static uint64_t works_of_model(const struct evd_meta_settings *settings) {
+    switch (settings->model) {
+    case EVD_META_REML:
+    case EVD_META_THREE_LEVEL: return EVD_WORK_BIT(REML);
+    case EVD_META_DERSIMONIAN_LAIRD: return EVD_WORK_BIT(DERSIMONIAN_LAIRD);
+    case EVD_META_MANTEL_HAENSZEL: return EVD_WORK_BIT(MANTEL_HAENSZEL);
+    case EVD_META_MANTEL_HAENSZEL_RANDOM: return EVD_WORK_BIT(MANTEL_HAENSZEL) | EVD_WORK_BIT(DERSIMONIAN_LAIRD);
+    case EVD_META_INVERSE_VARIANCE: break;
+    }
+    return evd_meta_measure_info(settings->measure)->strata == EVD_STRATA_PETO ? EVD_WORK_BIT(PETO) : 0;
+}
+
+/* " on the log scale". */
+static const char *scale_of(const struct evd_meta_settings *settings) {
     static const char *const scales[] = {
         [EVD_META_LINEAR] = "",
         [EVD_META_LOG] = " on the log scale",
         [EVD_META_LOGIT] = " on the logit scale",
         [EVD_META_FISHER_Z] = " as Fisher's z",
     };
-    const struct evd_meta_settings *settings = &result->settings;
+    return settings->model == EVD_META_MANTEL_HAENSZEL ? "" : scales[evd_meta_measure_info(settings->measure)->scale];
+}
+
+/* What became of `count`, if no model gave a total. */
+static void write_no_fit(const struct evd_meta_result *result, const struct evd_meta_survey *survey, const char *count,
+                         struct evd_buffer *out) {
     const struct evd_meta_fit *fit = &result->overall;
-    const struct evd_meta_survey survey = evd_meta_survey_of(result);
-    const char *model = evd_meta_model_name(settings->model, settings->measure),
-               *count =
-                   is_shared ? "the results" : evd_meta_count(result, fit->row_count, fit->study_count, out->arena),
-               *interval = survey.has_hartung_knapp ? "Hartung-Knapp" : "Wald",
-               *used_scale = settings->model == EVD_META_MANTEL_HAENSZEL
-                                 ? ""
-                                 : scales[evd_meta_measure_info(settings->measure)->scale];
-    const char *scale = is_shared ? "" : used_scale;
     if (fit->row_count < 2)
         evd_buffer_print(out, " %s study gave an estimate, so nothing was pooled.",
                          fit->row_count == 0 ? "No" : "Only one");
-    else if (survey.has_total && fit->shown.is_exact)
+    else if (survey->has_total)
         evd_buffer_print(out, " We pooled %s.", count);
-    else if (survey.has_total && is_shared)
-        evd_buffer_print(out, " We pooled %s in a %s. Pooled estimates have 95%% %s confidence intervals.", count,
-                         model, fit->is_hartung_knapp ? "Hartung-Knapp" : "Wald");
-    else if (survey.has_total)
-        evd_buffer_print(out, " We pooled %s%s in a %s, with a 95%% %s confidence interval.", count, scale, model,
-                         fit->is_hartung_knapp ? "Hartung-Knapp" : "Wald");
     else if (fit->status != EVD_META_NOT_POOLED)
-        evd_buffer_print(out, " A %s of %s %s.", model, count,
-                         fit->status == EVD_META_NOT_CONVERGED ? "did not converge" : "was not estimable");
-    else if (survey.has_subtotal)
+        evd_buffer_print(out, " A %s of %s %s.", evd_meta_model_name(result->settings.model, result->settings.measure),
+                         count, fit->status == EVD_META_NOT_CONVERGED ? "did not converge" : "was not estimable");
+    else if (survey->has_subtotal)
         evd_buffer_print(out, " We arranged %s in subgroups, and calculated no overall total.", count);
     else
         evd_buffer_print(out, " We showed %s without pooling them.", count);
-    bool has_only_subtotals =
-        !(survey.has_total && !fit->shown.is_exact) && (survey.has_wald || survey.has_hartung_knapp);
-    if (has_only_subtotals && is_shared)
-        evd_buffer_print(out,
-                         " Within subgroups, we pooled in a %s. Pooled estimates have 95%% %s confidence intervals.",
-                         model, interval);
-    else if (has_only_subtotals)
-        evd_buffer_print(out, " Within subgroups, we pooled%s in a %s, with 95%% %s confidence intervals.", scale,
-                         model, interval);
-    if (is_shared && used_scale[0] != '\0' && (survey.has_wald || survey.has_hartung_knapp))
-        evd_buffer_print(out, " Estimates were pooled%s.", used_scale);
 }
 
-static const char *experiments_sentence(enum evd_meta_measure measure) {
+static void write_model(const struct evd_meta_result *result, struct evd_buffer *out) {
+    const struct evd_meta_fit *fit = &result->overall;
+    const struct evd_meta_survey survey = evd_meta_survey_of(result);
+    const char *model = evd_meta_model_name(result->settings.model, result->settings.measure),
+               *count = evd_meta_count(result, fit->row_count, fit->study_count, out->arena),
+               *scale = scale_of(&result->settings);
+    if (survey.has_total && !fit->shown.is_exact) {
+        evd_buffer_print(out, " We pooled %s%s in a %s, with a 95%% %s confidence interval.", count, scale, model,
+                         fit->is_hartung_knapp ? "Hartung-Knapp" : "Wald");
+        return;
+    }
+    write_no_fit(result, &survey, count, out);
+    if (survey.has_wald || survey.has_hartung_knapp)
+        evd_buffer_print(out, " Within subgroups, we pooled%s in a %s, with 95%% %s confidence intervals.", scale,
+                         model, survey.has_hartung_knapp ? "Hartung-Knapp" : "Wald");
+}
+
+/* For several analyses at once: no count, and the interval and the scale have their own sentences. */
+static void write_shared_model(const struct evd_meta_result *result, struct evd_work_marks *marks,
+                               struct evd_buffer *out) {
+    const struct evd_meta_settings *settings = &result->settings;
+    const struct evd_meta_measure_info *info = evd_meta_measure_info(settings->measure);
+    const struct evd_meta_survey survey = evd_meta_survey_of(result);
+    const bool has_fit = survey.has_total && !result->overall.shown.is_exact;
+    if (!has_fit) write_no_fit(result, &survey, "the results", out);
+    if (!survey.has_wald && !survey.has_hartung_knapp) return;
+    evd_buffer_print(out, " %s in a %s.", has_fit ? "We pooled the results" : "Within subgroups, we pooled",
+                     evd_meta_model_name(settings->model, settings->measure));
+    evd_work_marks_add(marks, works_of_model(settings), out);
+    const bool is_hartung_knapp = has_fit ? result->overall.is_hartung_knapp : survey.has_hartung_knapp;
+    evd_buffer_print(out, " Pooled estimates have 95%% %s confidence intervals.",
+                     is_hartung_knapp ? "Hartung-Knapp" : "Wald");
+    evd_work_marks_add(marks, is_hartung_knapp ? EVD_WORK_BIT(HARTUNG_KNAPP) : 0, out);
+    /* A ratio of two groups is always pooled as its logarithm. */
+    if (scale_of(settings)[0] != '\0' && !(info->has_comparator && info->scale == EVD_META_LOG))
+        evd_buffer_print(out, " Estimates were pooled%s.", scale_of(settings));
+}
+
+static void write_experiments(enum evd_meta_measure measure, struct evd_work_marks *marks, struct evd_buffer *out) {
     const struct evd_meta_measure_info *info = evd_meta_measure_info(measure);
-    if (!evd_meta_kind_has_counts(info->kind))
-        return "Independent experiments or subgroups of one study were first combined by inverse variance.";
-    if (info->strata == EVD_STRATA_PETO)
-        return "Independent experiments or subgroups of one study were combined by Peto's method.";
-    return info->has_comparator ? "Counts from independent experiments or subgroups of one study were combined as "
-                                  "Mantel-Haenszel strata."
-                                : "Counts from independent experiments or subgroups of one study were added.";
+    if (!evd_meta_kind_has_counts(info->kind)) {
+        evd_meta_add("Independent experiments or subgroups of one study were first combined by inverse variance.", out);
+    } else if (info->strata == EVD_STRATA_PETO) {
+        evd_meta_add("Independent experiments or subgroups of one study were combined by Peto's method.", out);
+        evd_work_marks_add(marks, EVD_WORK_BIT(PETO), out);
+    } else if (info->has_comparator) {
+        evd_meta_add("Counts from independent experiments or subgroups of one study were combined as "
+                     "Mantel-Haenszel strata.",
+                     out);
+        evd_work_marks_add(marks, EVD_WORK_BIT(MANTEL_HAENSZEL), out);
+    } else {
+        evd_meta_add("Counts from independent experiments or subgroups of one study were added.", out);
+    }
 }
 
 static void write_conversions(const struct evd_meta_report *report, struct evd_buffer *out) {
@@ -109,7 +144,8 @@ static void write_conversions(const struct evd_meta_report *report, struct evd_b
         evd_meta_say_if(report, (used & sentences[i].conversion) != 0, sentences[i].sentence, out);
 }
 
-static void write_preparation(const struct evd_meta_report *report, struct evd_buffer *out) {
+static void write_preparation(const struct evd_meta_report *report, struct evd_work_marks *marks,
+                              struct evd_buffer *out) {
     static const struct {
         enum evd_meta_mark mark;
         const char *sentence;
@@ -128,13 +164,12 @@ static void write_preparation(const struct evd_meta_report *report, struct evd_b
     evd_meta_add_if(evd_meta_has_mark(report, EVD_META_MARK_FIGURE),
                     "Some numbers were read from figures, after calibrating the axis at two ticks.", out);
     write_conversions(report, out);
-    evd_meta_add_conversion_methods(report, out);
+    evd_meta_add_conversion_methods(report, marks, out);
     evd_meta_add_if(changes > 0,
                     changes == result->row_count ? "We used changes from baseline."
                                                  : "We used both final scores and changes from baseline.",
                     out);
-    evd_meta_add_if(evd_meta_has_mark(report, EVD_META_MARK_EXPERIMENTS),
-                    experiments_sentence(result->settings.measure), out);
+    if (evd_meta_has_mark(report, EVD_META_MARK_EXPERIMENTS)) write_experiments(result->settings.measure, marks, out);
     for (size_t i = 0; i < sizeof sentences / sizeof *sentences; i++)
         evd_meta_say_if(report, evd_meta_has_mark(report, sentences[i].mark), sentences[i].sentence, out);
 }
@@ -188,7 +223,7 @@ static void write_zero_cells(const struct evd_meta_report *report, const struct 
 }
 
 static void write_heterogeneity(const struct evd_meta_result *result, const struct evd_meta_survey *survey,
-                                struct evd_buffer *out) {
+                                struct evd_work_marks *marks, struct evd_buffer *out) {
     const char *rows = evd_meta_measure_info(result->settings.measure)->has_comparator ? "Comparisons" : "Results";
     evd_meta_add_if(survey->has_levels,
                     EVD_META_PRINT(out->arena,
@@ -197,11 +232,13 @@ static void write_heterogeneity(const struct evd_meta_result *result, const stru
                     out);
     evd_meta_add_if(survey->has_unnested_rows && !survey->has_levels,
                     EVD_META_PRINT(out->arena, "%s from one study were treated as independent.", rows), out);
-    evd_meta_add_if(survey->has_heterogeneity,
-                    survey->has_tau2_interval && !survey->has_levels
-                        ? "We assessed heterogeneity with Cochran's Q, I², and τ² with its Q-profile interval."
-                        : "We assessed heterogeneity with Cochran's Q and I².",
-                    out);
+    if (!survey->has_heterogeneity) return;
+    const bool has_interval = survey->has_tau2_interval && !survey->has_levels;
+    evd_meta_add(has_interval ? "We assessed heterogeneity with Cochran's Q, I²"
+                              : "We assessed heterogeneity with Cochran's Q and I²",
+                 out);
+    evd_work_marks_add(marks, EVD_WORK_BIT(I_SQUARED), out);
+    evd_buffer_print(out, "%s.", has_interval ? ", and τ² with its Q-profile interval" : "");
 }
 
 static bool has_prediction(const struct evd_meta_result *result, const struct evd_meta_survey *survey) {
@@ -253,30 +290,32 @@ static bool has_crossover(const struct evd_meta_report *report) {
     return false;
 }
 
-void evd_meta_write_topic(const struct evd_meta_report *report, enum evd_meta_topic topic, struct evd_buffer *out) {
+void evd_meta_write_topic(const struct evd_meta_report *report, enum evd_meta_topic topic, struct evd_work_marks *marks,
+                          struct evd_buffer *out) {
     const struct evd_meta_result *result = report->result;
     const struct evd_meta_survey survey = evd_meta_survey_of(result);
     if (report->excess_row_count > 0) return;
     switch (topic) {
     case EVD_META_RESTRICTION: write_restriction(report, out); break;
     case EVD_META_PREPARATION:
-        write_preparation(report, out);
+        write_preparation(report, marks, out);
         evd_meta_say_if(
             report, has_crossover(report),
             "For a crossover {trial}, we used the {effect} that it reported, because its {arms} are not independent.",
             out);
         break;
     case EVD_META_MODEL:
-        write_model(result, true, out);
+        write_shared_model(result, marks, out);
         evd_meta_add_departures(report, out);
         break;
     case EVD_META_RULES:
-        evd_meta_add_if(has_prediction(result, &survey),
-                        "For a total of three or more estimates, we calculated a 95% prediction interval.", out);
+        evd_meta_cite_if(has_prediction(result, &survey),
+                         "For a total of three or more estimates, we calculated a 95% prediction interval.",
+                         EVD_WORK_BIT(PREDICTION_INTERVAL), marks, out);
         write_zero_cells(report, &survey, true, out);
         evd_meta_add_sparse_data_rules(report, out);
         break;
-    case EVD_META_HETEROGENEITY: write_heterogeneity(result, &survey, out); break;
+    case EVD_META_HETEROGENEITY: write_heterogeneity(result, &survey, marks, out); break;
     case EVD_META_SENSITIVITY: write_sensitivity(result, &survey, out); break;
     case EVD_META_SMALL_STUDIES:
         evd_meta_say_if(report, result->egger.df > 0 && result->egger.is_corrected,
@@ -285,9 +324,12 @@ void evd_meta_write_topic(const struct evd_meta_report *report, enum evd_meta_to
                         out);
         evd_meta_say_if(report, result->egger.df > 0 && !result->egger.is_corrected,
                         "We examined {asymmetry} with a funnel plot and Egger's regression test.", out);
+        if (result->egger.df > 0)
+            evd_work_marks_add(marks, result->egger.is_corrected ? EVD_WORK_BIT(PUSTEJOVSKY) : EVD_WORK_BIT(EGGER),
+                               out);
         evd_meta_add_if(result->has_funnel && result->egger.df == 0,
                         "We drew a funnel plot, whose points left the test for asymmetry undefined.", out);
-        evd_small_studies_write_methods(report, out);
+        evd_small_studies_write_methods(report, marks, out);
         break;
     case EVD_META_GROUPING:
         write_subgroups(report, &survey, out);
@@ -304,16 +346,16 @@ void evd_meta_write_methods(const struct evd_meta_report *report, struct evd_buf
         evd_meta_add(evd_meta_excess(report, out->arena), out);
         return;
     }
-    write_model(report->result, false, out);
+    write_model(report->result, out);
     evd_meta_add_exceptions(report, out);
     evd_meta_add_participant_subgroups(report, out);
     write_restriction(report, out);
-    write_preparation(report, out);
+    write_preparation(report, NULL, out);
     write_zero_cells(report, &survey, false, out);
-    write_heterogeneity(report->result, &survey, out);
+    write_heterogeneity(report->result, &survey, NULL, out);
     evd_meta_add_if(has_prediction(report->result, &survey), "We calculated a 95% prediction interval.", out);
-    evd_meta_write_topic(report, EVD_META_GROUPING, out);
+    evd_meta_write_topic(report, EVD_META_GROUPING, NULL, out);
     write_sensitivity(report->result, &survey, out);
-    evd_meta_write_topic(report, EVD_META_SMALL_STUDIES, out);
+    evd_meta_write_topic(report, EVD_META_SMALL_STUDIES, NULL, out);
     evd_meta_write_cautions(report, out);
 }

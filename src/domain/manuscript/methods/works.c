@@ -1,19 +1,21 @@
 #include "evidenced/domain/manuscript/works.h"
 
-#include "evidenced/base/buffer.h"
+#include "evidenced/records/list.h"
 
 #include <assert.h>
 #include <string.h>
 
 enum { MOST_AUTHORS = 6 };
 
+static_assert(EVD_WORKS <= 64, "a set of works has a bit for each");
+
 static const struct work {
-    const char *phrase, *authors, *title, *journal;
+    const char *authors, *title, *journal;
     int year;
     const char *volume, *issue, *pages, *doi;
     const char *type, *publisher; /* NULL for a journal article */
 } works[EVD_WORKS] = {
-#define EVD_WORK(name, ...) [EVD_WORK_##name] = {.phrase = __VA_ARGS__},
+#define EVD_WORK(name, ...) [EVD_WORK_##name] = {.authors = __VA_ARGS__},
 #include "evidenced/domain/manuscript/works.def"
 #undef EVD_WORK
 };
@@ -73,38 +75,26 @@ static bool is_cited(enum evd_work work, const struct evd_builder *builder) {
     return false;
 }
 
-static bool is_letter(char byte) {
-    return (byte >= 'a' && byte <= 'z') || (byte >= 'A' && byte <= 'Z');
+void evd_work_marks_add(struct evd_work_marks *marks, uint64_t cited, const struct evd_buffer *text) {
+    if (marks == NULL || cited == 0) return;
+    assert(text->size_bytes > 0);
+    const bool has_stop = evd_buffer_text(text).bytes[text->size_bytes - 1] == '.';
+    const struct evd_work_mark mark = {.at_bytes = text->size_bytes - has_stop, .works = cited};
+    EVD_LIST_PUT(text->arena, *marks, NULL, &mark);
 }
 
-static bool has_phrase(struct evd_text clause, const char *phrase) {
-    const size_t size_bytes = strlen(phrase);
-    for (size_t at = 0; size_bytes > 0 && at + size_bytes <= clause.size_bytes; at++)
-        if (memcmp(clause.bytes + at, phrase, size_bytes) == 0 && (at == 0 || !is_letter(clause.bytes[at - 1])) &&
-            (at + size_bytes == clause.size_bytes || !is_letter(clause.bytes[at + size_bytes])))
-            return true;
-    return false;
-}
-
-/* Up to the next comma, semicolon or full stop outside parentheses. */
-static size_t clause_bytes(struct evd_text text) {
-    size_t at = 0;
-    for (int depth = 0; at < text.size_bytes; at++) {
-        const bool ends_word = at + 1 == text.size_bytes || text.bytes[at + 1] == ' ';
-        depth += (text.bytes[at] == '(') - (text.bytes[at] == ')');
-        if (depth == 0 && ends_word && strchr(",;.", text.bytes[at]) != NULL) break;
-    }
-    return at;
-}
-
-void evd_works_write_citing(struct evd_text text, struct evd_builder *builder) {
-    while (text.size_bytes > 0) {
-        const struct evd_text clause = {text.bytes, clause_bytes(text)};
-        const size_t taken = clause.size_bytes + (clause.size_bytes < text.size_bytes);
-        evd_builder_text(builder, clause);
+void evd_work_marks_write(struct evd_work_marks marks, struct evd_text text, struct evd_text part,
+                          struct evd_builder *builder) {
+    size_t from = (size_t)(part.bytes - text.bytes);
+    const size_t end = from + part.size_bytes;
+    assert(part.bytes >= text.bytes && end <= text.size_bytes);
+    for (size_t i = 0; i < marks.count; i++) {
+        const struct evd_work_mark *mark = &marks.items[i];
+        if (mark->at_bytes < from || mark->at_bytes > end) continue;
+        evd_builder_text(builder, (struct evd_text){text.bytes + from, mark->at_bytes - from});
+        from = mark->at_bytes;
         for (enum evd_work work = 0; work < EVD_WORKS; work++)
-            if (has_phrase(clause, works[work].phrase) && !is_cited(work, builder)) evd_work_cite(work, builder);
-        evd_builder_text(builder, (struct evd_text){text.bytes + clause.size_bytes, taken - clause.size_bytes});
-        text = (struct evd_text){text.bytes + taken, text.size_bytes - taken};
+            if ((mark->works >> work & 1) != 0 && !is_cited(work, builder)) evd_work_cite(work, builder);
     }
+    evd_builder_text(builder, (struct evd_text){text.bytes + from, end - from});
 }

@@ -440,6 +440,20 @@ static void keep_results(struct keeping keeping, const struct evd_meta_report *r
     written->brief = keep_written(keeping, out);
 }
 
+static void keep_topic(struct keeping keeping, const struct evd_meta_report *report, enum evd_meta_topic topic,
+                       struct evd_buffer *out) {
+    struct evd_work_marks marks = {0};
+    assert(out->size_bytes == 0);
+    evd_meta_write_topic(report, topic, &marks, out);
+    const size_t written_bytes = out->size_bytes;
+    keeping.written->topics[topic] = keep_written(keeping, out);
+    if (marks.count == 0) return;
+    for (size_t i = 0; i < marks.count; i++) /* the text has lost the space at its start */
+        marks.items[i].at_bytes -= written_bytes - keeping.written->topics[topic].size_bytes;
+    marks.items = evd_arena_copy(keeping.arena, marks.items, marks.count * sizeof *marks.items);
+    keeping.written->cited[topic] = marks;
+}
+
 static struct evd_figure_pages keep_pages(struct keeping keeping, struct evd_figure_pages pages) {
     if (pages.count == 0) return pages;
     struct evd_text *items = EVD_NEW_ARRAY(keeping.arena, struct evd_text, pages.count);
@@ -555,11 +569,8 @@ struct evd_written_analysis evd_written_analysis_of(const struct evd_meta_report
     struct evd_buffer out;
     evd_buffer_init(&out, scratch, 4 * EVD_KIB);
     keep_results(keeping, report, view, &out);
-    for (enum evd_meta_topic topic = 0; topic < EVD_META_TOPICS; topic++) {
-        out.size_bytes = 0;
-        evd_meta_write_topic(report, topic, &out);
-        written.topics[topic] = keep(keeping, evd_text_trim(evd_buffer_text(&out)));
-    }
+    for (enum evd_meta_topic topic = 0; topic < EVD_META_TOPICS; topic++)
+        keep_topic(keeping, report, topic, &out);
     keep_subject(keeping, report);
     keep_plots(keeping, report, renderer->analysis(report, scratch));
     count_studies(&written, view);

@@ -4,6 +4,7 @@
 #define EVIDENCED_DOMAIN_MANUSCRIPT_RESULTS_SMALL_STUDIES_H
 
 #include "evidenced/domain/manuscript/meta_report.h"
+#include "evidenced/domain/manuscript/works.h"
 
 /** Only a measure with a value that means no effect has them. */
 bool evd_funnel_has_contours(const struct evd_meta_result *result);
@@ -17,8 +18,9 @@ const char *evd_trim_fill_sentence(const struct evd_meta_result *result, const s
 /** Why the funnel plot and its tests may mislead here. May be empty. */
 struct evd_text evd_small_studies_cautions(const struct evd_meta_result *result, struct evd_arena *arena);
 
-/** Appends the sentences of the methods that follow the one on the regression test. */
-void evd_small_studies_write_methods(const struct evd_meta_report *report, struct evd_buffer *out);
+/** Appends the sentences of the methods that follow the one on the regression test. `marks` may be NULL. */
+void evd_small_studies_write_methods(const struct evd_meta_report *report, struct evd_work_marks *marks,
+                                     struct evd_buffer *out);
 
 /* An analysis's cells in the manuscript's table. All are empty without a funnel plot. */
 struct evd_small_studies_cells {
