@@ -157,6 +157,16 @@ test('the methods say that an addition is not sought yet, until both reviewers h
   assert.deepEqual(await lateItems(review), []);
 });
 
+test('the methods name a question that only became required, until both reviewers have answered it', async () => {
+  const { review, ada, ben } = await finished();
+  await republish(review, [...QUESTIONS, { ...FUNDER, required: false }], { policy: { completed: 'keepCounted' } });
+  await ask(review);
+  assert.match(await methods(review), /An answer to “Funder” became required later, so .* requirement \(n = 1\)\./);
+  for (const person of [ada, ben]) await answer(review, person, { funder: 'None' });
+  await approve(review);
+  assert.doesNotMatch(await methods(review), /became required/);
+});
+
 test('the methods say that one reviewer alone answered an addition, if the other left', async () => {
   const { review, ada, ben } = await finished();
   await ask(review);

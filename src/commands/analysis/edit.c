@@ -1,7 +1,6 @@
 /* Listing and editing stored analyses. Each edit writes the next version of the project's plan. */
 #include "commands/support.h"
 #include "evidenced/domain/analysis/views.h"
-#include "evidenced/domain/conversion/choices.h"
 #include "evidenced/domain/imported/doubts.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
@@ -118,8 +117,8 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
     const int64_t names_version = evd_outcome_sorting_of(edit->plan)->version;
     if (edit->outcome_sorting != NULL && edit->outcome_sorting->version != names_version)
         return evd_stale_number(call, "sorting", edit->outcome_sorting->version, names_version);
-    if (edit->definition != NULL && evd_conversions_level(edit->definition) > evd_call_level(call))
-        return evd_call_require_level(call, evd_conversions_level(edit->definition));
+    if (edit->definition != NULL && evd_analysis_level(edit->definition) > evd_call_level(call))
+        return evd_call_require_level(call, evd_analysis_level(edit->definition));
     return refuse_content(call, edit);
 }
 

@@ -99,8 +99,11 @@ void evd_review_source_read(struct evd_call *call) {
     if (source->refusal.code == EVD_OK) {
         source->templates = evd_form_templates_load(evd_call_level(call), arena);
         const struct evd_form_template *tables = evd_form_template_get(source->templates, EVD_TEXT("outcomes"));
-        source->project = evd_imported_project_plan(review, tables->questions.items, tables->questions.count,
-                                                    evd_setup_form_id(call, EVD_IMPORTED_EXTRACTION), arena, scratch);
+        struct evd_imported_project *project =
+            evd_imported_project_plan(review, tables->questions.items, tables->questions.count,
+                                      evd_setup_form_id(call, EVD_IMPORTED_EXTRACTION), arena, scratch);
+        evd_analysis_plan_keep_usable(&project->plan, evd_call_level(call));
+        source->project = project;
         if (source->name.size_bytes == 0) source->name = default_name(source);
     }
     source->is_read = true;

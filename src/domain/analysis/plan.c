@@ -2,6 +2,7 @@
 
 #include "evidenced/domain/results/effect_table.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/records/level.h"
 
 #include <assert.h>
 
@@ -25,6 +26,16 @@ const struct evd_intervention *evd_intervention_find(const struct evd_arm_sortin
 enum evd_analysis_role evd_analysis_role_of(const struct evd_analysis_definition *definition) {
     if (definition->role.value != 0) return (enum evd_analysis_role)definition->role.value;
     return definition->without_high_risk ? EVD_ANALYSIS_SENSITIVITY : EVD_ANALYSIS_MAIN;
+}
+
+int evd_analysis_level(const struct evd_analysis_definition *definition) {
+    if (definition->conversions != NULL || definition->single_mean) return EVD_LEVEL_CONVERSIONS;
+    return definition->role.value != 0 || definition->small_study_tests ? EVD_LEVEL_MEANINGS : EVD_RECORDS_FLOOR;
+}
+
+void evd_analysis_plan_keep_usable(struct evd_analysis_plan *plan, int level) {
+    for (size_t i = 0; level < EVD_LEVEL_MEANINGS && i < plan->analyses.count; i++)
+        plan->analyses.items[i].definition->role = evd_name_of(EVD_NONE_OF_analysis_role);
 }
 
 const struct evd_outcome_sorting *evd_outcome_sorting_of(const struct evd_analysis_plan *plan) {

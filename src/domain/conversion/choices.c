@@ -4,7 +4,6 @@
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/analysis/plan.h"
 #include "evidenced/domain/error_codes.h"
-#include "evidenced/records/level.h"
 
 #include <math.h>
 
@@ -82,8 +81,4 @@ void evd_conversions_check(const struct evd_analysis_conversions *conversions, s
             note(errors, evd_text_print(errors->arena, "signs/%zu", i).bytes, "This study is listed twice.");
         evd_uuid_map_put(&studies, sign->study, sign);
     }
-}
-
-int evd_conversions_level(const struct evd_analysis_definition *definition) {
-    return definition->conversions != NULL || definition->single_mean ? EVD_LEVEL_CONVERSIONS : EVD_RECORDS_FLOOR;
 }

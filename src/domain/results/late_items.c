@@ -24,19 +24,13 @@ void evd_late_items_count(struct evd_late_items *by_seq, int64_t newest_seq,
     }
 }
 
-bool evd_late_items_have_studies(const struct evd_late_items *items) {
-    return items->by_several + items->by_one + items->by_reconciler + items->by_nobody > 0;
-}
-
-static const struct evd_question *question_in(const struct evd_form_version *version, struct evd_text id) {
-    for (size_t i = 0; i < version->questions.count; i++)
-        if (evd_text_equal(version->questions.items[i].id, id)) return &version->questions.items[i];
-    return NULL;
+int64_t evd_late_items_study_count(const struct evd_late_items *items) {
+    return items->by_several + items->by_one + items->by_reconciler + items->by_nobody;
 }
 
 /* A question of another shape cannot take over the earlier answers. */
-static bool is_asked_anew(const struct evd_form_version *before, const struct evd_question *question) {
-    const struct evd_question *old = question_in(before, question->id);
+static bool is_added(const struct evd_form_version *before, const struct evd_question *question) {
+    const struct evd_question *old = evd_form_version_question(before, question->id);
     return old == NULL || old->kind.value != question->kind.value || old->split != question->split ||
            !evd_text_equal(old->target, question->target) || !evd_text_equal(old->unit, question->unit);
 }
@@ -75,13 +69,28 @@ struct evd_texts evd_late_items_between(const struct evd_form_version *before, c
                                         const struct evd_form_version *newest, struct evd_arena *arena) {
     struct evd_texts labels = {0};
     for (size_t i = 0; i < after->questions.count; i++) {
-        const struct evd_question *question = &after->questions.items[i], *now = question_in(newest, question->id),
-                                  *group = question_in(after, question->unit);
-        if (now == NULL || (group != NULL && is_asked_anew(before, group))) continue;
-        if (is_asked_anew(before, question))
+        const struct evd_question *question = &after->questions.items[i],
+                                  *now = evd_form_version_question(newest, question->id),
+                                  *group = evd_form_version_question(after, question->unit);
+        if (now == NULL || (group != NULL && is_added(before, group))) continue;
+        if (is_added(before, question))
             add_label(&labels, now->label, arena);
         else if (evd_question_measure(question) == EVD_MEASURE_LISTED_OUTCOME)
-            add_outcomes(&labels, question_in(before, question->id), question, now, arena);
+            add_outcomes(&labels, evd_form_version_question(before, question->id), question, now, arena);
+    }
+    return labels;
+}
+
+struct evd_texts evd_late_items_required(const struct evd_form_version *before, const struct evd_form_version *after,
+                                         const struct evd_form_version *newest, struct evd_arena *arena) {
+    struct evd_texts labels = {0};
+    for (size_t i = 0; i < after->questions.count; i++) {
+        const struct evd_question *question = &after->questions.items[i];
+        if (!question->required || is_added(before, question) ||
+            evd_form_version_question(before, question->id)->required)
+            continue;
+        const struct evd_question *now = evd_form_version_question(newest, question->id);
+        if (now != NULL && now->required) add_label(&labels, now->label, arena);
     }
     return labels;
 }

@@ -1,10 +1,11 @@
 #include "evidenced/domain/wording/names.h"
 
+#include "evidenced/base/ascii.h"
 #include "evidenced/base/printable.h"
 
 #include <string.h>
 
-enum { NAME_BYTES = 300 };
+enum { NAME_BYTES = 300, LONGEST_ABBREVIATION = 3 };
 
 const char *evd_meta_name(struct evd_text text, const char *fallback, struct evd_arena *arena) {
     text = evd_printable_line(text, arena);
@@ -16,8 +17,7 @@ const char *evd_meta_name(struct evd_text text, const char *fallback, struct evd
     return name;
 }
 
-struct evd_text evd_name_in_sentence(struct evd_text name, struct evd_arena *arena) {
-    name = evd_text_trim(name);
+static struct evd_text in_lower_case(struct evd_text name, struct evd_arena *arena) {
     if (name.size_bytes < 2 || name.bytes[0] < 'A' || name.bytes[0] > 'Z' || name.bytes[1] < 'a' || name.bytes[1] > 'z')
         return name;
     for (size_t i = 1; i < name.size_bytes; i++) {
@@ -27,4 +27,29 @@ struct evd_text evd_name_in_sentence(struct evd_text name, struct evd_arena *are
             return name;
     }
     return evd_text_print(arena, "%c%.*s", name.bytes[0] - 'A' + 'a', (int)name.size_bytes - 1, name.bytes + 1);
+}
+
+/* Is there a full stop at `at`? That of "vs.", "St." or "i.v." ends no sentence, but that of "day 3." does. */
+static bool ends_sentence(struct evd_text name, size_t at) {
+    size_t letters = 0;
+    if (at == 0 || name.bytes[at] != '.') return false;
+    while (letters < at && evd_ascii_lower(name.bytes[at - letters - 1]) >= 'a' &&
+           evd_ascii_lower(name.bytes[at - letters - 1]) <= 'z')
+        letters++;
+    const bool has_several_words = memchr(name.bytes, ' ', at) != NULL;
+    return letters > LONGEST_ABBREVIATION || (letters == 0 && has_several_words);
+}
+
+struct evd_text evd_name_in_sentence(struct evd_text name, struct evd_arena *arena) {
+    name = evd_text_trim(name);
+    for (size_t at = 0; at + 2 < name.size_bytes; at++) {
+        if (name.bytes[at + 1] != ' ' || name.bytes[at + 2] < 'A' || name.bytes[at + 2] > 'Z' ||
+            !ends_sentence(name, at))
+            continue;
+        const size_t end = name.size_bytes - ends_sentence(name, name.size_bytes - 1);
+        const struct evd_text first = in_lower_case((struct evd_text){name.bytes, at}, arena),
+                              rest = in_lower_case((struct evd_text){name.bytes + at + 2, end - at - 2}, arena);
+        return evd_text_print(arena, EVD_TEXT_FMT " (" EVD_TEXT_FMT ")", EVD_TEXT_ARG(first), EVD_TEXT_ARG(rest));
+    }
+    return in_lower_case(name, arena);
 }

@@ -339,15 +339,17 @@ static size_t add_gold(struct evd_call *call, const struct evd_report_methods *d
 
 static void read_late_labels(struct evd_call *call, struct evd_methods_form *form, struct evd_arena *arena) {
     for (int64_t seq = 2; seq <= form->newest_seq; seq++) {
-        if (!evd_late_items_have_studies(&form->late_items[seq])) continue;
+        if (evd_late_items_study_count(&form->late_items[seq]) == 0) continue;
         struct evd_reader_scope scope = evd_reader_scope_inherit(call);
         const struct evd_form_version *before, *after;
         EVD_WANT(call, FORM_VERSION, evd_form_version_id(call->ids.project, form->results->id, seq - 1), &before);
         EVD_WANT(call, FORM_VERSION, evd_form_version_id(call->ids.project, form->results->id, seq), &after);
         evd_reader_fetch(call);
-        if (before != NULL && after != NULL)
-            form->late_items[seq].labels =
-                evd_late_items_between(before, after, evd_definition_version(form->results->definition), arena);
+        if (before != NULL && after != NULL) {
+            const struct evd_form_version *newest = evd_definition_version(form->results->definition);
+            form->late_items[seq].labels = evd_late_items_between(before, after, newest, arena);
+            form->late_items[seq].required = evd_late_items_required(before, after, newest, arena);
+        }
         evd_reader_scope_end(call, &scope);
     }
 }

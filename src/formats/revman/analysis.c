@@ -415,8 +415,8 @@ static const char PLACEHOLDER[] = "[Not identical]"; /* RevMan Web's, where a co
 static const char DEFAULT_INTERVENTIONS[] = "|Experimental|Treatment|Intervention";
 
 /* Authors often leave the labels that RevMan proposes. */
-static bool has_default_arms(const struct evd_revman_analysis *given) {
-    return is_listed(given->groups[0], DEFAULT_INTERVENTIONS) && is_listed(given->groups[1], "|Control|Comparator");
+static bool are_default_arms(const struct evd_text groups[2]) {
+    return is_listed(groups[0], DEFAULT_INTERVENTIONS) && is_listed(groups[1], "|Control|Comparator");
 }
 
 /* "Sensitivity analysis: zinc versus placebo: adults" names two arms. A title that starts with the control does not. */
@@ -440,9 +440,10 @@ static void name_arms(struct conversion *conversion) {
     struct evd_imported_analysis *analysis = &conversion->analysis;
     struct evd_text groups[] = {conversion->given->groups[0], conversion->given->groups[1]};
     struct evd_text titled[2];
+    const bool is_corrected = evd_revman_correct_groups(groups, builder->arena), are_default = are_default_arms(groups);
     const bool has_title = arms_in_title(conversion->given->comparison, titled);
     for (size_t i = 0; i < 2; i++)
-        if (equals(groups[i], PLACEHOLDER) || (has_title && has_default_arms(conversion->given)))
+        if (equals(groups[i], PLACEHOLDER) || (has_title && are_default))
             groups[i] = has_title ? titled[i] : EVD_TEXT("");
     analysis->intervention = groups[0].size_bytes > 0 ? groups[0] : EVD_TEXT("Experimental");
     analysis->comparator = groups[1].size_bytes > 0 ? groups[1] : EVD_TEXT("Control");
@@ -450,6 +451,11 @@ static void name_arms(struct conversion *conversion) {
                        evd_revman_key(builder, "arm", 0, analysis->comparator)))
         analysis->comparator =
             evd_text_print(builder->arena, EVD_TEXT_FMT " (control)", EVD_TEXT_ARG(analysis->comparator));
+    if (is_corrected)
+        evd_revman_omit(builder, conversion->where,
+                        "An arm has a plot's label instead of a name. Check that “" EVD_TEXT_FMT
+                        "” is compared with “" EVD_TEXT_FMT "”.",
+                        EVD_TEXT_ARG(analysis->intervention), EVD_TEXT_ARG(analysis->comparator));
 }
 
 static struct evd_imported_outcome outcome_of(const struct conversion *conversion, struct evd_text name) {
@@ -461,7 +467,7 @@ static struct evd_imported_outcome outcome_of(const struct conversion *conversio
     const struct evd_text groups[] = {conversion->analysis.intervention, conversion->analysis.comparator};
     const enum evd_outcome_format format = formats[given->type];
     enum evd_benefit_direction better =
-        has_default_arms(given) ? evd_revman_direction(given->groups, given->graph_labels) : 0;
+        are_default_arms(given->groups) ? evd_revman_direction(given->groups, given->graph_labels) : 0;
     if (better == 0) better = evd_revman_direction(groups, given->graph_labels);
     return (struct evd_imported_outcome){
         .name = evd_revman_distinct(conversion->builder, "outcome", 0, name, conversion->where),

@@ -24,6 +24,34 @@ static struct evd_text favoured_by(struct evd_text label) {
     return strip(until(tail(label, span(label, " :[")), "]"));
 }
 
+/* "Zinc" for an arm that is called "Favours zinc". Empty for any other name. */
+static struct evd_text arm_in(struct evd_text label, struct evd_arena *arena) {
+    const struct evd_text name = is_listed(until(label, " :["), "favours|favors") ? favoured_by(label) : EVD_TEXT("");
+    const bool is_lower =
+        char_at(name, 0) >= 'a' && char_at(name, 0) <= 'z' && char_at(name, 1) >= 'a' && char_at(name, 1) <= 'z';
+    return is_lower ? evd_text_print(arena, "%c" EVD_TEXT_FMT, name.bytes[0] - 'a' + 'A', EVD_TEXT_ARG(tail(name, 1)))
+                    : name;
+}
+
+static enum side role_of(struct evd_text name) {
+    if (is_listed(name, "experimental|treatment|intervention")) return INTERVENTION;
+    return evd_name_is_control(name, EVD_CONTEXT_PLOT_LABEL) ? COMPARATOR : NEITHER;
+}
+
+bool evd_revman_correct_groups(struct evd_text groups[2], struct evd_arena *arena) {
+    const struct evd_text names[] = {arm_in(groups[0], arena), arm_in(groups[1], arena)};
+    if (names[0].size_bytes + names[1].size_bytes == 0) return false;
+    /* Their order is that of the plot's sides, so the control may be first. */
+    const bool is_reversed = role_of(names[0]) == COMPARATOR || role_of(names[1]) == INTERVENTION;
+    for (size_t i = 0; i < 2; i++) {
+        if (names[i].size_bytes == 0) continue;
+        groups[i] = names[is_reversed ? 1 - i : i];
+        if (names[1 - i].size_bytes == 0 && evd_text_equal_ignoring_case(names[i], groups[1 - i]))
+            groups[i] = EVD_TEXT("");
+    }
+    return true;
+}
+
 static enum side side_of(struct evd_text label, const struct evd_text groups[2]) {
     const struct evd_text name = favoured_by(strip(label));
     if (name.size_bytes == 0) return NEITHER;

@@ -171,6 +171,12 @@ void evd_revman_add_analysis(struct evd_revman_builder *builder, const struct ev
 /** The direction that the labels under a plot state, or 0. In direction.c. */
 enum evd_benefit_direction evd_revman_direction(const struct evd_text groups[2], const struct evd_text graph_labels[2]);
 
+/**
+ * Replace a plot's label that stands where an arm's name belongs, such as "Favours zinc", by the name in it. That is
+ * empty if the label names the other arm. False if there was no such label.
+ */
+bool evd_revman_correct_groups(struct evd_text groups[2], struct evd_arena *arena);
+
 /** What that direction says of the event of a count, a rate or a hazard. 0 for any other outcome. */
 enum evd_event_value evd_revman_event(const struct evd_imported_outcome *outcome);
 

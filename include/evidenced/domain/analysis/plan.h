@@ -15,6 +15,15 @@ const struct evd_intervention *evd_intervention_find(const struct evd_arm_sortin
 /** The stated role. Without one, an analysis is main, unless it leaves out the studies at high risk of bias. */
 enum evd_analysis_role evd_analysis_role_of(const struct evd_analysis_definition *definition);
 
+/**
+ * The lowest level of a store (records/level.h) at which every daemon gives this definition the same rows, and keeps
+ * its role and its request for tests. A daemon of level 6 drops both when it updates the analysis.
+ */
+int evd_analysis_level(const struct evd_analysis_definition *definition);
+
+/** Removes, in place, the roles that an import proposed, if `level` is too low for them. */
+void evd_analysis_plan_keep_usable(struct evd_analysis_plan *plan, int level);
+
 /** Never NULL: a plan that has none gives an empty one. */
 const struct evd_outcome_sorting *evd_outcome_sorting_of(const struct evd_analysis_plan *plan);
 

@@ -42,7 +42,4 @@ struct evd_text evd_conversion_cell(unsigned conversions, struct evd_arena *aren
 /** Notes under `/definition/conversions` what is wrong with them. Accepts NULL. */
 void evd_conversions_check(const struct evd_analysis_conversions *conversions, struct evd_errors *errors);
 
-/** The lowest level of a store at which every daemon gives this definition the same rows. */
-int evd_conversions_level(const struct evd_analysis_definition *definition);
-
 #endif

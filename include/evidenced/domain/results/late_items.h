@@ -7,6 +7,7 @@
 /* The additions of one version of a form. The counts leave out the studies in which every reviewer answered them. */
 struct evd_late_items {
     struct evd_texts labels;
+    struct evd_texts required; /* the labels of earlier questions that it made required */
     int64_t by_several, by_one, by_reconciler, by_nobody;
 };
 
@@ -23,13 +24,18 @@ struct evd_answered_versions {
 /** Count one study under each later version up to `newest_seq`. by_seq: indexed by the version's number. */
 void evd_late_items_count(struct evd_late_items *by_seq, int64_t newest_seq, const struct evd_answered_versions *study);
 
-bool evd_late_items_have_studies(const struct evd_late_items *items);
+int64_t evd_late_items_study_count(const struct evd_late_items *items);
 
 /**
- * The labels of the listed outcomes, subgroups and questions that `after` asks anew, if `newest` still has them. A new
- * group stands for the questions in it. They are copied to the arena.
+ * The labels of the listed outcomes, subgroups and questions that `after` adds or changes in kind, if `newest` still
+ * has them. A new group stands for the questions in it. They are copied to the arena.
  */
 struct evd_texts evd_late_items_between(const struct evd_form_version *before, const struct evd_form_version *after,
                                         const struct evd_form_version *newest, struct evd_arena *arena);
+
+/** Likewise, those of the other questions that were optional in `before`, and are required in `after` and in `newest`.
+ */
+struct evd_texts evd_late_items_required(const struct evd_form_version *before, const struct evd_form_version *after,
+                                         const struct evd_form_version *newest, struct evd_arena *arena);
 
 #endif

@@ -8,7 +8,10 @@
 /** A user's text on one line, shortened if it is very long. `fallback` if it is empty. */
 const char *evd_meta_name(struct evd_text text, const char *fallback, struct evd_arena *arena);
 
-/** The name within a sentence: "pain" for "Pain". A name with another capital or an apostrophe stays as it is. */
+/**
+ * The name within a sentence: "pain" for "Pain". A name with another capital or an apostrophe keeps its first one.
+ * A second sentence goes into parentheses: "pain at rest (rated by a nurse)" for "Pain at rest. Rated by a nurse."
+ */
 struct evd_text evd_name_in_sentence(struct evd_text name, struct evd_arena *arena);
 
 #endif

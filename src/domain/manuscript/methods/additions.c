@@ -13,20 +13,33 @@ static void add_labels(struct evd_texts labels, struct evd_builder *builder) {
     if (named < labels.count) evd_builder_print(builder, " and %zu other items", labels.count - named);
 }
 
+static void add_added(const struct evd_late_items *items, struct evd_builder *builder) {
+    const struct evd_share shares[] = {{"extracted by only some of the reviewers", items->by_several},
+                                       {"extracted by one reviewer alone", items->by_one},
+                                       {"left to the person who settled the answers", items->by_reconciler},
+                                       {"not sought", items->by_nobody}};
+    if (items->labels.count == 0) return;
+    evd_builder_print(builder, "We added ");
+    add_labels(items->labels, builder);
+    evd_builder_print(builder, " to the form later. ");
+    evd_prose_shares(builder,
+                     items->labels.count == 1 ? "Unlike the rest of the form, this item was"
+                                              : "Unlike the rest of the form, these items were",
+                     shares, COUNT(shares));
+}
+
+/* A reviewer may have answered it while it was optional, so this does not say that it was not sought. */
+static void add_required(const struct evd_late_items *items, struct evd_builder *builder) {
+    if (items->required.count == 0) return;
+    evd_builder_print(builder, "An answer to ");
+    add_labels(items->required, builder);
+    evd_builder_print(builder, " became required later, so some data were extracted without that requirement (%s). ",
+                      evd_prose_n(builder, evd_late_items_study_count(items)));
+}
+
 void evd_methods_add_late_items(const struct evd_methods_form *form, struct evd_builder *builder) {
     for (int64_t seq = 2; seq <= form->newest_seq; seq++) {
-        const struct evd_late_items *items = &form->late_items[seq];
-        const struct evd_share shares[] = {{"extracted by only some of the reviewers", items->by_several},
-                                           {"extracted by one reviewer alone", items->by_one},
-                                           {"left to the person who settled the answers", items->by_reconciler},
-                                           {"not sought", items->by_nobody}};
-        if (items->labels.count == 0) continue;
-        evd_builder_print(builder, "We added ");
-        add_labels(items->labels, builder);
-        evd_builder_print(builder, " to the form later. ");
-        evd_prose_shares(builder,
-                         items->labels.count == 1 ? "Unlike the rest of the form, this item was"
-                                                  : "Unlike the rest of the form, these items were",
-                         shares, COUNT(shares));
+        add_added(&form->late_items[seq], builder);
+        add_required(&form->late_items[seq], builder);
     }
 }

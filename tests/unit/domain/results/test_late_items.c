@@ -9,7 +9,7 @@ START_TEST(a_study_counts_under_each_version_that_fewer_people_answered) {
     int64_t seqs[] = {2, 3, 4};
     struct evd_late_items by_seq[7] = {0};
     evd_late_items_count(by_seq, 6, &(struct evd_answered_versions){.of_reviewers = {seqs, 3}, .reconciled = 5});
-    ck_assert(!evd_late_items_have_studies(&by_seq[2]));
+    ck_assert_int_eq(evd_late_items_study_count(&by_seq[2]), 0);
     ck_assert_int_eq(by_seq[3].by_several, 1);
     ck_assert_int_eq(by_seq[4].by_one, 1);
     ck_assert_int_eq(by_seq[5].by_reconciler, 1);
@@ -21,7 +21,7 @@ START_TEST(an_import_holds_nothing_that_was_added_after_it) {
     int64_t importer = 3;
     struct evd_late_items by_seq[5] = {0};
     evd_late_items_count(by_seq, 4, &(struct evd_answered_versions){.of_reviewers = {&importer, 1}, .imported = 2});
-    ck_assert(!evd_late_items_have_studies(&by_seq[2]));
+    ck_assert_int_eq(evd_late_items_study_count(&by_seq[2]), 0);
     ck_assert_int_eq(by_seq[3].by_one, 1);
     ck_assert_int_eq(by_seq[4].by_nobody, 1);
 }
@@ -54,6 +54,26 @@ START_TEST(new_outcomes_subgroups_and_groups_are_named_unless_they_were_removed_
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: late items", a_study_counts_under_each_version_that_fewer_people_answered,
+START_TEST(only_an_earlier_question_that_became_and_stayed_required_is_named_as_such) {
+    struct evd_question first[] = {
+        {.id = EVD_TEXT("always"), .required = true}, {.id = EVD_TEXT("later")}, {.id = EVD_TEXT("once")}};
+    struct evd_question second[] = {first[0],
+                                    {.id = EVD_TEXT("later"), .label = EVD_TEXT("Later"), .required = true},
+                                    {.id = EVD_TEXT("once"), .required = true},
+                                    {.id = EVD_TEXT("new"), .required = true}};
+    struct evd_question third[] = {second[0], second[1], first[2], second[3]};
+    const struct evd_form_version before = {.questions = {first, 3}}, after = {.questions = {second, 4}},
+                                  newest = {.questions = {third, 4}};
+    struct evd_arena memory;
+    evd_arena_init(&memory, EVD_MIB);
+    const struct evd_texts labels = evd_late_items_required(&before, &after, &newest, &memory);
+    ck_assert_uint_eq(labels.count, 1);
+    ck_assert_str_eq(labels.items[0].bytes, "Later");
+    evd_arena_done(&memory);
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: late items", only_an_earlier_question_that_became_and_stayed_required_is_named_as_such,
+              a_study_counts_under_each_version_that_fewer_people_answered,
               an_import_holds_nothing_that_was_added_after_it,
               new_outcomes_subgroups_and_groups_are_named_unless_they_were_removed_again)

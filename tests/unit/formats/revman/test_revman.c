@@ -433,6 +433,31 @@ START_TEST(equal_names_are_made_distinct) {
 }
 END_TEST
 
+START_TEST(a_plots_label_is_never_the_name_of_an_arm) {
+    static const char *const cases[][4] = {{"Favours zinc", "Control", "Zinc", "Control"},
+                                           {"Favours control", "Favours vitamin D", "Vitamin D", "Control"},
+                                           {"Favors high dose", "Favors low dose", "High dose", "Low dose"},
+                                           {"Favours [control]", "Favours [experimental]", "Iron", "placebo"},
+                                           {"Favours placebo", "Placebo", "Experimental", "Placebo"},
+                                           {"Zinc", "Favours zinc", "Zinc", "Control"},
+                                           {"Favourite music", "Silence", "Favourite music", "Silence"}};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        (void)new_buffer();
+        const struct evd_text file =
+            evd_text_print(&arena,
+                           ANALYSES_OF("<NAME>Iron versus placebo</NAME>" RISK_RATIO(
+                               "<GROUP_LABEL_1>%s</GROUP_LABEL_1><GROUP_LABEL_2>%s</GROUP_LABEL_2>" ROW)),
+                           cases[i][0], cases[i][1]);
+        const struct evd_imported_analysis analysis = review_of((struct evd_review_file){.content = file}).analyses[0];
+        ck_assert_str_eq(evd_text_copy(&arena, analysis.intervention).bytes, cases[i][2]);
+        ck_assert_str_eq(evd_text_copy(&arena, analysis.comparator).bytes, cases[i][3]);
+        const bool is_listed_as_changed = strstr(revman_text(file, OMISSIONS, &arena), "a plot's label") != NULL;
+        ck_assert(is_listed_as_changed == (strcmp(cases[i][0], "Favourite music") != 0));
+    }
+    evd_arena_done(&arena);
+}
+END_TEST
+
 START_TEST(graph_labels_give_the_direction_or_none) {
     static const struct {
         const char *groups[2], *labels[2];
@@ -564,9 +589,9 @@ EVD_TEST_MAIN("formats: RevMan", a_review_is_not_dated_by_its_protocol_or_before
               an_early_package_names_its_subgroups_and_may_lack_its_studies,
               a_package_loses_no_judgement_to_its_headings, settings_notes_and_details_of_references_are_listed_once,
               rows_that_cannot_be_pooled_are_named, equal_names_are_made_distinct,
-              graph_labels_give_the_direction_or_none, the_encoding_is_the_declared_one_unless_the_file_is_utf_8,
-              entities_are_neither_expanded_nor_fetched, other_and_broken_files_are_refused_with_the_cause,
-              an_archive_in_an_archive_is_not_unpacked, an_oversized_entry_is_refused_even_if_it_lies,
-              the_limits_are_named, arms_with_default_labels_are_named_after_their_comparison,
-              a_ratio_that_the_authors_named_stays_a_ratio, an_exported_table_gives_its_analyses_and_subgroups,
-              a_signalling_question_and_a_concern_are_no_domains)
+              a_plots_label_is_never_the_name_of_an_arm, graph_labels_give_the_direction_or_none,
+              the_encoding_is_the_declared_one_unless_the_file_is_utf_8, entities_are_neither_expanded_nor_fetched,
+              other_and_broken_files_are_refused_with_the_cause, an_archive_in_an_archive_is_not_unpacked,
+              an_oversized_entry_is_refused_even_if_it_lies, the_limits_are_named,
+              arms_with_default_labels_are_named_after_their_comparison, a_ratio_that_the_authors_named_stays_a_ratio,
+              an_exported_table_gives_its_analyses_and_subgroups, a_signalling_question_and_a_concern_are_no_domains)
