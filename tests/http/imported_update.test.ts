@@ -149,7 +149,7 @@ test('the manuscript does not describe a trial by the headings of its analyses',
   assert.match(table, /,Arms,/);
   assert.deepEqual(cells(table, 'Study', 'Arms'), ['Aas 1957|', 'Berg 1992|', 'Cole 2000|']);
   assert.doesNotMatch(textOf(manuscript), /no result for its outcome/);
-  assert.match(textOf(manuscript, 'reporting-bias'), /1\.1: Pain \| 2 \| 0 \| 0 /);
+  assert.match(textOf(manuscript, 'reporting-bias'), /1\.1: Pain \| 2 \| Not known \| 0 /);
   assert.match(textOf(manuscript, 'amendments'), /^The published review's analyses were imported with it/);
   assert.match(textOf(manuscript, 'reporting-bias'), /imported without it\. They may have reported it/);
   assert.doesNotMatch((await review.admin.get(`${review.path}/exports/review.html`)).text, /, Not specified, /);

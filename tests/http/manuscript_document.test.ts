@@ -277,7 +277,7 @@ test('a scoping review has fewer sections, and shows what is unfinished', async 
   assert.match(textOf(manuscript, 'open-findings'), /\[Undecided studies \(1 open problem\)\./);
   assert.match(
     textOf(manuscript, 'criteria'),
-    /as follows\.\nGhana\nThe listed reasons for exclusion of full texts were: Population\.$/,
+    /^Ghana\nThe listed reasons for exclusion of full texts were: Population\.$/,
   );
   assert.match(
     textOf(manuscript, 'selection'),
@@ -285,7 +285,7 @@ test('a scoping review has fewer sections, and shows what is unfinished', async 
   );
   assert.match(
     textOf(manuscript, 'flow'),
-    /We identified 3 records\. Of 2 records screened, none was excluded\. Of 2 reports assessed for eligibility, 1 was excluded .* included 1 study\. \[Records still await/,
+    /We identified 3 records\. Of 2 records screened, none was excluded\. Of 2 reports assessed for eligibility, 1 was excluded .* included 1 study \(Figure 1\)\. \[Records still await/,
   );
   assert.match(textOf(manuscript, 'characteristics'), /\nStudy \| Country\nLee 2020 \[1\] \| Ghana\n/);
   assert.match(textOf(manuscript, 'excluded'), /\nMoss 2019 \[2\] \| Population$/);
@@ -362,7 +362,7 @@ test('a review from a sheet is called imported, and nobody screened or extracted
   );
   assert.match(textOf(manuscript, 'selection'), /^The studies in .* were taken as included \(2 records\)\./);
   assert.match(textOf(manuscript, 'collection'), /used without a second extraction \(2 studies\)\./);
-  assert.match(textOf(manuscript, 'flow'), /The review included 2 studies\./);
+  assert.match(textOf(manuscript, 'flow'), /The review included 2 studies \(Figure 1\)\./);
   assert.match(textOf(manuscript, 'characteristics'), /\nBerg 2019 \[\d\] \|/);
   assert.match(textOf(manuscript, 'analysis-'), /^In 2 studies \(n = 400\), the pooled risk ratio/);
   assert.match(textOf(manuscript, 'flow'), /Every included study was in a meta-analysis\./);
@@ -381,7 +381,7 @@ test('a review from a sheet is called imported, and nobody screened or extracted
   await posted(admin, `${review.path}/studies/${lund.id}/remove`, { reason: 'Retracted' });
   const updated = await checked(review);
   assert.match(textOf(updated, 'sources'), /identified from \[name the source\] \(n = 1.*carried over .* \(n = 1\)/);
-  assert.match(textOf(updated, 'flow'), /included 1 study\..* spreadsheet, 1 is no longer included\./);
+  assert.match(textOf(updated, 'flow'), /included 1 study \(Figure 1\)\..* spreadsheet, 1 is no longer included\./);
   assert.match(textOf(updated, 'flow'), /does not say how many records.*1 study from the imported spreadsheet/);
   assert.doesNotMatch(textOf(updated, 'sources') + textOf(updated, 'flow'), /(earlier|previous) version/);
 });

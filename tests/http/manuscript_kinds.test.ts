@@ -103,6 +103,7 @@ test('an association is no effect, and favours nobody', async () => {
   assertHas(
     words,
     'with its population, exposure and reference.',
+    'The design was “Cohort” (3 studies).',
     'Lung cancer (primary outcome; unwanted event: Lung cancer)',
     'the pooled odds ratio for lung cancer was 2.88 (95% CI 1.93 to 4.30',
     'The exposure was associated with higher odds of lung cancer (“Smokers” versus “Never smokers”).',

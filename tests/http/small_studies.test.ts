@@ -65,7 +65,10 @@ test('they reach the facts of GRADE, the script, the manuscript, a version and i
   assert.match(await read(review, `analyses/${id}/exports/metafor.R`), /ranktest\(.*trimfill\(/s);
 
   const manuscript = await manuscriptOf(review);
-  assert.match(textOf(manuscript), /trim and fill with the L0 estimator( \[\d+\])?, as a sensitivity analysis only/);
+  assert.match(
+    textOf(manuscript),
+    /trim and fill with inverse-variance weights and the L0 estimator, as a sensitivity analysis only \[\d+\]/,
+  );
   assert.match(textOf(manuscript), /Kendall's τ = −1\.00, p = 0\.003 \| 0\.\d\d \(95% CI .*\) \| 2 on the right \| /);
   assert.match(textOf(manuscript), CAUTION);
 

@@ -6,7 +6,7 @@ import { confirm, pooled } from './support/analyses.js';
 import { Caller, type Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { testData } from './support/data.js';
-import { summaryOf } from './support/grade.js';
+import { judgement, seen, summaryOf } from './support/grade.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { manuscriptOf, partsOf, textOf, type Manuscript } from './support/manuscript.js';
 import { reviewOf } from './support/outcome-form.js';
@@ -198,9 +198,26 @@ test('the main analyses of a published review are the six of its own table', { s
   assert.equal(analysesIn(parts.paper).length, 6);
   assert.doesNotMatch(textOf(parts.paper, 'synthesis'), /\(analys/, 'the six share their methods');
   assert.match(textOf(parts.paper, 'reporting-bias'), /It is not known for every study whether it reported/);
-  assert.match(textOf(parts.paper, 'reporting-bias-methods'), /That could not be done for studies whose data/);
+  assert.match(textOf(parts.paper, 'reporting-bias-methods'), /^We could not tell whether a study had reported/);
+  assert.match(textOf(parts.paper, 'characteristics'), /The years of publication ranged from 1950 to 2003\./);
+  assert.match(
+    textOf(parts.paper, 'bias'),
+    /It was high in at least one domain for 11 studies, most often in “Allocation concealment \(selection bias\)” \(11 studies\)\./,
+  );
+  assert.match(textOf(parts.paper, 'further-subgroup'), /0\.82 \(95% CI 0\.54 to 1\.23\) for “blinded studies” and/);
   assert.equal(textOf(parts.paper, 'reporting-bias-methods').match(/\(analyses /g)!.length, 1);
   assert.equal(parts.paper.references.filter(({ studyId }) => studyId).length, 28);
+  assert.equal(textOf(parts.paper, 'analysis-').match(/left out at a time/g)!.length, 5, 'not where two were pooled');
+
+  const { definition } = (await summaryOf(review)).proposals[0]!;
+  const { id } = await body(review.admin.post(`${review.path}/grade-tables`, { definition }));
+  const quinsy = async () => (await summaryOf(review)).tables[0]!.rows[4]!;
+  const rating = { ...seen(await quinsy()), judgement: { ...judgement(), size: 'moderate' } };
+  await body(review.admin.post(`${review.path}/grade-tables/${id}/rate`, rating));
+  assert.match(
+    (await quinsy()).statement!,
+    / on incidence of quinsy within 2 months \(quinsy defined by clinical diagnosis\),/,
+  );
 });
 
 test('rare outcomes with the same counts by chance are no repetition', async () => {
@@ -224,6 +241,20 @@ test('an analysis that is added to an imported review leaves the others their nu
   await body(review.admin.post(`${review.path}/analyses`, { definition: { ...definition, name: 'Again' } }));
   const titles = (await manuscriptOf(review)).sections.flatMap(({ title, analysisId }) => (analysisId ? title : []));
   assert.deepEqual(titles, ['Analysis 1.1: Death', 'Analysis 2.1: Again']);
+});
+
+test('the estimates of many subgroups without a total are left to the plot and the supplement', async () => {
+  const row = '<DICH_DATA STUDY_ID="Ames" EVENTS_1="1" TOTAL_1="100" EVENTS_2="2" TOTAL_2="100"/>';
+  const harms = Array.from(
+    { length: 9 },
+    (_, at) => `<DICH_SUBGROUP NO="${at + 1}"><NAME>Harm ${at}</NAME>${row}</DICH_SUBGROUP>`,
+  );
+  const file = revManFile([{ drug: 'Drug', rows: { Ames: [1, 2] } }])
+    .replace('TOTALS="YES"', 'TOTALS="SUB" SUBGROUPS="YES"')
+    .replace(/(<DICH_DATA [^>]*>)+/, harms.join(''));
+  const { paper, supplement } = await partsOf((await importFile(daemon, file)).review);
+  assert.doesNotMatch(textOf(paper, 'analysis-'), /Harm/);
+  assert.match(textOf(supplement, 'analysis-'), /for “Harm 8”/);
 });
 
 test('the people of a trial without events are not counted once for each scenario', async () => {

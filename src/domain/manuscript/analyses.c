@@ -132,6 +132,13 @@ static bool is_among(const struct evd_written_analysis *analysis, enum audience 
     return audience == OF_ALL || (audience == OF_MAIN) == (analysis->role == EVD_ANALYSIS_MAIN);
 }
 
+static size_t count_main(struct evd_written_analyses analyses) {
+    size_t count = 0;
+    for (size_t i = 0; i < analyses.count; i++)
+        count += is_among(&analyses.items[i], OF_MAIN);
+    return count;
+}
+
 /* Its results say that nothing was pooled. So do the methods, if that is true of all. */
 static bool is_moot(struct evd_written_analyses analyses, size_t at, enum evd_meta_topic topic,
                     enum audience audience) {
@@ -240,14 +247,13 @@ static bool has_own_method(struct evd_written_analyses analyses, struct evd_buil
 }
 
 static void add_further_methods(struct evd_written_analyses analyses, struct evd_builder *builder) {
-    bool has_further = false;
-    for (size_t i = 0; i < analyses.count; i++)
-        has_further |= is_among(&analyses.items[i], OF_FURTHER);
-    if (!has_further) return;
+    const size_t main_count = count_main(analyses);
+    const char *of_main = main_count == 1 ? "the main analysis" : "the main analyses";
+    if (main_count == analyses.count) return;
     const enum audience audience = has_own_method(analyses, builder) ? OF_FURTHER : OF_DIFFERENCES;
     const bool differ = add_synthesis(analyses, audience, false, builder) > 0;
     evd_builder_paragraph(builder);
-    evd_builder_print(builder, "Besides the main analyses, which are described here, we made ");
+    evd_builder_print(builder, "Besides %s, we made ", of_main);
     evd_further_write_counts(analyses, builder);
     if (!differ) {
         evd_builder_print(builder, "%s. ", audience == OF_DIFFERENCES ? " in the same way" : "");
@@ -259,7 +265,7 @@ static void add_further_methods(struct evd_written_analyses analyses, struct evd
     evd_prose_section(builder, 3, "synthesis-further", "Methods of the further analyses");
     evd_builder_begin_supplement(builder);
     if (audience == OF_DIFFERENCES)
-        evd_builder_print(builder, "The methods were those of the main analyses, except as follows. ");
+        evd_builder_print(builder, "The methods were those of %s, except as follows. ", of_main);
     (void)add_synthesis(analyses, audience, true, builder);
 }
 
@@ -312,9 +318,8 @@ static void add_analyses_table(struct evd_written_analyses analyses, struct evd_
 /* Of the main analyses. */
 static void add_comparisons(struct evd_written_analyses analyses, struct evd_builder *builder) {
     struct scope scope = scope_new(analyses, builder);
-    size_t main_count = 0, named = 0;
-    for (size_t i = 0; i < analyses.count; i++)
-        main_count += is_among(&analyses.items[i], OF_MAIN);
+    const size_t main_count = count_main(analyses);
+    size_t named = 0;
     for (size_t i = 0; i < analyses.count; i++) {
         const struct evd_text sides = analyses.items[i].sides;
         scope.count = 0;
@@ -332,9 +337,11 @@ static void add_comparisons(struct evd_written_analyses analyses, struct evd_bui
 static void add_measures(struct evd_written_analyses analyses, struct evd_builder *builder) {
     struct scope scope = scope_new(analyses, builder);
     size_t measure_count = 0;
+    bool has_several_outcomes = false;
     for (size_t i = 0; i < analyses.count; i++) {
         set_measure(&scope, i);
         measure_count += starts_at(scope, i);
+        has_several_outcomes |= !evd_text_equal(analyses.items[i].outcome, analyses.items[0].outcome);
     }
     evd_prose_section(builder, 2, "measures", evd_builder_worded(builder, "{Measure}s"));
     add_comparisons(analyses, builder);
@@ -347,7 +354,7 @@ static void add_measures(struct evd_written_analyses analyses, struct evd_builde
         add_scope(scope, builder);
     }
     evd_builder_print(builder, ", with 95%% confidence intervals (CI), for the outcome%s in ",
-                      analyses.count > 1 ? "s" : "");
+                      has_several_outcomes ? "s" : "");
     evd_builder_refer(builder, "analyses-table");
     evd_builder_print(builder, ". ");
     ask_for_outcome_names(analyses, builder);
@@ -357,18 +364,21 @@ static void add_measures(struct evd_written_analyses analyses, struct evd_builde
 
 static void add_reporting_bias_methods(struct evd_written_analyses analyses, struct evd_builder *builder) {
     size_t funnels = 0;
-    bool has_exception = false, has_unsought = false;
+    bool has_exception = false, has_unsought = false, has_missing = false;
     for (const struct evd_written_analysis *each = analyses.items; each < analyses.items + analyses.count; each++) {
         funnels += each->funnel.count > 0;
         has_unsought |= each->has_unsought;
+        has_missing |= each->without_outcome > 0;
         has_exception |= each->funnel.count > 0 && each->with_rows < EVD_META_FUNNEL_MIN_STUDIES;
     }
     evd_prose_section(builder, 2, "reporting-bias-methods", "Assessment of reporting bias");
-    evd_builder_print(
-        builder, "For each analysis, we counted the included studies in which its outcome was sought and not found. ");
+    if (has_missing || !has_unsought)
+        evd_builder_print(builder, "%s outcome was sought and not found. ",
+                          analyses.count == 1 ? "We counted the included studies in which the"
+                                              : "For each analysis, we counted the included studies in which its");
     if (has_unsought)
-        evd_builder_print(builder,
-                          "That could not be done for studies whose data were imported or collected without it. ");
+        evd_builder_print(builder, "We could not tell whether a study had reported an outcome if its data were "
+                                   "imported or collected without it. ");
     (void)add_topic(analyses, EVD_META_SMALL_STUDIES, OF_ALL, true, builder);
     if (funnels < analyses.count)
         evd_builder_print(builder, "%s, because we %srequired at least %d studies pooled in one model. ",
@@ -516,6 +526,18 @@ static void add_uncounted(bool has_comparisons, bool has_unsought, struct evd_bu
                           has_comparisons ? " Nor are those in which" : "Studies are not counted if");
 }
 
+static void add_study_counts(const struct evd_written_analysis *analysis, struct evd_builder *builder) {
+    evd_builder_cell(builder);
+    evd_builder_print(builder, "%lld", (long long)analysis->with_rows);
+    evd_builder_cell(builder);
+    if (analysis->has_unsought && analysis->without_outcome == 0)
+        evd_builder_print(builder, "Not known");
+    else
+        evd_builder_print(builder, "%lld", (long long)analysis->without_outcome);
+    evd_builder_cell(builder);
+    evd_builder_print(builder, "%lld", (long long)analysis->left_out);
+}
+
 static void add_reporting_bias(struct evd_written_analyses analyses, struct evd_builder *builder) {
     bool names_tests = false;
     for (size_t i = 0; i < analyses.count; i++)
@@ -533,13 +555,9 @@ static void add_reporting_bias(struct evd_written_analyses analyses, struct evd_
                                                names_tests ? "Test of asymmetry" : "Egger's test", NULL});
     for (size_t i = 0; i < analyses.count; i++) {
         const struct evd_written_analysis *analysis = &analyses.items[i];
-        const int64_t counts[] = {analysis->with_rows, analysis->without_outcome, analysis->left_out};
         has_unsought |= analysis->has_unsought;
         begin_row(analysis, builder);
-        for (size_t at = 0; at < sizeof counts / sizeof *counts; at++) {
-            evd_builder_cell(builder);
-            evd_builder_print(builder, "%lld", (long long)counts[at]);
-        }
+        add_study_counts(analysis, builder);
         evd_builder_cell(builder);
         if (names_tests && analysis->funnel.count > 0)
             evd_builder_print(builder, "%s: ", evd_asymmetry_test_name(analysis->has_corrected_test));

@@ -229,6 +229,11 @@ void evd_builder_add_source(struct evd_builder *builder, struct evd_manuscript_r
     evd_uuid_map_put(&builder->sources, report.study, kept);
 }
 
+int64_t evd_builder_source_year(const struct evd_builder *builder, evd_uuid study) {
+    const struct evd_manuscript_reference *source = evd_uuid_map_get(&builder->sources, study);
+    return source == NULL || source->fields == NULL ? 0 : source->fields->year;
+}
+
 void evd_builder_cite_study(struct evd_builder *builder, evd_uuid study) {
     struct evd_manuscript_reference *source = evd_uuid_map_get(&builder->sources, study);
     if (source == NULL) return;

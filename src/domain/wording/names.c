@@ -40,13 +40,18 @@ static bool ends_sentence(struct evd_text name, size_t at) {
     return letters > LONGEST_ABBREVIATION || (letters == 0 && has_several_words);
 }
 
+struct evd_text evd_name_without_stop(struct evd_text name) {
+    if (name.size_bytes > 0 && ends_sentence(name, name.size_bytes - 1)) name.size_bytes--;
+    return name;
+}
+
 struct evd_text evd_name_in_sentence(struct evd_text name, struct evd_arena *arena) {
     name = evd_text_trim(name);
     for (size_t at = 0; at + 2 < name.size_bytes; at++) {
         if (name.bytes[at + 1] != ' ' || name.bytes[at + 2] < 'A' || name.bytes[at + 2] > 'Z' ||
             !ends_sentence(name, at))
             continue;
-        const size_t end = name.size_bytes - ends_sentence(name, name.size_bytes - 1);
+        const size_t end = evd_name_without_stop(name).size_bytes;
         const struct evd_text first = in_lower_case((struct evd_text){name.bytes, at}, arena),
                               rest = in_lower_case((struct evd_text){name.bytes + at + 2, end - at - 2}, arena);
         return evd_text_print(arena, EVD_TEXT_FMT " (" EVD_TEXT_FMT ")", EVD_TEXT_ARG(first), EVD_TEXT_ARG(rest));

@@ -14,4 +14,7 @@ const char *evd_meta_name(struct evd_text text, const char *fallback, struct evd
  */
 struct evd_text evd_name_in_sentence(struct evd_text name, struct evd_arena *arena);
 
+/** "blinded studies" for "blinded studies.". An abbreviation keeps its full stop. */
+struct evd_text evd_name_without_stop(struct evd_text name);
+
 #endif

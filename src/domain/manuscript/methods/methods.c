@@ -20,18 +20,23 @@ bool evd_methods_have_criteria(const struct evd_methods *methods) {
     return count_criteria(methods) > 0;
 }
 
-void evd_methods_add_criteria(const struct evd_methods *methods, struct evd_builder *builder) {
+static void introduce_criteria(const struct evd_methods_screening *screening, bool differ,
+                               struct evd_builder *builder) {
+    evd_builder_print(builder, "The eligibility criteria");
+    if (differ) evd_builder_print(builder, " for %s", screening->is_full_text ? "full texts" : "titles and abstracts");
+    if (differ && screening->name.size_bytes > 0)
+        evd_builder_print(builder, " (“" EVD_TEXT_FMT "”)", EVD_TEXT_ARG(screening->name));
+    evd_builder_print(builder, " were as follows.");
+}
+
+/* In the manuscript, the heading introduces a single set of criteria. */
+static void add_criteria(const struct evd_methods *methods, enum evd_methods_style style, struct evd_builder *builder) {
     bool differ = count_criteria(methods) > 1;
     for (size_t i = 0; i < methods->screening_count; i++) {
         const struct evd_methods_screening *screening = &methods->screenings[i];
         if (evd_prose_is_blank(screening->criteria) || repeats_criteria(methods, i)) continue;
         evd_builder_paragraph(builder);
-        evd_builder_print(builder, "The eligibility criteria");
-        if (differ)
-            evd_builder_print(builder, " for %s", screening->is_full_text ? "full texts" : "titles and abstracts");
-        if (differ && screening->name.size_bytes > 0)
-            evd_builder_print(builder, " (“" EVD_TEXT_FMT "”)", EVD_TEXT_ARG(screening->name));
-        evd_builder_print(builder, " were as follows.");
+        if (differ || style == EVD_METHODS_TEXT_FILE) introduce_criteria(screening, differ, builder);
         evd_prose_lines(builder, screening->criteria);
     }
 }
@@ -98,7 +103,7 @@ void evd_methods_write_question(const struct evd_methods *methods, struct evd_bu
     evd_prose_section(builder, 2, "criteria", "Eligibility criteria");
     if (!evd_methods_have_criteria(methods))
         evd_builder_gap(builder, EVD_PLACE_PROTOCOL, "Add the eligibility criteria.");
-    evd_methods_add_criteria(methods, builder);
+    add_criteria(methods, EVD_METHODS_MANUSCRIPT, builder);
     evd_builder_begin_supplement(builder);
     add_reasons(methods, builder);
 }
@@ -134,7 +139,7 @@ void evd_methods_write_text(const struct evd_methods *methods, struct evd_buffer
         evd_methods_add_extraction(&methods->forms[i], EVD_METHODS_TEXT_FILE, builder);
         evd_methods_add_items(&methods->forms[i], builder);
     }
-    evd_methods_add_criteria(methods, builder);
+    add_criteria(methods, EVD_METHODS_TEXT_FILE, builder);
     add_ending(methods, builder);
     evd_prose_write_plain(builder, out);
 }

@@ -15,7 +15,6 @@ void evd_methods_add_sources(const struct evd_methods *methods, enum evd_methods
                              struct evd_builder *builder);
 
 bool evd_methods_have_criteria(const struct evd_methods *methods);
-void evd_methods_add_criteria(const struct evd_methods *methods, struct evd_builder *builder);
 
 /** A paragraph for each step of screening. */
 void evd_methods_add_screenings(const struct evd_methods *methods, enum evd_methods_style style,

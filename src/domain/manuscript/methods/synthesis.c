@@ -245,6 +245,13 @@ static bool has_prediction(const struct evd_meta_result *result, const struct ev
     return survey->has_total && result->overall.has_tau2 && result->overall.row_count > 2;
 }
 
+/* The cited paper takes the t distribution with k − 2 degrees of freedom, so the sentence says what we take. */
+static void write_prediction(struct evd_work_marks *marks, struct evd_buffer *out) {
+    evd_meta_add("For a total of three or more estimates, we calculated a 95% prediction interval", out);
+    evd_work_marks_add(marks, EVD_WORK_BIT(PREDICTION_INTERVAL), out);
+    evd_buffer_print(out, ", with the same critical value as its confidence interval.");
+}
+
 /* " by dose or arm". A question is quoted, and an abbreviation keeps its capitals. */
 static const char *grouping_of(const struct evd_meta_report *report, struct evd_arena *arena) {
     const char *name = evd_meta_name(report->subgroup_by, "", arena);
@@ -290,6 +297,22 @@ static bool has_crossover(const struct evd_meta_report *report) {
     return false;
 }
 
+static void write_asymmetry_test(const struct evd_meta_report *report, struct evd_work_marks *marks,
+                                 struct evd_buffer *out) {
+    const bool has_contours = evd_funnel_has_contours(report->result);
+    evd_meta_say_if(report, true, "We examined {asymmetry} with a", out);
+    evd_meta_add(has_contours ? "contour-enhanced funnel plot" : "funnel plot", out);
+    evd_work_marks_add(marks, has_contours ? EVD_WORK_BIT(CONTOURS) : 0, out);
+    if (!report->result->egger.is_corrected) {
+        evd_meta_add("and Egger's regression test.", out);
+        evd_work_marks_add(marks, EVD_WORK_BIT(EGGER), out);
+        return;
+    }
+    evd_meta_add("and the Pustejovsky–Rodgers test", out);
+    evd_work_marks_add(marks, EVD_WORK_BIT(PUSTEJOVSKY), out);
+    evd_buffer_print(out, ", which regresses the SMD on the square root of 1/n₁ + 1/n₂ instead of its standard error.");
+}
+
 void evd_meta_write_topic(const struct evd_meta_report *report, enum evd_meta_topic topic, struct evd_work_marks *marks,
                           struct evd_buffer *out) {
     const struct evd_meta_result *result = report->result;
@@ -309,24 +332,14 @@ void evd_meta_write_topic(const struct evd_meta_report *report, enum evd_meta_to
         evd_meta_add_departures(report, out);
         break;
     case EVD_META_RULES:
-        evd_meta_cite_if(has_prediction(result, &survey),
-                         "For a total of three or more estimates, we calculated a 95% prediction interval.",
-                         EVD_WORK_BIT(PREDICTION_INTERVAL), marks, out);
+        if (has_prediction(result, &survey)) write_prediction(marks, out);
         write_zero_cells(report, &survey, true, out);
         evd_meta_add_sparse_data_rules(report, out);
         break;
     case EVD_META_HETEROGENEITY: write_heterogeneity(result, &survey, marks, out); break;
     case EVD_META_SENSITIVITY: write_sensitivity(result, &survey, out); break;
     case EVD_META_SMALL_STUDIES:
-        evd_meta_say_if(report, result->egger.df > 0 && result->egger.is_corrected,
-                        "We examined {asymmetry} with a funnel plot and the Pustejovsky–Rodgers test, which "
-                        "regresses the SMD on the square root of 1/n₁ + 1/n₂ instead of its standard error.",
-                        out);
-        evd_meta_say_if(report, result->egger.df > 0 && !result->egger.is_corrected,
-                        "We examined {asymmetry} with a funnel plot and Egger's regression test.", out);
-        if (result->egger.df > 0)
-            evd_work_marks_add(marks, result->egger.is_corrected ? EVD_WORK_BIT(PUSTEJOVSKY) : EVD_WORK_BIT(EGGER),
-                               out);
+        if (result->egger.df > 0) write_asymmetry_test(report, marks, out);
         evd_meta_add_if(result->has_funnel && result->egger.df == 0,
                         "We drew a funnel plot, whose points left the test for asymmetry undefined.", out);
         evd_small_studies_write_methods(report, marks, out);

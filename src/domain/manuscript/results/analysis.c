@@ -14,7 +14,7 @@
 #include <assert.h>
 #include <math.h>
 
-/* A sentence gives the estimates of at most so many subgroups. */
+/* A sentence gives the estimates of at most so many subgroups, or of twice as many if they have no total. */
 enum { MOST_SUBGROUPS_IN_TEXT = 4 };
 
 struct writing {
@@ -276,7 +276,8 @@ static const char *short_name_of(const struct evd_meta_result *result, size_t in
     const struct evd_text start = {name, (size_t)(colon - name) + strlen(": ")};
     for (size_t i = 0; i < result->subgroup_count; i++)
         if (!evd_text_starts_with(result->subgroups[i].name, start)) return name;
-    return name + start.size_bytes;
+    const size_t size_bytes = strlen(name) - start.size_bytes;
+    return evd_text_copy(arena, evd_name_without_stop((struct evd_text){name + start.size_bytes, size_bytes})).bytes;
 }
 
 static const char *brief_effect_of(const struct writing *writing, const struct evd_meta_fit *fit) {
@@ -370,7 +371,13 @@ static void add_leave_one_out(const struct writing *writing) {
 
 /* The estimates of many subgroups would recite the plot. */
 static bool has_subgroups_in_text(const struct evd_meta_result *result) {
-    return result->subgroup_count <= MOST_SUBGROUPS_IN_TEXT || result->overall.status != EVD_META_FITTED;
+    const size_t factor = result->overall.status == EVD_META_FITTED ? 1 : 2;
+    return result->subgroup_count <= factor * MOST_SUBGROUPS_IN_TEXT;
+}
+
+/* So would leaving out one of two results. */
+static bool has_range_in_text(const struct evd_meta_result *result) {
+    return result->overall.row_count > 2;
 }
 
 static void add_remarks(const struct writing *writing) {
@@ -383,7 +390,7 @@ static void add_remarks(const struct writing *writing) {
     if (result->subgroup_test.df > 0)
         evd_buffer_print(out, " The test for differences between the subgroups gave %s.",
                          evd_meta_test("Q", result->subgroup_test, out->arena));
-    add_leave_one_out(writing);
+    if (has_range_in_text(result)) add_leave_one_out(writing);
     evd_meta_write_cautions(report, out);
     const struct evd_meta_lines lines =
         result->regression == NULL ? ((struct evd_meta_lines){0}) : evd_meta_regression_lines(report, out->arena);
@@ -432,6 +439,7 @@ static void keep_results(struct keeping keeping, const struct evd_meta_report *r
         add_heterogeneity_test(&writing, total);
     }
     add_risks(&writing, view);
+    if (!has_range_in_text(report->result)) add_leave_one_out(&writing);
     if (!has_subgroups_in_text(report->result)) add_subgroups(&writing);
     written->details = keep_written(keeping, out);
     add_remarks(&writing);

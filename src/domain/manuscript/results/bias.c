@@ -75,6 +75,42 @@ static void add_overall(const struct evd_bias_figure *figure, struct evd_builder
                      shares, tally.count);
 }
 
+static bool is_high_or_worse(enum evd_judgement judgement) {
+    return judgement == EVD_JUDGEMENT_HIGH || judgement == EVD_JUDGEMENT_SERIOUS || judgement == EVD_JUDGEMENT_CRITICAL;
+}
+
+/* "It was high in at least one domain for 14 studies, most often in “Blinding” (9)." A tie names no domain. */
+static void add_high_risks(const struct evd_bias_figure *figure, struct evd_builder *builder,
+                           struct evd_arena *scratch) {
+    const size_t domain_count = evd_bias_item_count(figure->tool);
+    int64_t *counts = EVD_NEW_ARRAY(scratch, int64_t, domain_count), row_count = 0;
+    bool has_high = false, has_worse = false;
+    for (size_t i = 0; i < figure->count; i++) {
+        bool has_any = false;
+        for (size_t at = 0; at < domain_count; at++) {
+            const enum evd_judgement judgement = figure->rows[i].judgements[at];
+            if (!is_high_or_worse(judgement)) continue;
+            *(judgement == EVD_JUDGEMENT_HIGH ? &has_high : &has_worse) = has_any = true;
+            counts[at]++;
+        }
+        row_count += has_any;
+    }
+    if (row_count == 0) return;
+    size_t worst = 0, ties = 0;
+    for (size_t at = 0; at < domain_count; at++)
+        if (counts[at] > counts[worst]) worst = at;
+    for (size_t at = 0; at < domain_count; at++)
+        ties += at != worst && counts[at] == counts[worst];
+    const struct evd_counted_unit unit = unit_of(figure->tool, builder);
+    evd_builder_print(builder, "It was %s%s in at least one domain for %s", has_high ? "high" : "serious",
+                      has_worse ? " or worse" : "", evd_prose_count(builder, row_count, unit.one, unit.many));
+    if (ties == 0 && row_count > 1)
+        evd_builder_print(builder, ", most often in “" EVD_TEXT_FMT "” (%s)",
+                          EVD_TEXT_ARG(figure->tool->columns[worst]->label),
+                          evd_prose_count(builder, counts[worst], unit.one, unit.many));
+    evd_builder_print(builder, ". ");
+}
+
 static int compare_points(const void *left, const void *right) {
     const int64_t a = *(const int64_t *)left, b = *(const int64_t *)right;
     return (a > b) - (a < b);
@@ -108,6 +144,7 @@ static void add_summary(const struct appraisal *appraisal, const struct evd_bias
     if (tool->within != NULL)
         evd_builder_print(builder, "%s of ", evd_prose_count(builder, (int64_t)figure->count, unit.one, unit.many));
     evd_builder_print(builder, "%s. ", evd_prose_count(builder, (int64_t)appraisal->study_count, "study", "studies"));
+    if (evd_bias_has_domains(tool)) add_high_risks(figure, builder, scratch);
     if (tool->has_points) add_points(figure, builder, scratch);
     if (tool->has_overall) add_overall(figure, builder);
     evd_builder_refer(builder, id_of(appraisal, "bias-summary", builder));

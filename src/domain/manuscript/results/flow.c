@@ -118,6 +118,8 @@ static void add_inclusion(const struct evd_methods *methods, struct evd_builder 
             reports = evd_flow_n(methods->flow, EVD_FLOW_TOTAL_REPORTS),
             pooled = evd_flow_n(methods->flow, EVD_FLOW_POOLED_STUDIES);
     if (studies == 0) {
+        evd_builder_refer(builder, "flow-diagram");
+        evd_builder_print(builder, " shows the selection of the studies. ");
         if (evd_flow_n(methods->flow, EVD_FLOW_SCREENED) > 0 && evd_methods_awaiting(methods) == 0)
             evd_builder_print(builder, "No study was included. ");
         else
@@ -127,7 +129,9 @@ static void add_inclusion(const struct evd_methods *methods, struct evd_builder 
     evd_builder_print(builder, "The review included %s", evd_prose_count(builder, studies, "study", "studies"));
     if (reports != studies)
         evd_builder_print(builder, ", described in %s", evd_prose_count(builder, reports, "report", "reports"));
-    evd_builder_print(builder, ". ");
+    evd_builder_print(builder, " (");
+    evd_builder_refer(builder, "flow-diagram");
+    evd_builder_print(builder, "). ");
     add_origins(methods, builder);
     if (pooled == studies)
         evd_builder_print(builder, "Every included study was in a meta-analysis. ");
@@ -148,8 +152,6 @@ static void add_pending(const struct evd_methods *methods, struct evd_builder *b
 }
 
 void evd_studies_write_flow(const struct evd_methods *methods, struct evd_builder *builder) {
-    evd_builder_refer(builder, "flow-diagram");
-    evd_builder_print(builder, " shows the selection of the studies. ");
     add_identification(methods, builder);
     add_routes(methods, builder);
     add_inclusion(methods, builder);

@@ -67,14 +67,12 @@ void evd_small_studies_write_methods(const struct evd_meta_report *report, struc
     const struct evd_small_studies *tests = report->small_studies;
     if (tests == NULL) return;
     const bool is_filled = tests->trim_fill.status == EVD_TRIM_FILL_DONE;
-    evd_meta_cite_if(evd_funnel_has_contours(result), "The funnel plot has contours of statistical significance.",
-                     EVD_WORK_BIT(CONTOURS), marks, out);
     evd_meta_cite_if(tests->begg.is_defined, "We also used Begg's rank correlation test.", EVD_WORK_BIT(BEGG), marks,
                      out);
-    evd_meta_cite_if(is_filled, "We applied trim and fill with the L0 estimator, as a sensitivity analysis only.",
-                     EVD_WORK_BIT(TRIM_AND_FILL), marks, out);
-    evd_meta_add_if(is_filled && evd_meta_model_is_mantel_haenszel(result->settings.model),
-                    "For that analysis, the studies were weighted by inverse variance.", out);
+    evd_meta_cite_if(
+        is_filled,
+        "We applied trim and fill with inverse-variance weights and the L0 estimator, as a sensitivity analysis only.",
+        EVD_WORK_BIT(TRIM_AND_FILL), marks, out);
     evd_meta_add_if(has_few_studies(result),
                     "We used these methods although there were fewer than ten studies, with which they are unreliable.",
                     out);

@@ -11,9 +11,13 @@
 #include <assert.h>
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 
 /* With more, the answers of a study are lines of one cell. A table with more than a few needs a landscape page. */
 enum { MOST_COLUMNS = 7, MOST_PORTRAIT_COLUMNS = 3 };
+
+/* A sentence counts the studies of at most so many designs. */
+enum { MOST_DESIGNS = 6 };
 
 /* About two pages. A larger table is in the supplement. */
 enum { MOST_ROWS_IN_PAPER = 30, MOST_BYTES_IN_PAPER = 4000 };
@@ -308,6 +312,59 @@ static size_t name_others(const struct evd_cited_studies *included, const struct
     return count;
 }
 
+/* Nothing unless every report has a year. */
+static void add_years(const struct evd_cited_studies *included, struct evd_builder *builder) {
+    int64_t first = INT64_MAX, last = 0;
+    for (size_t i = 0; i < included->count; i++) {
+        const int64_t year = evd_builder_source_year(builder, included->items[i].id);
+        if (year <= 0) return;
+        if (year < first) first = year;
+        if (year > last) last = year;
+    }
+    if (first < last)
+        evd_builder_print(builder, "The years of publication ranged from %lld to %lld. ", (long long)first,
+                          (long long)last);
+}
+
+/* Its answer on the design, or NULL. */
+static const struct evd_text *design_of(const struct evd_described_form *described,
+                                        const struct evd_described_study *study) {
+    for (size_t i = 0; study->reason == EVD_NOT_OMITTED && i < study->answer_count; i++) {
+        const struct evd_result_column *column = &described->columns.items[study->answers[i].column];
+        if (column->question->measure == EVD_MEASURE_DESIGN) return &study->answers[i].text;
+    }
+    return NULL;
+}
+
+static int compare_shares(const void *left, const void *right) {
+    const struct evd_share *a = left, *b = right;
+    return a->n != b->n ? (a->n < b->n) - (a->n > b->n) : strcmp(a->words, b->words);
+}
+
+/* The commonest first. Nothing if there are many. */
+static void add_designs(const struct evd_described_form *described, struct evd_builder *builder) {
+    struct evd_text names[MOST_DESIGNS];
+    struct evd_share shares[MOST_DESIGNS];
+    size_t count = 0;
+    for (const struct evd_described_study *study = described->studies; study != NULL; study = study->next) {
+        const struct evd_text *design = design_of(described, study);
+        size_t at = 0;
+        if (design == NULL) continue;
+        while (at < count && !evd_text_equal(names[at], *design))
+            at++;
+        if (at == MOST_DESIGNS) return;
+        if (at == count) {
+            names[count] = *design;
+            shares[count++] = (struct evd_share){
+                .words = evd_text_print(evd_builder_arena(builder), "“" EVD_TEXT_FMT "”", EVD_TEXT_ARG(*design)).bytes};
+        }
+        shares[at].n++;
+    }
+    qsort(shares, count, sizeof *shares, compare_shares);
+    *evd_builder_unit(builder) = (struct evd_counted_unit){.one = "study", .many = "studies"};
+    evd_prose_shares(builder, count == 1 ? "The design was" : "The designs were", shares, count);
+}
+
 void evd_studies_write_characteristics(const struct evd_cited_studies *included, const struct evd_described_form *forms,
                                        size_t form_count, struct evd_builder *builder) {
     struct evd_uuid_map tabled;
@@ -330,6 +387,9 @@ void evd_studies_write_characteristics(const struct evd_cited_studies *included,
         name_others(included, &tabled, others, builder);
     }
     if (table_count + others > 0) evd_builder_print(builder, ". ");
+    add_years(included, builder);
+    for (size_t i = 0; table_count == 1 && i < form_count; i++)
+        add_designs(&forms[i], builder);
     if (table_count == 0 || others > 0)
         evd_builder_gap(builder, EVD_PLACE_OVERVIEW, "%s ",
                         others > 0 ? "No characteristics of these studies are recorded. Describe them."

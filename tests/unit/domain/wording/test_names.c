@@ -1,5 +1,6 @@
 #include "../../../support/test.h"
 
+#include "evidenced/base/limits.h"
 #include "evidenced/domain/wording/names.h"
 
 START_TEST(a_name_fits_into_a_sentence_and_loses_no_word) {

@@ -135,7 +135,7 @@ START_TEST(the_question_and_the_criteria_are_the_projects_own) {
     adds("Population: Children\n");
     review.steps[0].criteria = review.steps[1].criteria = EVD_TEXT("Trials\n- in children");
     expect("[Add the eligibility criteria.]", false);
-    adds("The eligibility criteria were as follows.\nTrials\nin children\nRecords");
+    adds("Trials\nin children\nRecords");
     review.steps[0].criteria = EVD_TEXT("Any trial");
     review.steps[1].criteria = EVD_TEXT("Randomised");
     adds("for titles and abstracts were as follows.\nAny trial\nThe eligibility criteria for full texts were");
