@@ -43878,7 +43878,8 @@ components:
           description: The overall total, then the subtotals.
         role:
           $ref: "#/components/schemas/AnalysisRole"
-          description: The role that the import proposes for it. Absent from a sheet, whose analyses are all main ones.
+          description: The role that the import proposes for it. Absent from a sheet and before the activation of 0.7.0, where all
+            analyses are main ones.
     FileCandidate:
       type: object
       description: A study, with its title and authors shortened.
