@@ -24,14 +24,18 @@ void evd_buffer_grow(struct evd_buffer *buffer, size_t size_bytes) {
 }
 
 void evd_buffer_print(struct evd_buffer *buffer, const char *format, ...) {
+    char scratch[512]; /* most texts fit, and are formatted once */
     va_list arguments, again;
     va_start(arguments, format);
     va_copy(again, arguments);
-    int size = vsnprintf(NULL, 0, format, arguments);
+    int size = vsnprintf(scratch, sizeof scratch, format, arguments);
     va_end(arguments);
     if (size < 0) abort(); /* only a wrong format does this */
     char *bytes = (char *)evd_buffer_extend(buffer, (size_t)size + 1);
-    (void)vsnprintf(bytes, (size_t)size + 1, format, again);
+    if ((size_t)size < sizeof scratch)
+        memcpy(bytes, scratch, (size_t)size + 1);
+    else
+        (void)vsnprintf(bytes, (size_t)size + 1, format, again);
     va_end(again);
     buffer->size_bytes--; /* the NUL is not part of the text */
 }

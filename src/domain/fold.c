@@ -17,9 +17,30 @@ static const utf8proc_option_t options[] = {[EVD_FOLD_PASSWORD] = NFKC,
                                             [EVD_FOLD_HEADING] = NFKD | PLAIN | UTF8PROC_IGNORE | UTF8PROC_LUMP,
                                             [EVD_FOLD_PERSON] = NFKC | PLAIN | UTF8PROC_IGNORE};
 
+static bool is_ascii(struct evd_text text) {
+    uint8_t bits = 0;
+    for (size_t i = 0; i < text.size_bytes; i++)
+        bits |= (uint8_t)text.bytes[i];
+    return bits < 0x80;
+}
+
+/* No option of utf8proc changes an ASCII character, except for its case. */
+static struct evd_text fold_ascii(struct evd_text text, enum evd_folding folding, struct evd_arena *arena) {
+    char *folded = EVD_NEW_ARRAY(arena, char, text.size_bytes + 1);
+    size_t kept = 0;
+    for (size_t i = 0; i < text.size_bytes; i++) {
+        if (folding == EVD_FOLD_PERSON && text.bytes[i] <= ' ') continue;
+        folded[kept] = text.bytes[i];
+        if ((options[folding] & UTF8PROC_CASEFOLD) != 0) folded[kept] = evd_ascii_lower(text.bytes[i]);
+        kept++;
+    }
+    return (struct evd_text){folded, kept};
+}
+
 struct evd_text evd_fold(struct evd_text text, enum evd_folding folding, struct evd_arena *arena) {
     const uint8_t *bytes = (const uint8_t *)text.bytes;
     if (text.size_bytes == 0) return EVD_TEXT("");
+    if (is_ascii(text)) return fold_ascii(text, folding, arena);
     utf8proc_ssize_t kept = 0, size = (utf8proc_ssize_t)text.size_bytes;
     utf8proc_ssize_t count = utf8proc_decompose(bytes, size, NULL, 0, options[folding]);
     if (count < 0) return text;

@@ -222,7 +222,7 @@ START_TEST(a_print_longer_than_the_room_left_is_whole) {
     char digits[1000];
     memset(digits, '7', sizeof digits);
     evd_arena_init(&arena, EVD_MIB);
-    for (int size = 60; size <= 70; size++) { /* around the first capacity */
+    for (int size = 60; size <= 520; size++) { /* from the first capacity to past what is formatted once */
         evd_buffer_init(&buffer, &arena, 64);
         evd_buffer_print(&buffer, "%.*s", size, digits);
         evd_buffer_print(&buffer, "%s", "");
