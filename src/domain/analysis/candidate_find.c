@@ -128,13 +128,14 @@ static bool may_compare(const struct search *search) {
 static bool was_sought(const struct search *search) {
     const struct evd_analysis_rules *rules = search->rules;
     const struct evd_study_data *study = search->study;
-    for (size_t i = 0; i < study->result_count; i++)
-        if (evd_analysis_has_outcome(rules, study->id, study->results[i].outcome)) return true;
     for (size_t i = 0; i < rules->definition->outcomes.count; i++) {
-        const struct evd_term name = evd_term_of(rules->definition->outcomes.items[i], rules->arena);
-        const int64_t since = evd_outcome_asked_since(rules->history, rules->form->id, name);
+        const int64_t since = evd_outcome_asked_since(rules->history, rules->form->id, rules->named_outcomes[i]);
         if (since <= study->form_seq && (!study->is_imported || since > 1)) return true;
     }
+    /* The caller has found no result that is not blank. */
+    for (size_t i = 0; i < study->result_count; i++)
+        if (study->results[i].is_blank && evd_analysis_has_outcome(rules, study->id, study->results[i].outcome))
+            return true;
     return false;
 }
 

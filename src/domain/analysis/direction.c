@@ -34,7 +34,7 @@ static void find_event(struct evd_analysis_rules *rules) {
     const struct evd_texts outcomes = rules->definition->outcomes;
     bool is_one_thing = true;
     for (size_t i = 0; i < outcomes.count; i++) {
-        const struct evd_term outcome = evd_term_of(outcomes.items[i], rules->arena);
+        const struct evd_term outcome = rules->named_outcomes[i];
         const struct evd_event_meaning event = event_of(rules, outcome);
         if (rules->event.value == 0) {
             rules->event = event;
@@ -104,9 +104,9 @@ static int first_direction(const struct evd_analysis_rules *rules, const struct 
     for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next)
         for (size_t i = 0; i < study->result_count; i++) {
             const struct evd_study_result *result = &study->results[i];
+            if (!evd_analysis_has_outcome(rules, study->id, result->outcome) || !gives_measure(rules, result)) continue;
             if (rules->event.value != 0 && !evd_terms_equal(own_name(rules, result->outcome), rules->event_outcome))
                 continue;
-            if (!gives_measure(rules, result) || !evd_analysis_has_outcome(rules, study->id, result->outcome)) continue;
             if (rules->event.value != 0 && result->states_better) {
                 if (of_reviewer != evd_direction_of_event(rules->event.value)) of_reviewer = result->better;
                 continue;
@@ -147,6 +147,6 @@ void evd_analysis_rules_add_directions(struct evd_analysis_rules *rules) {
 int evd_analysis_favoured_side(const struct evd_analysis_rules *rules) {
     const struct evd_texts outcomes = rules->definition->outcomes;
     for (size_t i = 0; needs_event(rules->measure) && i < outcomes.count; i++)
-        if (event_of(rules, evd_term_of(outcomes.items[i], rules->arena)).value == 0) return 0;
+        if (event_of(rules, rules->named_outcomes[i]).value == 0) return 0;
     return rules->event.value != 0 ? evd_direction_of_event(rules->event.value) : rules->better;
 }

@@ -17,13 +17,6 @@ static struct evd_text stem_of(struct evd_text name) {
     return name;
 }
 
-static bool has_imported_study(const struct evd_form_data *form) {
-    const struct evd_study_data *study = form->studies;
-    while (study != NULL && !study->is_imported)
-        study = study->next;
-    return study != NULL;
-}
-
 evd_uuid evd_namesake_key(const struct evd_outcome_history *history, struct evd_term name, struct evd_arena *scratch) {
     name = evd_outcome_first_name(history, name);
     const struct evd_text stem = stem_of(name.name);
@@ -32,23 +25,22 @@ evd_uuid evd_namesake_key(const struct evd_outcome_history *history, struct evd_
     return evd_uuid_derive("namesakes", &part, 1);
 }
 
-static bool are_namesakes(const struct evd_analysis_rules *rules, struct evd_term a, struct evd_text b) {
+static bool are_namesakes(const struct evd_analysis_rules *rules, struct evd_term a, struct evd_term b) {
     struct evd_arena_mark mark = evd_arena_mark(rules->arena);
     const bool are_alike = evd_uuid_equal(evd_namesake_key(rules->history, a, rules->arena),
-                                          evd_namesake_key(rules->history, evd_term_of(b, rules->arena), rules->arena));
+                                          evd_namesake_key(rules->history, b, rules->arena));
     evd_arena_rewind(rules->arena, mark);
     return are_alike;
 }
 
 struct evd_obstacle evd_namesake_obstacle(const struct evd_analysis_rules *rules, const struct evd_study_data *study) {
     const struct evd_texts wanted = rules->definition->outcomes;
-    if (study->is_imported) return (struct evd_obstacle){0};
+    if (study->is_imported || !rules->has_imported_study) return (struct evd_obstacle){0};
     for (const struct evd_study_result *each = study->results; each < study->results + study->result_count; each++)
         for (size_t i = 0; !each->is_blank && i < wanted.count; i++) {
             const struct evd_sorted_name sorted =
                 evd_sorted_name_find(&rules->names.outcomes, study->id, each->outcome);
-            if (sorted.is_ignored || !are_namesakes(rules, sorted.term, wanted.items[i])) continue;
-            if (!has_imported_study(rules->form)) return (struct evd_obstacle){0};
+            if (sorted.is_ignored || !are_namesakes(rules, sorted.term, rules->named_outcomes[i])) continue;
             return (struct evd_obstacle){
                 .reason = EVD_UNPOOLED_OTHER_OUTCOME,
                 .detail = evd_text_print(

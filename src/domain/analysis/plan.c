@@ -66,9 +66,11 @@ struct evd_text evd_names_join(struct evd_text first, const char *separator, str
     return evd_text_cut(joined, EVD_LIMIT_RESULT_NAME_BYTES);
 }
 
+/* A name's key is a digest already. Every analysis looks up every arm, so a second digest would be felt. */
 evd_uuid evd_assignment_key(evd_uuid study, struct evd_term name) {
-    const struct evd_text parts[] = {evd_uuid_part(&study), evd_uuid_part(&name.key)};
-    return evd_uuid_is_nil(study) ? name.key : evd_uuid_derive("exception", parts, 2);
+    for (size_t i = 0; i < sizeof study.bytes; i++)
+        name.key.bytes[i] ^= study.bytes[i];
+    return name.key;
 }
 
 struct evd_uuid_map evd_arm_sorting_index(const struct evd_arm_sorting *sorting, struct evd_arena *arena) {

@@ -18,7 +18,25 @@ struct evd_text evd_analysis_words(const struct evd_analysis_rules *rules, const
 
 /* Outcomes and scales. */
 
+static uint64_t bit_of(struct evd_term name) {
+    return UINT64_C(1) << (name.key.bytes[0] % 64);
+}
+
+/* A name is sorted as itself, or by an assignment. */
+static uint64_t outcome_bits_of(const struct evd_analysis_rules *rules) {
+    const struct evd_name_index *index = &rules->names.outcomes;
+    uint64_t bits = 0;
+    for (size_t i = 0; i < rules->definition->outcomes.count; i++)
+        bits |= bit_of(evd_sorted_name_find(index, evd_uuid_nil(), rules->named_outcomes[i]).term);
+    for (size_t i = 0; i < index->count; i++)
+        if (evd_uuid_map_get(&rules->outcomes, index->sorted[i].term.key) != NULL)
+            bits |= bit_of(evd_term_of(index->assignments[i].name, rules->arena));
+    return bits;
+}
+
+/* Every analysis asks this of every result of the review. */
 bool evd_analysis_has_outcome(const struct evd_analysis_rules *rules, evd_uuid study, struct evd_term outcome) {
+    if ((rules->outcome_bits & bit_of(outcome)) == 0) return false;
     const struct evd_sorted_name sorted = evd_sorted_name_find(&rules->names.outcomes, study, outcome);
     return !(sorted.is_ignored && sorted.is_exception) && evd_uuid_map_get(&rules->outcomes, sorted.term.key) != NULL;
 }
@@ -304,6 +322,13 @@ static void find_subgroup_question(struct evd_analysis_rules *rules, const struc
     }
 }
 
+static bool has_imported_study(const struct evd_form_data *form) {
+    const struct evd_study_data *study = form->studies;
+    while (study != NULL && !study->is_imported)
+        study = study->next;
+    return study != NULL;
+}
+
 struct evd_analysis_rules evd_analysis_rules_of(const struct evd_analysis_definition *definition,
                                                 const struct evd_analysis_plan *plan, const struct evd_form_data *form,
                                                 const struct evd_review_data *data, struct evd_arena *arena) {
@@ -315,14 +340,19 @@ struct evd_analysis_rules evd_analysis_rules_of(const struct evd_analysis_defini
                                        .names = evd_sorted_names_of(plan, arena),
                                        .arms = evd_arm_sorting_index(plan->sorting, arena),
                                        .unit = evd_term_of(definition->unit, arena),
+                                       .has_imported_study = has_imported_study(form),
                                        .measure = evd_analysis_measure(definition),
                                        .conversions = evd_conversion_choices_of(definition->conversions, arena),
                                        .better = definition->better.value,
                                        .question = EVD_NO_QUESTION,
                                        .arena = arena};
     if (within != 0) rules.split = within == EVD_WITHIN_ARM ? EVD_SPLIT_ARMS : EVD_SPLIT_RESULTS;
-    if (definition->outcomes.count == 1) rules.only_outcome = evd_term_of(definition->outcomes.items[0], arena);
+    rules.named_outcomes = EVD_NEW_ARRAY(arena, struct evd_term, definition->outcomes.count);
+    for (size_t i = 0; i < definition->outcomes.count; i++)
+        rules.named_outcomes[i] = evd_term_of(definition->outcomes.items[i], arena);
+    if (definition->outcomes.count == 1) rules.only_outcome = rules.named_outcomes[0];
     rules.outcomes = index_of(definition->outcomes, &rules.names.outcomes, evd_term_of, arena);
+    rules.outcome_bits = outcome_bits_of(&rules);
     rules.times = index_of(definition->times, &rules.names.times, evd_term_of_time, arena);
     index_lists(&rules);
     index_signs(&rules);

@@ -27,7 +27,10 @@ struct evd_analysis_rules {
     struct evd_uuid_map arms, outcomes, times, scales, changes, signs, subgroups, bias_results;
     struct evd_uuid_map directions; /* of subgroups by outcome or scale: to the benefit_direction of their results */
     struct evd_term unit;
-    struct evd_term only_outcome; /* empty if the definition names several */
+    struct evd_term *named_outcomes; /* parallel to the definition's outcomes */
+    uint64_t outcome_bits;           /* a Bloom filter of the names that may be sorted as one of them */
+    bool has_imported_study;         /* in the form */
+    struct evd_term only_outcome;    /* empty if the definition names several */
     const struct evd_meta_measure_info *measure;
     int better; /* the benefit_direction to which results are aligned; 0: unknown. It may be in an outcome's own words
                  */
