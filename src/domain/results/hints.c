@@ -84,9 +84,16 @@ static int compare_doubles(const void *left, const void *right) {
     return (*a > *b) - (*a < *b);
 }
 
+/* Sorts by insertion, which for so few values is several times as fast as qsort. */
 static double sorted_median(double *values, size_t count) {
-    assert(count > 0);
-    qsort(values, count, sizeof *values, compare_doubles);
+    assert(count > 0 && count <= MOST_PEERS);
+    for (size_t i = 1; i < count; i++) {
+        const double value = values[i];
+        size_t at = i;
+        for (; at > 0 && values[at - 1] > value; at--)
+            values[at] = values[at - 1];
+        values[at] = value;
+    }
     return (values[(count - 1) / 2] + values[count / 2]) / 2;
 }
 
@@ -200,13 +207,13 @@ static enum evd_hint hint_of_sds(struct position position) {
     if (row->type != EVD_RESULT_CONTINUOUS) return EVD_NO_HINT;
     struct peers peers = peers_of(position, log_sd, FEWEST_PEERS);
     if (peers.count == 0) peers = peers_of(position, log_sd_at_any_time, FEWEST_PEERS);
-    bool skips_steadier = peers.count == 0 || are_unequal_sds_usual(position);
+    const bool has_like_peers = peers.count > 0;
     if (peers.count == 0) peers = peers_in(ANY_COMPARISON, position, log_sd_at_any_time, FEWEST_PEERS);
     for (size_t i = 0; i < 2; i++) {
-        if (skips_steadier && i == steadier_arm(row)) continue;
         /* Where the others' SDs differ widely, one within their usual range says nothing. */
         double own = log(row->arms[i].sd), shortfall = peers.median - own;
-        if (shortfall > log(SMALL_SD_FACTOR) && (own < peers.least || shortfall > FITTING_Z * peers.spread))
+        bool is_small = shortfall > log(SMALL_SD_FACTOR) && (own < peers.least || shortfall > FITTING_Z * peers.spread);
+        if (is_small && (i != steadier_arm(row) || (has_like_peers && !are_unequal_sds_usual(position))))
             return EVD_HINT_SMALL_SD;
     }
     return log(pooled_sd(row)) - peers.most > log(UNEQUAL_FACTOR) ? EVD_HINT_LARGE_SD : EVD_NO_HINT;
