@@ -36,7 +36,7 @@ static struct stop stop_at(const struct evd_analysis_result *result, struct evd_
 
 static struct stop stop_of(const struct evd_analysis *analysis, struct evd_review_state state, struct evd_arena *arena,
                            struct evd_arena *scratch) {
-    struct evd_pooling *pooling = evd_analysis_pool(analysis, state.plan, state.data, scratch);
+    struct evd_pooling *pooling = evd_analysis_pool_totals(analysis, state.plan, state.data, scratch);
     evd_pooling_show_numbers(pooling, scratch);
     const struct evd_text name = evd_finding_name(analysis->definition->name, pooling, EVD_TEXT(""), scratch);
     struct stop stop = stop_at(&pooling->view, evd_meta_format_of(&pooling->meta, scratch), arena);

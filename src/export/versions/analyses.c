@@ -6,7 +6,7 @@
 
 #include <assert.h>
 
-/* Analyses times studies, arms and results. A smaller review is built about as quickly as it is measured. */
+/* Studies, arms and results, summed over the analyses. A smaller review is built about as quickly as it is measured. */
 enum { FEWEST_MEASURED_ITEMS = 50000 };
 
 struct evd_outcome evd_version_too_large(struct evd_call *call) {
@@ -56,10 +56,27 @@ static struct evd_analysis_result *quick_result(const struct evd_report_analyses
         evd_analysis_pool_totals(&analyses->items[at], analyses->plan, &analyses->data, arena), arena);
 }
 
+/* An analysis lists every study, but shows only the results of its rows, each with an arm. */
+static bool is_worth_measuring(const struct evd_report_analyses *analyses, struct evd_arena *scratch) {
+    size_t count = 0;
+    if (analyses->count * analyses->data.item_count < FEWEST_MEASURED_ITEMS) return false;
+    for (size_t i = 0; i < analyses->count && count < FEWEST_MEASURED_ITEMS; i++) {
+        const struct evd_analysis_result *view =
+            &evd_analysis_pool_totals(&analyses->items[i], analyses->plan, &analyses->data, scratch)->view;
+        count += view->studies.count;
+        for (size_t at = 0; at < view->studies.count; at++)
+            count += view->studies.items[at].obstacles.count;
+        for (size_t at = 0; at < view->rows.count; at++)
+            count += 2 * view->rows.items[at].sources.count;
+        evd_arena_reset(scratch);
+    }
+    return count >= FEWEST_MEASURED_ITEMS;
+}
+
 struct evd_outcome evd_version_refuse_analyses(struct evd_call *call, const struct evd_report_analyses *analyses) {
     const struct evd_outcome outcome = evd_review_data_refuse(&analyses->data, call->arena);
-    if (outcome.code != EVD_OK || analyses->count * analyses->data.item_count < FEWEST_MEASURED_ITEMS) return outcome;
     struct evd_arena *scratch = scratch_of(call);
+    if (outcome.code != EVD_OK || !is_worth_measuring(analyses, scratch)) return outcome;
     size_t size_bytes = 0;
     for (size_t i = 0; i < analyses->count && size_bytes <= EVD_VERSION_BYTES; i++) {
         const struct evd_analysis_result *result = quick_result(analyses, i, scratch);
