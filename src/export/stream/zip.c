@@ -45,6 +45,8 @@ struct evd_zip *evd_zip_new(struct evd_arena *arena, enum evd_zip_size size) {
     evd_buffer_init(&zip->held_name, arena, 0);
     require(zip, zip->writer != NULL && zip->output != NULL);
     require(zip, archive_write_set_format_zip(zip->writer) == ARCHIVE_OK);
+    /* The default level takes about twice as long, for a file that is a tenth smaller. */
+    require(zip, archive_write_set_format_option(zip->writer, "zip", "compression-level", "2") == ARCHIVE_OK);
     if (size == EVD_ZIP_BELOW_4_GIB)
         require(zip, archive_write_set_format_option(zip->writer, "zip", "zip64", NULL) == ARCHIVE_OK);
     require(zip, archive_write_set_bytes_per_block(zip->writer, PIECE_BYTES) == ARCHIVE_OK);
