@@ -1,4 +1,4 @@
-#include "../../support/test.h"
+#include "../../../support/test.h"
 #include "evidenced/base/arena.h"
 #include "evidenced/domain/fold.h"
 
