@@ -7,10 +7,6 @@
 #include "evidenced/domain/conversion/choices.h"
 #include "evidenced/domain/error_codes.h"
 
-static bool is_blank(struct evd_text text) {
-    return evd_text_trim(text).size_bytes == 0;
-}
-
 static void note(struct evd_errors *errors, struct evd_text pointer, const char *message) {
     evd_errors_add(errors, pointer, evd_error_code_name(EVD_ERROR_INVALID_ANALYSIS), evd_text_from(message));
 }
@@ -43,9 +39,9 @@ void evd_arm_sorting_check(const struct evd_analysis_plan *plan, struct evd_erro
                         arms = set_new(sorting->arms.count, arena);
     for (size_t i = 0; i < sorting->interventions.count; i++) {
         const struct evd_intervention *each = &sorting->interventions.items[i];
-        if (is_blank(each->id) || evd_intervention_find(sorting, each->id) != each)
+        if (evd_text_is_blank(each->id) || evd_intervention_find(sorting, each->id) != each)
             note_item(errors, "/sorting/interventions", i, "Each intervention needs an id of its own.");
-        if (is_blank(each->name) || is_repeated(&names, evd_term_of(each->name, arena).key))
+        if (evd_text_is_blank(each->name) || is_repeated(&names, evd_term_of(each->name, arena).key))
             note_item(errors, "/sorting/interventions", i, "Each intervention needs a name of its own.");
     }
     for (size_t i = 0; i < sorting->arms.count; i++) {
@@ -77,7 +73,8 @@ static void check_names(const struct evd_name_assignment *items, size_t count, c
             evd_uuid_map_put(&moved, name.key, moved.buckets);
     }
     for (size_t i = 0; i < count; i++)
-        if (!is_blank(items[i].sorted_as) && evd_uuid_map_get(&moved, term_of(items[i].sorted_as, arena).key) != NULL)
+        if (!evd_text_is_blank(items[i].sorted_as) &&
+            evd_uuid_map_get(&moved, term_of(items[i].sorted_as, arena).key) != NULL)
             note_item(errors, list, i, "It is sorted as a name that is itself sorted as another, or is not analysed.");
 }
 
@@ -92,7 +89,7 @@ static const char *window_fault(const struct evd_time_window *window) {
     const struct evd_text ascending[] = {window->from, window->preferred, window->to};
     struct evd_follow_up last = {0};
     for (size_t i = 0; i < sizeof ascending / sizeof *ascending; i++) {
-        if (is_blank(ascending[i])) continue;
+        if (evd_text_is_blank(ascending[i])) continue;
         const struct evd_follow_up each = evd_follow_up_of(evd_text_trim(ascending[i]));
         if (each.kind == EVD_FOLLOW_UP_UNKNOWN || (i > 0 && each.kind == EVD_FOLLOW_UP_BASELINE))
             return "Give each time of a window as a length of follow-up, such as 8 weeks or 6 months.";
@@ -109,7 +106,7 @@ static void check_subgroups(const struct evd_analysis_definition *definition, st
         const struct evd_listed_subgroup *each = &definition->subgroups.items[i];
         const evd_uuid own = evd_term_of(each->name, errors->arena).key;
         const char *fault = window_fault(each->window);
-        if (is_blank(each->name) || is_repeated(&names, own)) fault = "Each subgroup needs a name of its own.";
+        if (evd_text_is_blank(each->name) || is_repeated(&names, own)) fault = "Each subgroup needs a name of its own.";
         for (size_t at = 0; at < each->includes.count; at++) {
             const evd_uuid key = evd_term_of(each->includes.items[at], errors->arena).key;
             if (!evd_uuid_equal(key, own) && is_repeated(&names, key)) fault = "A name can be in one subgroup only.";
@@ -134,7 +131,7 @@ static void check_lists(const struct evd_analysis_definition *definition, struct
             note_item(errors, "/definition/scales", i, "A factor is a number above 0, such as 0.1 or 7.");
     }
     for (size_t i = 0; i < definition->exclusions.count; i++)
-        if (is_blank(definition->exclusions.items[i].reason))
+        if (evd_text_is_blank(definition->exclusions.items[i].reason))
             note_item(errors, "/definition/exclusions", i, "Say why this study is left out.");
     for (size_t i = 0; i < definition->choices.count; i++)
         if (is_repeated(&chosen, definition->choices.items[i].study))
@@ -171,7 +168,7 @@ static void check_subject(const struct evd_analysis_definition *definition, cons
     const bool compares = has_arms && !definition->single_mean;
     const char *bad_window = window_fault(definition->window);
     const struct rule rules[] = {
-        {is_blank(definition->name), "name", "Give the analysis a name."},
+        {evd_text_is_blank(definition->name), "name", "Give the analysis a name."},
         {definition->outcomes.count == 0, "outcomes", "Choose an outcome."},
         {!has_times(definition), "times", "Choose at least one time."},
         {bad_window != NULL, "window", bad_window},

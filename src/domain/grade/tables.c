@@ -79,20 +79,9 @@ void evd_grade_table_prune(struct evd_grade_table *table, struct evd_arena *aren
 
 /* What the commands refuse. */
 
-struct rule {
-    bool is_broken;
-    const char *member, *message;
-};
-
-static void check_rules(const struct rule *rules, size_t count, struct evd_text at, struct evd_errors *errors) {
-    for (size_t i = 0; i < count; i++)
-        if (rules[i].is_broken)
-            evd_errors_add(errors, evd_text_print(errors->arena, EVD_TEXT_FMT "/%s", EVD_TEXT_ARG(at), rules[i].member),
-                           evd_error_code_name(EVD_ERROR_INVALID_GRADE_TABLE), evd_text_from(rules[i].message));
-}
-
-static bool is_blank(struct evd_text text) {
-    return evd_text_trim(text).size_bytes == 0;
+static void check_rules(const struct evd_input_rule *rules, size_t count, struct evd_text at,
+                        struct evd_errors *errors) {
+    evd_errors_add_broken(errors, at, evd_error_code_name(EVD_ERROR_INVALID_GRADE_TABLE), rules, count);
 }
 
 /* Given, but not a decimal from 0.000001 to 1,000,000,000. */
@@ -109,11 +98,12 @@ static void check_risks(const struct evd_grade_row *row, struct evd_text at, str
         bool is_repeated = false;
         for (size_t earlier = 0; earlier < i; earlier++)
             is_repeated |= evd_text_equal(evd_text_trim(row->risks.items[earlier].label), evd_text_trim(risk->label));
-        const struct rule rules[] = {
-            {row->risks.count > 1 && (is_blank(risk->label) || is_repeated), "label",
+        const struct evd_input_rule rules[] = {
+            {row->risks.count > 1 && (evd_text_is_blank(risk->label) || is_repeated), "label",
              "Each of several assumed risks needs a name of its own."},
             {is_bad_amount(risk->per_1000), "per1000", not_positive},
-            {risk->per_1000.size_bytes > 0 && is_blank(risk->source), "source", "Say where this risk comes from."},
+            {risk->per_1000.size_bytes > 0 && evd_text_is_blank(risk->source), "source",
+             "Say where this risk comes from."},
         };
         check_rules(rules, sizeof rules / sizeof *rules,
                     evd_text_print(errors->arena, EVD_TEXT_FMT "/risks/%zu", EVD_TEXT_ARG(at), i), errors);
@@ -121,9 +111,9 @@ static void check_risks(const struct evd_grade_row *row, struct evd_text at, str
 }
 
 static void check_scale(const struct evd_familiar_scale *scale, struct evd_text at, struct evd_errors *errors) {
-    const struct rule rules[] = {
-        {is_blank(scale->unit), "scale/unit", "Name the scale or its unit."},
-        {is_blank(scale->source), "scale/source", "Say where the scale's SD or mean comes from."},
+    const struct evd_input_rule rules[] = {
+        {evd_text_is_blank(scale->unit), "scale/unit", "Name the scale or its unit."},
+        {evd_text_is_blank(scale->source), "scale/source", "Say where the scale's SD or mean comes from."},
         {scale->sd.size_bytes == 0 && scale->mean.size_bytes == 0, "scale", "Give the scale's SD or its mean."},
         {is_bad_amount(scale->sd), "scale/sd", not_positive},
         {is_bad_amount(scale->mean), "scale/mean", not_positive},
@@ -136,7 +126,7 @@ static struct evd_text row_pointer(size_t at, struct evd_arena *arena) {
 }
 
 void evd_grade_definition_check(const struct evd_grade_definition *definition, struct evd_errors *errors) {
-    const struct rule empty = {definition->rows.count == 0, "rows", "A table needs at least one outcome."};
+    const struct evd_input_rule empty = {definition->rows.count == 0, "rows", "A table needs at least one outcome."};
     check_rules(&empty, 1, EVD_TEXT("/definition"), errors);
     for (size_t i = 0; i < definition->rows.count; i++) {
         const struct evd_grade_row *row = &definition->rows.items[i];
@@ -145,11 +135,12 @@ void evd_grade_definition_check(const struct evd_grade_definition *definition, s
         bool has_settings = row->subgroup.size_bytes > 0 || row->risks.count > 0 || row->is_event_free ||
                             row->scale != NULL || row->important_per_1000.size_bytes > 0 ||
                             row->important_difference.size_bytes > 0;
-        const struct rule rules[] = {
-            {is_blank(row->id) || evd_grade_row_find(definition, row->id) != row, "id",
+        const struct evd_input_rule rules[] = {
+            {evd_text_is_blank(row->id) || evd_grade_row_find(definition, row->id) != row, "id",
              "Each row needs an id of its own."},
-            {is_blank(row->outcome), "outcome", "Name the outcome."},
-            {!is_pooled && is_blank(row->narrative), "narrative", "Choose an analysis, or describe the result."},
+            {evd_text_is_blank(row->outcome), "outcome", "Name the outcome."},
+            {!is_pooled && evd_text_is_blank(row->narrative), "narrative",
+             "Choose an analysis, or describe the result."},
             {is_pooled && (row->narrative.size_bytes > 0 || row->study_count > 0 || row->participants > 0), "narrative",
              "A row with an analysis takes its result, studies and participants from it."},
             {!evd_uuid_is_nil(row->outside) && (is_pooled || row->study_count > 0 || row->participants > 0),
@@ -186,7 +177,7 @@ void evd_grade_references_check(const struct evd_grade_definition *definition,
     static const char unknown[] = "The review has no such intervention.";
     bool is_same = stored != NULL && evd_text_equal(stored->intervention, definition->intervention) &&
                    evd_text_equal(stored->comparator, definition->comparator);
-    const struct rule sides[] = {
+    const struct evd_input_rule sides[] = {
         {!is_same && is_unknown(plan, definition->intervention), "interventionId", unknown},
         {!is_same && is_unknown(plan, definition->comparator), "comparatorId", unknown},
     };
@@ -197,7 +188,7 @@ void evd_grade_references_check(const struct evd_grade_definition *definition,
         const struct evd_analysis *analysis = evd_analysis_find(plan, row->analysis);
         bool is_new =
             !evd_uuid_is_nil(row->analysis) && (before == NULL || !evd_uuid_equal(before->analysis, row->analysis));
-        const struct rule rules[] = {
+        const struct evd_input_rule rules[] = {
             {is_new && analysis == NULL, "analysisId", "The review has no such analysis."},
             {is_new && analysis != NULL && !evd_grade_compares(definition, analysis->definition), "analysisId",
              "This analysis makes another comparison than the table."},
@@ -222,8 +213,8 @@ void evd_grade_outside_results_check(const struct evd_grade_definition *definiti
                                    *before = stored == NULL ? NULL : evd_grade_row_find(stored, row->id);
         const bool is_new =
             !evd_uuid_is_nil(row->outside) && (before == NULL || !evd_uuid_equal(before->outside, row->outside));
-        const struct rule rule = {is_new && !is_outside_result(set, row->outside), "outsideResultId",
-                                  "The review has no such outside result."};
+        const struct evd_input_rule rule = {is_new && !is_outside_result(set, row->outside), "outsideResultId",
+                                            "The review has no such outside result."};
         check_rules(&rule, 1, row_pointer(i, errors->arena), errors);
     }
 }
@@ -246,7 +237,8 @@ void evd_grade_claims_check(const struct evd_grade_definition *definition, const
                               .bytes;
     for (size_t i = 0; i < definition->rows.count; i++) {
         const struct evd_grade_row *row = &definition->rows.items[i];
-        const struct rule rule = {claims_more(row, stored) && row->study_count > included_count, "studyCount", message};
+        const struct evd_input_rule rule = {claims_more(row, stored) && row->study_count > included_count, "studyCount",
+                                            message};
         check_rules(&rule, 1, row_pointer(i, errors->arena), errors);
     }
 }

@@ -22,10 +22,7 @@ static enum progress progress_of(const struct evd_form_session *head, const stru
     if (head == NULL || head->version_seq == 0) return UNSAVED;
     if (head->state.value != EVD_SESSION_COMPLETED)
         return head->state.value == EVD_SESSION_WITHDRAWN ? WITHDRAWN : INCOMPLETE;
-    return evd_standing_qualifies(evd_standing_of(EVD_SESSION_COMPLETED, head->pinned_form_version, form->published_seq,
-                                                  form->policies.items, form->policies.count))
-               ? QUALIFYING
-               : OUTDATED;
+    return evd_standing_qualifies(evd_session_standing(head, form)) ? QUALIFYING : OUTDATED;
 }
 
 /* Links the session to the primary, unless its author has a better one there. */

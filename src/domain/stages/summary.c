@@ -8,13 +8,10 @@
 #include <assert.h>
 
 static struct evd_summary_member member_of(const struct evd_form *form, const struct evd_form_session *session) {
-    enum evd_session_state state = (enum evd_session_state)session->state.value;
-    enum evd_standing standing = evd_standing_of(state, session->pinned_form_version, form->published_seq,
-                                                 form->policies.items, form->policies.count);
     const struct evd_lacked_additions lacked = evd_session_lacked_additions(form, session);
     return (struct evd_summary_member){.reviewer = session->author,
                                        .state = session->state,
-                                       .standing = evd_name_of(standing),
+                                       .standing = evd_name_of(evd_session_standing(session, form)),
                                        .version_seq = session->version_seq,
                                        .repeats_seq = session->repeats_seq,
                                        .is_imported = session->is_imported,

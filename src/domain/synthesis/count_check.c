@@ -35,10 +35,8 @@ static bool is_stored(const struct evd_count_definition *stored, struct evd_text
 static void check_question(const struct evd_count_axis *axis, const char *pointer,
                            const struct evd_count_definition *stored, const struct evd_form_version *newest,
                            struct evd_errors *errors) {
-    const struct evd_question *question = NULL;
     if (axis == NULL || axis->is_year) return;
-    for (size_t i = 0; i < newest->questions.count; i++)
-        if (evd_text_equal(newest->questions.items[i].id, axis->question)) question = &newest->questions.items[i];
+    const struct evd_question *question = evd_form_version_question(newest, axis->question);
     if (question == NULL) {
         if (!is_stored(stored, axis->question))
             evd_errors_note(errors, evd_text_from(pointer), EVD_ERROR_UNKNOWN_QUESTION);

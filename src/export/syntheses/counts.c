@@ -3,7 +3,6 @@
 
 #include "evidenced/domain/manuscript/results/counts.h"
 #include "evidenced/formats/figures/count_figures.h"
-#include "evidenced/records/keys.h"
 #include "export/syntheses/kind.h"
 
 static bool is_of(const struct evd_synthesis_definition *definition) {
@@ -16,14 +15,7 @@ static void check(const struct evd_synthesis_definition *definition, struct evd_
 
 static void check_references(struct evd_call *call, const struct evd_synthesis_definition *definition,
                              const struct evd_synthesis_definition *stored, struct evd_errors *errors) {
-    const struct evd_form *form;
-    const struct evd_form_version *newest = NULL;
-    EVD_WANT(call, FORM, definition->counts->form, &form);
-    evd_reader_fetch(call);
-    if (form != NULL && form->published_seq > 0)
-        EVD_WANT(call, FORM_VERSION, evd_form_version_id(call->ids.project, form->base.id, form->published_seq),
-                 &newest);
-    evd_reader_fetch(call);
+    const struct evd_form_version *newest = evd_synthesis_form_read(call, definition->counts->form);
     if (newest == NULL)
         evd_errors_note(errors, EVD_TEXT("/definition/counts/formId"), EVD_ERROR_UNKNOWN_FORM);
     else

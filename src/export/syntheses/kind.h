@@ -21,6 +21,10 @@ struct evd_synthesis_reading {
 /** Notes a study with a retracted report, and copies its label. Those that `add_study` gets are noted already. */
 void evd_synthesis_note_retracted(struct evd_synthesis_reading *reading, evd_uuid study, struct evd_text label);
 
+/** For `check_references`: the form's newest version. NULL if the project has no such form, or never published it.
+ * Fetches. */
+const struct evd_form_version *evd_synthesis_form_read(struct evd_call *call, evd_uuid form);
+
 /* All functions but is_of, check, finish and write_results may be NULL. */
 struct evd_synthesis_kind {
     bool (*is_of)(const struct evd_synthesis_definition *definition);

@@ -1,4 +1,5 @@
 #include "evidenced/export/syntheses/check.h"
+#include "evidenced/records/keys.h"
 #include "export/syntheses/kind.h"
 
 const struct evd_synthesis_kind *const evd_synthesis_kinds[] = {
@@ -26,6 +27,17 @@ void evd_synthesis_check(const struct evd_synthesis_definition *definition, stru
         evd_synthesis_error(errors, "/definition", "Give exactly one of `counts`, `themes` and `outside`.");
     else
         kind->check(definition, errors);
+}
+
+const struct evd_form_version *evd_synthesis_form_read(struct evd_call *call, evd_uuid form) {
+    const struct evd_form *head;
+    const struct evd_form_version *version;
+    EVD_WANT(call, FORM, form, &head);
+    evd_reader_fetch(call);
+    if (head == NULL || head->published_seq == 0) return NULL;
+    EVD_WANT(call, FORM_VERSION, evd_form_version_id(call->ids.project, form, head->published_seq), &version);
+    evd_reader_fetch(call);
+    return version;
 }
 
 void evd_synthesis_check_edit(struct evd_call *call, const struct evd_synthesis_definition *definition,

@@ -3,7 +3,6 @@
 
 #include "evidenced/domain/manuscript/results/themes.h"
 #include "evidenced/domain/synthesis/themes.h"
-#include "evidenced/records/keys.h"
 #include "export/syntheses/kind.h"
 
 static bool is_of(const struct evd_synthesis_definition *definition) {
@@ -15,28 +14,18 @@ static void check(const struct evd_synthesis_definition *definition, struct evd_
 }
 
 static bool asks_statements(const struct evd_form_version *version, struct evd_text question) {
-    for (size_t i = 0; i < version->questions.count; i++)
-        if (evd_text_equal(version->questions.items[i].id, question))
-            return evd_question_has_statements(version->questions.items[i].kind.value);
-    return false;
+    const struct evd_question *found = evd_form_version_question(version, question);
+    return found != NULL && evd_question_has_statements(found->kind.value);
 }
 
 /* A stored synthesis can still be edited after its question has left the form. */
 static void check_references(struct evd_call *call, const struct evd_synthesis_definition *definition,
                              const struct evd_synthesis_definition *stored, struct evd_errors *errors) {
     const struct evd_theme_grouping *grouping = definition->themes;
-    const struct evd_form *form;
-    const struct evd_form_version *version = NULL;
     if (stored != NULL && evd_uuid_equal(stored->themes->form, grouping->form) &&
         evd_text_equal(stored->themes->question, grouping->question))
         return;
-    EVD_WANT(call, FORM, grouping->form, &form);
-    evd_reader_fetch(call);
-    if (form != NULL && form->published_seq > 0) {
-        EVD_WANT(call, FORM_VERSION, evd_form_version_id(call->ids.project, form->base.id, form->published_seq),
-                 &version);
-        evd_reader_fetch(call);
-    }
+    const struct evd_form_version *version = evd_synthesis_form_read(call, grouping->form);
     if (version == NULL)
         evd_synthesis_error(errors, "/definition/themes/formId", "Choose a published form of this project.");
     else if (!asks_statements(version, grouping->question))

@@ -4,12 +4,13 @@ import { useAction } from '../../../ui/hooks';
 import { Card, ErrorNote } from '../../../ui/layout';
 import { Select } from '../../../ui/select';
 import type { EditorProps } from '../syntheses/kind';
+import type { PublishedForm } from '../syntheses/use-published-forms';
 import { AxisFields } from './axis-fields';
-import { suggestedName, type Axis, type CountedForm } from './draft';
+import { suggestedName, type Axis } from './draft';
 
 type Draft = { name: string; formId?: string; rows?: Axis; columns?: Axis; isTable: boolean };
 
-export function CountForm({ stored, save, cancel, forms }: EditorProps & { forms: CountedForm[] }) {
+export function CountForm({ stored, save, cancel, forms }: EditorProps & { forms: PublishedForm[] }) {
   const action = useAction();
   const [draft, setDraft] = useState<Draft>({
     formId: forms[0]?.id,

@@ -4,7 +4,6 @@ import type { Schemas } from '@evidenced/client';
 export type Counts = Schemas['CountDefinition'];
 export type Axis = Schemas['CountAxis'];
 export type Question = Schemas['Question'];
-export type CountedForm = { id: string; name: string; questions: Question[] };
 
 /** A question's id has no space. */
 export const YEAR = 'year of publication';

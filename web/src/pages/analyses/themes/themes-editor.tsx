@@ -1,36 +1,30 @@
 import { useState } from 'preact/hooks';
-import { useProject } from '../../../api/context';
-import { useRead } from '../../../api/query';
 import { Button, Field, Form, textOf } from '../../../ui/controls';
 import { Card, Empty, Loaded } from '../../../ui/layout';
 import type { EditorProps } from '../syntheses/kind';
+import { usePublishedForms, type PublishedForm } from '../syntheses/use-published-forms';
 
 /** A question whose answers can be statements. */
 type Source = { formId: string; questionId: string; label: string };
 
 const keyOf = ({ formId, questionId }: Omit<Source, 'label'>) => `${formId} ${questionId}`;
 
-function useSources() {
-  const { api, stages } = useProject();
-  const ids = [...new Set(stages.flatMap(({ formId }) => formId ?? []))];
-  async function readForm(formId: string): Promise<Source[]> {
-    const { name, publishedVersion } = await api.get('/forms/{form}', { form: formId });
-    const questions = publishedVersion ? await api.questions(formId, publishedVersion) : [];
-    return questions
+const sourcesOf = (forms: PublishedForm[]): Source[] =>
+  forms.flatMap(({ id: formId, name, questions }) =>
+    questions
       .filter(({ kind, measures }) => (kind === 'text' || kind === 'unit') && !measures)
       .map(({ id, kind, label }) => ({
         formId,
         questionId: id,
-        label: `${ids.length > 1 ? `${name}: ` : ''}${label}${kind === 'unit' ? ' (the names of its rows)' : ''}`,
-      }));
-  }
-  return useRead(['sources of statements', ids], async () => (await Promise.all(ids.map(readForm))).flat());
-}
+        label: `${forms.length > 1 ? `${name}: ` : ''}${label}${kind === 'unit' ? ' (the names of its rows)' : ''}`,
+      })),
+  );
 
 export function ThemesEditor({ stored, save, cancel }: EditorProps) {
   const grouping = stored?.themes;
   const [chosen, setChosen] = useState(grouping ? keyOf(grouping) : '');
-  function form(listed: Source[]) {
+  function form(forms: PublishedForm[]) {
+    const listed = sourcesOf(forms);
     const isGone = grouping && !listed.some((source) => keyOf(source) === keyOf(grouping));
     const sources = isGone ? [{ ...grouping, label: 'Its present question' }, ...listed] : listed;
     if (sources.length === 0)
@@ -61,5 +55,5 @@ export function ThemesEditor({ stored, save, cancel }: EditorProps) {
       </Card>
     );
   }
-  return <Loaded from={useSources()}>{form}</Loaded>;
+  return <Loaded from={usePublishedForms()}>{form}</Loaded>;
 }
