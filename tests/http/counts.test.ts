@@ -10,7 +10,8 @@ import { Daemon } from './support/daemon.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
 import { republish, settled } from './support/publishing.js';
-import { cells, complete, type Tree } from './support/results.js';
+import { cells, complete, exported, type Tree } from './support/results.js';
+import { importFile, revManFile } from './support/revman.js';
 import { body, Screening } from './support/screening.js';
 
 let daemon: Daemon;
@@ -89,6 +90,56 @@ test('answers about different arms are not paired', async () => {
   ]);
   assert.deepEqual(cellsOf(await made.count(by('design', 'route'))), ['Trial × Oral: A0', 'Trial × Topical: A0']);
   assert.deepEqual(cellsOf(await made.count(by('arm'))), ['Cream: A0', 'Pill: A0', 'Syrup: A0']);
+});
+
+test('rows of two different groups all pair, and each row pairs with its own arm', async () => {
+  const questions: typeof CHARTED = [
+    ...CHARTED,
+    { id: 'site', label: 'Sites', kind: 'unit' },
+    { id: 'dose', label: 'Doses', kind: 'unit', unit: 'arm' },
+  ];
+  const rows = (id: string, ...names: string[]) => ({ instances: names.map((name) => ({ [id]: name })) });
+  const arms: Tree[] = [
+    { arm: 'Pill', route: 'oral', dose: rows('dose', 'Low', 'High', 'low') },
+    { arm: 'Cream', route: 'topical' },
+    { arm: 'Syrup', dose: rows('dose', 'Low') },
+  ];
+  const made = await Charted.of(daemon, [{ arm: { instances: arms }, site: rows('site', 'Accra', 'Lima') }], questions);
+  const namesOf = async (down: string, across: string) =>
+    (await made.count(by(down, across))).summary.groups.map(({ name }) => name.toLowerCase()).sort();
+  assert.deepEqual(await namesOf('route', 'site'), [
+    'oral × accra',
+    'oral × lima',
+    'topical × accra',
+    'topical × lima',
+  ]);
+  assert.deepEqual(await namesOf('route', 'dose'), [
+    'not reported × low',
+    'oral × high',
+    'oral × low',
+    'topical × not reported',
+  ]);
+});
+
+test('a question in a group that was not asked is not applicable', async () => {
+  const forTrials = { parent: { questionId: 'design', anyOf: ['trial'] } };
+  const questions = CHARTED.map((each) => (each.id === 'arm' ? { ...each, ...forTrials } : each));
+  const studies: Tree[] = [{ design: 'trial', arm: { instances: [{ arm: 'Pill' }] } }, { design: 'cohort' }];
+  const made = await Charted.of(daemon, studies, questions);
+  assert.deepEqual(cellsOf(await made.count(by('route'))), ['Not reported: A0', 'Not applicable: A1']);
+});
+
+test('the copies of arms that a RevMan import makes count as those arms, and a reviewer’s names stay', async () => {
+  const file = revManFile([{ drug: 'Zinc', rows: { Ames: [5, 9], Bell: [4, 8] } }]);
+  const { review, get } = await importFile(daemon, file.replace(/<DICH_DATA [^>]*>/, '$&$&'));
+  assert.match(await exported(review, 'effects.csv'), /Zinc #2/);
+  const definition = { name: 'Arms', counts: { formId: review.form, ...by('arm') } };
+  const { id } = await body(review.admin.post(`${review.path}/syntheses`, { definition }));
+  assert.deepEqual(totalsOf((await get(`/syntheses/${id}/result`)).counts.rows), ['Placebo 2', 'Zinc 2']);
+
+  const questions: typeof CHARTED = [{ id: 'arm', label: 'Arms', kind: 'unit', measures: 'arm' }];
+  const typed = await Charted.of(daemon, [{ arm: { instances: [{ arm: 'Diet' }, { arm: 'Diet #2' }] } }], questions);
+  assert.deepEqual(cellsOf(await typed.count(by('arm'))), ['Diet: A0', 'Diet #2: A0']);
 });
 
 test('a linked report is no further study', async () => {

@@ -1,5 +1,6 @@
 #include "evidenced/domain/results/bias_table.h"
 
+#include "domain/forms/condition.h"
 #include "domain/results/reported.h"
 #include "evidenced/base/arena.h"
 
@@ -12,21 +13,12 @@ static const struct evd_answer_value *answer_in(const struct evd_element *elemen
     return NULL;
 }
 
-static bool is_or_has(const struct evd_answer_value *value, struct evd_text id) {
-    if (value->kind == EVD_ANSWER_BOOLEAN) return evd_text_equal(id, evd_text_from(value->boolean ? "true" : "false"));
-    for (size_t i = 0; value->kind == EVD_ANSWER_TEXTS && i < value->texts.count; i++)
-        if (evd_text_equal(value->texts.items[i], id)) return true;
-    return value->kind == EVD_ANSWER_TEXT && evd_text_equal(value->text, id);
-}
-
 /* An unanswered condition rules nothing out: nobody knows yet whether the judgement is needed. */
 static bool breaks_condition(const struct evd_question_parent *condition, const struct evd_element *element) {
     const struct evd_answer_value *value = NULL;
     for (; element != NULL && value == NULL; element = element->parent)
         value = answer_in(element, condition->question);
-    for (size_t i = 0; value != NULL && i < condition->any_of.count; i++)
-        if (is_or_has(value, condition->any_of.items[i])) return false;
-    return value != NULL && condition->any_of.count > 0;
+    return value != NULL && !evd_condition_is_met(condition, value);
 }
 
 static bool is_ruled_out(const struct evd_definition *definition, const struct evd_question *question,

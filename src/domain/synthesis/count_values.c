@@ -1,8 +1,12 @@
 #include "evidenced/domain/synthesis/count_values.h"
 
+#include "domain/forms/condition.h"
 #include "evidenced/base/buffer.h"
 #include "evidenced/base/printable.h"
 #include "evidenced/domain/fold.h"
+#include "evidenced/domain/forms/answer.h"
+#include "evidenced/domain/results/characteristics.h"
+#include "evidenced/domain/wording/name_list.h"
 
 #include <assert.h>
 #include <math.h>
@@ -166,29 +170,52 @@ static struct evd_count_values answers_of(const struct evd_counted_axis *axis, c
                                      values.size_bytes / sizeof(struct evd_count_value)};
 }
 
-static bool meets(const struct evd_question_parent *parent, struct evd_count_values given) {
-    for (size_t i = 0; i < given.count; i++)
-        for (size_t at = 0; at < parent->any_of.count; at++)
-            if (evd_text_equal((struct evd_text){given.items[i].key.bytes + 1, given.items[i].key.size_bytes - 1},
-                               parent->any_of.items[at]))
-                return true;
-    return parent->any_of.count == 0;
+/* The option of a split question is the last step of its answer's path. */
+static bool meets(const struct evd_question_parent *condition, const struct evd_dataset_question *parent,
+                  struct evd_count_values given) {
+    for (size_t i = 0; i < given.count; i++) {
+        const struct evd_annotation_revision *answer = given.items[i].answer;
+        struct evd_answer_value value = answer->value;
+        if (parent->split && value.kind == EVD_ANSWER_BOOLEAN && answer->path.count > 0)
+            value = (struct evd_answer_value){.kind = EVD_ANSWER_TEXT,
+                                              .text = answer->path.items[answer->path.count - 1].element};
+        if (evd_condition_is_met(condition, &value)) return true;
+    }
+    return false;
 }
 
-/* The nearest question above it that was answered decides whether it was asked. */
+/* The nearest answered question above it, be that its parent or its group, decides whether it was asked. */
 static enum evd_count_gap gap_of(struct evd_counted_axis axis, const struct evd_result_study *study,
                                  struct evd_arena *arena) {
     const int64_t answered_seq = study->answered_seq != 0 ? study->answered_seq : study->elements.form_seq;
     if (axis.question->first_seq > answered_seq) return EVD_COUNT_NOT_SOUGHT;
     for (size_t depth = 0; depth < EVD_LIMIT_QUESTION_DEPTH; depth++) {
         const struct evd_question *question = evd_definition_question(axis.form->definition, axis.question->id);
-        if (question == NULL || question->parent == NULL) break;
-        axis.question = evd_dataset_question(&axis.form->dataset, question->parent->question);
+        if (question == NULL) break;
+        const struct evd_question_parent group = {.question = question->unit},
+                                         *condition = question->parent != NULL ? question->parent : &group;
+        axis.question =
+            condition->question.size_bytes == 0 ? NULL : evd_dataset_question(&axis.form->dataset, condition->question);
         if (axis.question == NULL) break;
         const struct evd_count_values given = answers_of(&axis, study, arena);
-        if (given.count > 0) return meets(question->parent, given) ? EVD_COUNT_NOT_REPORTED : EVD_COUNT_NOT_APPLICABLE;
+        if (given.count > 0)
+            return meets(condition, axis.question, given) ? EVD_COUNT_NOT_REPORTED : EVD_COUNT_NOT_APPLICABLE;
     }
     return EVD_COUNT_NOT_REPORTED;
+}
+
+/* An import gives a trial's further rows copies of its arms, which count as the arms that they copy. */
+static void name_copied_arms(const struct evd_counted_axis *axis, const struct evd_result_study *study,
+                             struct evd_count_values values, struct evd_arena *arena) {
+    const struct evd_question *question = evd_definition_question(axis->form->definition, axis->question->id);
+    if (question == NULL || axis->question->kind != EVD_QUESTION_UNIT || axis->question->measure != EVD_MEASURE_ARM ||
+        !evd_characteristic_is_made_up(study, question))
+        return;
+    for (struct evd_count_value *each = values.items; each < values.items + values.count; each++) {
+        const struct evd_annotation_revision *answer = each->answer;
+        *each = value_of_text(evd_arm_name_of_copy(answer->value.text), arena);
+        each->answer = answer;
+    }
 }
 
 struct evd_count_values evd_count_values_of(const struct evd_counted_axis *axis, const struct evd_result_study *study,
@@ -197,6 +224,7 @@ struct evd_count_values evd_count_values_of(const struct evd_counted_axis *axis,
     struct evd_count_value only = evd_count_value_of_gap(EVD_COUNT_NOT_REPORTED);
     if (axis->question != NULL) {
         const struct evd_count_values values = answers_of(axis, study, arena);
+        name_copied_arms(axis, study, values, arena);
         if (values.count > 0) return values;
         only = evd_count_value_of_gap(gap_of(*axis, study, arena));
     } else if (study->study->year != 0) {
@@ -205,14 +233,19 @@ struct evd_count_values evd_count_values_of(const struct evd_counted_axis *axis,
     return (struct evd_count_values){evd_arena_copy(arena, &only, sizeof only), 1};
 }
 
-bool evd_count_values_agree(const struct evd_count_value *a, const struct evd_count_value *b) {
-    if (a->answer == NULL || b->answer == NULL) return true;
-    for (size_t i = 0; i < a->answer->path.count && i < b->answer->path.count; i++) {
-        const struct evd_path_step *left = &a->answer->path.items[i], *right = &b->answer->path.items[i];
-        if (!evd_text_equal(left->question, right->question)) break;
-        if (!evd_text_equal(left->element, right->element)) return false;
-    }
-    return true;
+size_t evd_count_shared_depth(const struct evd_count_value *a, const struct evd_count_value *b) {
+    size_t depth = 0;
+    if (a->answer == NULL || b->answer == NULL) return 0;
+    while (depth < a->answer->path.count && depth < b->answer->path.count &&
+           evd_text_equal(a->answer->path.items[depth].question, b->answer->path.items[depth].question))
+        depth++;
+    return depth;
+}
+
+evd_uuid evd_count_value_instance(const struct evd_count_value *value, size_t depth) {
+    if (depth == 0 || value->answer == NULL) return evd_uuid_nil();
+    const size_t count = value->answer->path.count;
+    return evd_answer_context(EVD_TEXT(""), value->answer->path.items, depth < count ? depth : count);
 }
 
 struct evd_count_values evd_count_values_offered(const struct evd_counted_axis *axis, struct evd_arena *arena) {

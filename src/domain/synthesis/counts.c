@@ -144,11 +144,9 @@ static struct cell *cell_of(struct evd_study_tally *tally, const struct category
     return tally->cells = cell;
 }
 
-/* `across` is NULL in a count by one question. */
-static void count_pair(struct evd_study_tally *tally, const struct evd_synthesis_study *study,
-                       const struct evd_count_value *down, const struct evd_count_value *across) {
-    const struct category *row = count_in(tally, &tally->dimensions[0], down),
-                          *column = across == NULL ? NULL : count_in(tally, &tally->dimensions[1], across);
+/* `column` is NULL in a count by one question. */
+static void count_cell(struct evd_study_tally *tally, const struct evd_synthesis_study *study,
+                       const struct category *row, const struct category *column) {
     if (tally->problem.size_bytes > 0) return;
     struct cell *cell = cell_of(tally, row, column);
     if (cell->last_study == tally->study_count) return;
@@ -160,22 +158,64 @@ static void count_pair(struct evd_study_tally *tally, const struct evd_synthesis
                            evd_count_digits(EVD_MOST_COUNT_ENTRIES, tally->arena));
 }
 
-/* A value without a partner, such as an arm that lacks the other answer, pairs with "Not reported". */
+/* A category that one instance of a study, such as an arm, has on one axis. */
+struct mark {
+    evd_uuid instance;
+    size_t axis;
+    const struct category *category;
+};
+
+static int by_instance(const void *left, const void *right) {
+    const struct mark *a = left, *b = right;
+    const int order = evd_uuid_compare(a->instance, b->instance);
+    if (order != 0) return order;
+    return a->axis != b->axis ? (int)a->axis - (int)b->axis : evd_uuid_compare(a->category->id, b->category->id);
+}
+
+/* Sorted and without repeats, so that the limits on categories bound an instance's pairs. 0 after a problem. */
+static size_t marks_of(struct evd_study_tally *tally, const struct evd_count_values values[2], struct mark *ret_marks) {
+    const size_t depth = evd_count_shared_depth(values[0].items, values[1].items);
+    size_t count = 0, distinct = 0;
+    for (size_t axis = 0; axis < 2; axis++)
+        for (size_t i = 0; i < values[axis].count && tally->problem.size_bytes == 0; i++)
+            ret_marks[count++] =
+                (struct mark){.instance = evd_count_value_instance(&values[axis].items[i], depth),
+                              .axis = axis,
+                              .category = count_in(tally, &tally->dimensions[axis], &values[axis].items[i])};
+    if (tally->problem.size_bytes > 0) return 0;
+    qsort(ret_marks, count, sizeof *ret_marks, by_instance);
+    for (size_t i = 0; i < count; i++)
+        if (distinct == 0 || by_instance(&ret_marks[distinct - 1], &ret_marks[i]) != 0)
+            ret_marks[distinct++] = ret_marks[i];
+    return distinct;
+}
+
+/* An instance that lacks one of the answers has "Not reported" for it. */
+static void count_instance(struct evd_study_tally *tally, const struct evd_synthesis_study *study,
+                           const struct mark *marks, size_t count) {
+    size_t row_count = 0;
+    while (row_count < count && marks[row_count].axis == 0)
+        row_count++;
+    for (size_t i = 0; i < row_count; i++)
+        for (size_t at = row_count; at < count; at++)
+            count_cell(tally, study, marks[i].category, marks[at].category);
+    if (row_count > 0 && row_count < count) return;
+    const struct evd_count_value gap = evd_count_value_of_gap(EVD_COUNT_NOT_REPORTED);
+    const struct category *unreported = count_in(tally, &tally->dimensions[row_count > 0], &gap);
+    for (size_t i = 0; i < count; i++)
+        count_cell(tally, study, row_count > 0 ? marks[i].category : unreported,
+                   row_count > 0 ? unreported : marks[i].category);
+}
+
 static void count_pairs(struct evd_study_tally *tally, const struct evd_synthesis_study *study,
-                        struct evd_count_values down, struct evd_count_values across, struct evd_arena *scratch) {
-    const struct evd_count_value unreported = evd_count_value_of_gap(EVD_COUNT_NOT_REPORTED);
-    bool *is_paired = EVD_NEW_ARRAY(scratch, bool, across.count);
-    for (size_t i = 0; i < down.count && tally->problem.size_bytes == 0; i++) {
-        bool has_partner = false;
-        for (size_t at = 0; at < across.count && tally->problem.size_bytes == 0; at++) {
-            if (!evd_count_values_agree(&down.items[i], &across.items[at])) continue;
-            has_partner = is_paired[at] = true;
-            count_pair(tally, study, &down.items[i], &across.items[at]);
-        }
-        if (!has_partner) count_pair(tally, study, &down.items[i], &unreported);
+                        const struct evd_count_values values[2], struct evd_arena *scratch) {
+    struct mark *marks = EVD_NEW_ARRAY(scratch, struct mark, values[0].count + values[1].count);
+    const size_t count = marks_of(tally, values, marks);
+    for (size_t first = 0, end = 0; first < count; first = end) {
+        while (end < count && evd_uuid_equal(marks[end].instance, marks[first].instance))
+            end++;
+        count_instance(tally, study, marks + first, end - first);
     }
-    for (size_t at = 0; at < across.count && tally->problem.size_bytes == 0; at++)
-        if (!is_paired[at]) count_pair(tally, study, &unreported, &across.items[at]);
 }
 
 void evd_study_tally_add(struct evd_study_tally *tally, const struct evd_result_study *study,
@@ -190,12 +230,14 @@ void evd_study_tally_add(struct evd_study_tally *tally, const struct evd_result_
         return;
     }
     tally->study_count++;
-    const struct evd_count_values down = evd_count_values_of(&tally->dimensions[0].bound, study, scratch);
+    struct evd_count_values values[2] = {0};
+    for (size_t i = 0; i < tally->dimension_count; i++)
+        values[i] = evd_count_values_of(&tally->dimensions[i].bound, study, scratch);
     if (tally->dimension_count == 2)
-        count_pairs(tally, &named, down, evd_count_values_of(&tally->dimensions[1].bound, study, scratch), scratch);
+        count_pairs(tally, &named, values, scratch);
     else
-        for (size_t i = 0; i < down.count && tally->problem.size_bytes == 0; i++)
-            count_pair(tally, &named, &down.items[i], NULL);
+        for (size_t i = 0; i < values[0].count && tally->problem.size_bytes == 0; i++)
+            count_cell(tally, &named, count_in(tally, &tally->dimensions[0], &values[0].items[i]), NULL);
 }
 
 /* The result. */

@@ -15,12 +15,16 @@ void evd_name_list_add(struct evd_name_list *names, struct evd_text name, struct
         names->listed = names->count == 1 ? shown : evd_text_print(arena, "%s; %s", names->listed, shown).bytes;
 }
 
-void evd_name_list_add_arm(struct evd_name_list *names, struct evd_text name, struct evd_arena *arena) {
+struct evd_text evd_arm_name_of_copy(struct evd_text name) {
     size_t end = name.size_bytes;
     while (end > 0 && name.bytes[end - 1] >= '0' && name.bytes[end - 1] <= '9')
         end--;
     if (end > 2 && end < name.size_bytes && memcmp(name.bytes + end - 2, " #", 2) == 0) name.size_bytes = end - 2;
-    evd_name_list_add(names, name, arena);
+    return name;
+}
+
+void evd_name_list_add_arm(struct evd_name_list *names, struct evd_text name, struct evd_arena *arena) {
+    evd_name_list_add(names, evd_arm_name_of_copy(name), arena);
 }
 
 const char *evd_name_list_text(const struct evd_name_list *names, struct evd_arena *arena) {

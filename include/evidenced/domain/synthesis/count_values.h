@@ -49,8 +49,11 @@ bool evd_count_is_settled(const struct evd_counted_axis *axis, const struct evd_
 struct evd_count_values evd_count_values_of(const struct evd_counted_axis *axis, const struct evd_result_study *study,
                                             struct evd_arena *arena);
 
-/** Do two values describe the same thing? Answers about different instances of a unit, such as two arms, do not. */
-bool evd_count_values_agree(const struct evd_count_value *a, const struct evd_count_value *b);
+/** In how many repeating groups both of their questions are asked, such as 1 for two questions about each arm. */
+size_t evd_count_shared_depth(const struct evd_count_value *a, const struct evd_count_value *b);
+
+/** An id of the instance that it describes at that depth. Two values are a pair if they have the same. */
+evd_uuid evd_count_value_instance(const struct evd_count_value *value, size_t depth);
 
 struct evd_count_value evd_count_value_of_gap(enum evd_count_gap gap);
 struct evd_count_value evd_count_value_of_number(const struct evd_counted_axis *axis, double number,

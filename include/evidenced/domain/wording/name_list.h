@@ -15,7 +15,10 @@ struct evd_name_list {
 /** Ignores an empty name, and another spelling of one that it has. */
 void evd_name_list_add(struct evd_name_list *names, struct evd_text name, struct evd_arena *arena);
 
-/** The same for an arm, without the " #2" by which a RevMan import tells its copies apart. */
+/** An arm's name without the " #2" by which a RevMan import tells its copies apart. Borrows. */
+struct evd_text evd_arm_name_of_copy(struct evd_text name);
+
+/** Adds that name. */
 void evd_name_list_add_arm(struct evd_name_list *names, struct evd_text name, struct evd_arena *arena);
 
 /** "Aspirin; Heparin", or "Aspirin; …; and 3 more". Empty without names. */
