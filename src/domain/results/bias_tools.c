@@ -53,6 +53,8 @@ struct evd_bias_form evd_bias_form_of(const struct evd_definition *newest, struc
         while (at < form.count && !evd_text_equal(form.tools[at].id, question->tool_id))
             at++;
         if (at == form.count) form.tools[form.count++] = tool_of(newest, question->tool_id, arena);
+        form.has_points |= form.tools[at].has_points;
+        form.has_overall |= form.tools[at].has_overall;
     }
     return form;
 }

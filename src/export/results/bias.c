@@ -37,26 +37,12 @@ static void add_item_headings(struct evd_results_page *page) {
             add_heading(page, tool, tool->columns[i]->label);
 }
 
-/* The columns that follow the items. */
-struct totals {
-    bool has_points, has_overall;
-};
-
-static struct totals totals_of(const struct evd_bias_form *form) {
-    struct totals totals = {0};
-    for (size_t i = 0; i < form->count; i++) {
-        totals.has_points |= form->tools[i].has_points;
-        totals.has_overall |= form->tools[i].has_overall;
-    }
-    return totals;
-}
-
 static void table_header(struct evd_results_page *page) {
-    const struct totals totals = totals_of(&page->form->bias);
-    evd_sheet_header(&page->writer, page->form->bias.count > 1 ? "Study,Tool" : "Study");
+    const struct evd_bias_form *form = &page->form->bias;
+    evd_sheet_header(&page->writer, form->count > 1 ? "Study,Tool" : "Study");
     add_item_headings(page);
-    if (totals.has_points) evd_sheet_header(&page->writer, "Points,Possible points");
-    if (totals.has_overall) evd_sheet_header(&page->writer, "Overall");
+    if (form->has_points) evd_sheet_header(&page->writer, "Points,Possible points");
+    if (form->has_overall) evd_sheet_header(&page->writer, "Overall");
 }
 
 static void add_points(struct evd_sheet_writer *writer, const struct evd_bias_tool *tool, int64_t points) {
@@ -69,17 +55,16 @@ static void add_points(struct evd_sheet_writer *writer, const struct evd_bias_to
 static void table_row(struct evd_results_page *page, const struct evd_bias_row *row) {
     const struct evd_bias_form *form = &page->form->bias;
     const struct evd_bias_tool *tool = &form->tools[row->tool];
-    const struct totals totals = totals_of(form);
     evd_sheet_text(&page->writer, row->name);
     if (form->count > 1) evd_sheet_text(&page->writer, evd_bias_tool_name(tool));
     for (size_t at = 0; at < form->count; at++)
         for (size_t i = 0; i < evd_bias_item_count(&form->tools[at]); i++)
             evd_sheet_text(&page->writer, at == row->tool ? evd_bias_cell(row, i) : EVD_TEXT(""));
-    if (totals.has_points) {
+    if (form->has_points) {
         add_points(&page->writer, tool, row->points);
         add_points(&page->writer, tool, row->most_points);
     }
-    if (totals.has_overall)
+    if (form->has_overall)
         evd_sheet_text(&page->writer, tool->has_overall ? evd_bias_cell(row, tool->count - 1) : EVD_TEXT(""));
     evd_sheet_end_row(&page->writer);
 }

@@ -20,6 +20,7 @@ struct evd_bias_form {
     const struct evd_definition *definition;
     struct evd_bias_tool *tools; /* in the order of their first items */
     size_t count;
+    bool has_points, has_overall; /* one of its tools has */
 };
 
 /** Borrows from the definition. */
