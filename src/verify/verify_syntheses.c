@@ -1,12 +1,34 @@
-/* The newest set of syntheses is the one that its head names, and the commands would accept it. */
+/* The newest set of syntheses is the one that its head names, and the commands would accept it.
+ * The head counts the stored figures. */
 #include "evidenced/export/syntheses/check.h"
+#include "evidenced/runtime/walk.h"
 #include "evidenced/workflow/synthesis_set.h"
 #include "verify/verify.h"
 
+enum { BATCH_FIGURES = 2 };
+
 struct sets {
     const struct evd_synthesis_set *newest, *later;
+    const struct evd_synthesis_head *head;
     evd_uuid lost_figure;
+    int64_t figure_count, figures_bytes;
 };
+
+/* The limit on uploads bounds this read. */
+static void count_figures(struct evd_call *call, struct sets *read) {
+    const struct evd_scan scan = {.all_of = EVD_IN_OUTSIDE_FIGURE, .limit = BATCH_FIGURES};
+    struct evd_walk walk = {0};
+    for (size_t count = scan.limit; count == scan.limit;) {
+        const struct evd_reader_scope scope = evd_reader_scope_begin(call);
+        const struct evd_outside_figure *const *figures;
+        count = evd_walk_read(call, &walk, scan, &figures);
+        for (size_t i = 0; i < count; i++)
+            read->figures_bytes += (int64_t)figures[i]->bytes.size_bytes;
+        read->figure_count += (int64_t)count;
+        if (count > 0) evd_walk_pass(&walk, &scan, figures[count - 1]);
+        evd_reader_scope_end(call, &scope);
+    }
+}
 
 static void syntheses_read(struct evd_call *call, struct evd_verification *verification) {
     struct evd_verify_page *page = EVD_CALL_STATE(call, evd_verify_page);
@@ -20,6 +42,17 @@ static void syntheses_read(struct evd_call *call, struct evd_verification *verif
              &read->later);
     read->newest = evd_synthesis_set_at(call, head, INT64_MAX);
     if (read->newest != NULL) read->lost_figure = evd_verify_lost_figure(call, read->newest);
+    read->head = head;
+    count_figures(call, read);
+}
+
+static void check_figure_counts(struct evd_call *call, const struct sets *read) {
+    static const struct evd_synthesis_head none;
+    const struct evd_synthesis_head *head = read->head == NULL ? &none : read->head;
+    if (evd_verify_number(call, EVD_CHECK_REPORT, EVD_IN_SYNTHESIS_HEAD, call->ids.project, read->figure_count,
+                          head->figure_count))
+        (void)evd_verify_number(call, EVD_CHECK_REPORT, EVD_IN_SYNTHESIS_HEAD, call->ids.project, read->figures_bytes,
+                                head->figures_bytes);
 }
 
 static void check_set(struct evd_call *call, const struct evd_synthesis_set *set) {
@@ -44,6 +77,7 @@ static void syntheses_check(struct evd_call *call, struct evd_verification *veri
     if (!evd_uuid_is_nil(read->lost_figure))
         evd_verify_note(call, EVD_CHECK_REPORT, EVD_IN_OUTSIDE_FIGURE, read->lost_figure,
                         EVD_TEXT("the figure of an outside result"), EVD_TEXT("none, or other bytes"));
+    check_figure_counts(call, read);
     evd_verify_page_done(verification, page);
 }
 

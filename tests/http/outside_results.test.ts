@@ -264,6 +264,7 @@ test('a project holds 200 figures, and 64 MiB of them', async () => {
     assert.match(refused.text, /SizeLimitExceeded/);
     assert.match(refused.text, reason);
     await body(upload(review, paddedPng(size, 0)));
+    await verified(review);
   }
 });
 

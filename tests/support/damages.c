@@ -71,6 +71,12 @@ static void no_synthesis_set(void) {
     BEHIND_INSERT(damaged.house, synthesis_head, &head);
 }
 
+static void figure_counted_but_not_stored(void) {
+    struct evd_synthesis_head head = {.base = {.id = damaged.house->project, .project_id = damaged.house->project},
+                                      .figure_count = 1};
+    BEHIND_INSERT(damaged.house, synthesis_head, &head);
+}
+
 static void no_analysis_plan(void) {
     struct evd_analysis_head head = {.base = {.id = damaged.house->project, .project_id = damaged.house->project},
                                      .seq = 1};
@@ -451,6 +457,7 @@ const struct damage damages[] = {
     {"no settings", no_settings, "binding", "settingsVersion"},
     {"no set of grade tables", no_grade_set, "report", "gradeHead"},
     {"no set of syntheses", no_synthesis_set, "report", "synthesisHead"},
+    {"a figure is counted but not stored", figure_counted_but_not_stored, "report", "synthesisHead"},
     {"no plan of analyses", no_analysis_plan, "report", "analysisHead"},
     {"no entry of the protocol", no_protocol_entry, "report", "protocolHead"},
     {"no identity", no_identity, "identity", "studyIdentity"},

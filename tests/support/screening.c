@@ -145,7 +145,7 @@ static void run_syntheses(struct run *run) {
     step(run, &evd_command_create_synthesis, 0, 8, json_of("{" COUNT "}", quote(run->ids.form).text));
     run->ids.synthesis = imports_id(&run->last, "id");
     step(run, &evd_command_update_synthesis, 0, 9, json_of("{'baseVersion':1," COUNT "}", quote(run->ids.form).text));
-    step(run, &evd_command_upload_outside_figure, 0, 6, figure());
+    step(run, &evd_command_upload_outside_figure, 0, 7, figure());
     step(run, &evd_command_list_syntheses, 0, 3, NULL);
     step(run, &evd_command_delete_synthesis, 0, 7, json_of("{'baseVersion':2}"));
     run->ids.synthesis = evd_uuid_nil();

@@ -3,52 +3,40 @@
 #include "evidenced/domain/synthesis/outside.h"
 #include "evidenced/formats/figures/picture.h"
 #include "evidenced/records/level.h"
-#include "evidenced/runtime/walk.h"
 
-/* No figure is ever deleted, so these hold for a project's whole life. They also bound what an upload reads. */
-enum { MOST_FIGURES = 200, MOST_FIGURES_BYTES = 64 * EVD_MIB, BATCH_FIGURES = 2 };
+/* No figure is ever deleted, so these hold for a project's whole life. */
+enum { MOST_FIGURES = 200, MOST_FIGURES_BYTES = 64 * EVD_MIB };
 
 struct upload {
     evd_uuid id;
     const struct evd_outside_figure *stored;
-    size_t count, size_bytes; /* of the project's figures with this one; 0 if it is stored already */
+    const struct evd_synthesis_head *head;
 };
-
-static bool is_within_limits(const struct upload *upload) {
-    return upload->count <= MOST_FIGURES && upload->size_bytes <= MOST_FIGURES_BYTES;
-}
-
-static void add_stored_figures(struct evd_call *call, struct upload *upload) {
-    const struct evd_scan scan = {.all_of = EVD_IN_OUTSIDE_FIGURE, .limit = BATCH_FIGURES};
-    struct evd_walk walk = {0};
-    for (size_t count = scan.limit; count == scan.limit && is_within_limits(upload);) {
-        const struct evd_reader_scope scope = evd_reader_scope_begin(call);
-        const struct evd_outside_figure *const *figures;
-        count = evd_walk_read(call, &walk, scan, &figures);
-        for (size_t i = 0; i < count; i++)
-            upload->size_bytes += figures[i]->bytes.size_bytes;
-        upload->count += count;
-        if (count > 0) evd_walk_pass(&walk, &scan, figures[count - 1]);
-        evd_reader_scope_end(call, &scope);
-    }
-}
 
 static void upload_read(struct evd_call *call) {
     struct upload *upload = EVD_CALL_STATE(call, upload);
     upload->id = evd_outside_figure_id(call->ids.project, call->body);
     EVD_WANT(call, OUTSIDE_FIGURE, upload->id, &upload->stored);
+    EVD_WANT(call, SYNTHESIS_HEAD, call->ids.project, &upload->head);
     evd_reader_fetch(call);
-    if (upload->stored != NULL || !evd_authority_has(call->membership, call->command->needs)) return;
-    upload->count = 1;
-    upload->size_bytes = call->body.size_bytes;
-    add_stored_figures(call, upload);
+}
+
+/* The project's head with this figure counted. */
+static struct evd_synthesis_head next_head(const struct evd_call *call, const struct upload *upload) {
+    struct evd_synthesis_head head = {.base.id = call->ids.project};
+    if (upload->head != NULL) head = *upload->head;
+    if (upload->stored != NULL) return head;
+    head.figure_count++;
+    head.figures_bytes += (int64_t)call->body.size_bytes;
+    return head;
 }
 
 static struct evd_outcome upload_refuse(struct evd_call *call) {
     const struct upload *upload = call->state;
-    if (upload->count > MOST_FIGURES)
+    const struct evd_synthesis_head head = next_head(call, upload);
+    if (head.figure_count > MOST_FIGURES)
         return evd_size_exceeded(evd_call_arena(call), MOST_FIGURES, "uploaded figures in a project");
-    if (upload->size_bytes > MOST_FIGURES_BYTES)
+    if (head.figures_bytes > MOST_FIGURES_BYTES)
         return evd_size_exceeded(evd_call_arena(call), MOST_FIGURES_BYTES, "bytes of uploaded figures in a project");
     const struct evd_picture picture = evd_picture_of(call->body);
     if (picture.fault == EVD_PICTURE_SOUND) return evd_ok();
@@ -64,7 +52,11 @@ static struct evd_outcome upload_refuse(struct evd_call *call) {
 static void upload_derive(struct evd_call *call) {
     const struct upload *upload = call->state;
     struct evd_outside_figure figure = {.base.id = upload->id, .bytes = call->body};
-    if (upload->stored == NULL) EVD_INSERT_RECORD(call, outside_figure, &figure);
+    struct evd_synthesis_head head = next_head(call, upload);
+    if (upload->stored == NULL) {
+        EVD_INSERT_RECORD(call, outside_figure, &figure);
+        EVD_PUT_RECORD(call, synthesis_head, &head);
+    }
     const struct evd_record_receipt receipt = {
         .command_id = call->command_id, .stamp = call->stamp, .id = upload->id, .version = 1};
     evd_call_receipt(call, &evd_type_record_receipt, &receipt);
