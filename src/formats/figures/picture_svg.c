@@ -6,20 +6,6 @@
 #include <assert.h>
 #include <math.h>
 
-static void add_base64(struct evd_text bytes, struct evd_buffer *out) {
-    static const char digits[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    for (size_t at = 0; at < bytes.size_bytes; at += 3) {
-        const size_t count = bytes.size_bytes - at < 3 ? bytes.size_bytes - at : 3;
-        char group[] = {'=', '=', '=', '='};
-        uint32_t bits = 0;
-        for (size_t i = 0; i < count; i++)
-            bits |= (uint32_t)(uint8_t)bytes.bytes[at + i] << (16 - 8 * i);
-        for (size_t i = 0; i <= count; i++)
-            group[i] = digits[bits >> (18 - 6 * i) & 63];
-        evd_buffer_add(out, group, sizeof group);
-    }
-}
-
 struct evd_text evd_picture_page(const struct evd_picture *picture, struct evd_text title, struct evd_text description,
                                  struct evd_arena *arena) {
     assert(picture->fault == EVD_PICTURE_SOUND);
@@ -31,7 +17,7 @@ struct evd_text evd_picture_page(const struct evd_picture *picture, struct evd_t
     evd_buffer_init(&out, arena, picture->bytes.size_bytes / 3 * 4 + 16 * EVD_KIB);
     evd_svg_begin_with(" data-page=\"1\" data-pages=\"1\"", width, height, title, description, &out);
     evd_buffer_print(&out, EVD_SVG_IMAGE_START "%s;base64,", picture->format);
-    add_base64(picture->bytes, &out);
+    evd_buffer_add_base64(&out, picture->bytes);
     evd_buffer_print(&out, "\" width=\"%d\" height=\"%d\"/>\n</svg>\n", width, height);
     return evd_buffer_text(&out);
 }

@@ -11,13 +11,14 @@ enum evd_picture_fault {
     EVD_PICTURE_SOUND,
     EVD_PICTURE_OTHER_FORMAT,
     EVD_PICTURE_DAMAGED,
+    EVD_PICTURE_RARE_JPEG, /* lossless, arithmetic-coded, or of 12 bits */
     EVD_PICTURE_TOO_MANY_PIXELS
 };
 
 struct evd_picture {
     enum evd_picture_fault fault; /* unless it is sound, the rest means nothing */
     const char *format;           /* "png" or "jpeg" */
-    uint32_t width, height;
+    uint32_t width, height;       /* as it is shown, after any turn that a JPEG's Exif data ask for */
     struct evd_text bytes;
 };
 

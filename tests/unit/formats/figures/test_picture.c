@@ -40,9 +40,44 @@ START_TEST(any_changed_byte_of_a_png_is_noticed) {
 END_TEST
 
 START_TEST(a_jpeg_needs_a_frame_that_browsers_draw_within_the_limit) {
-    enum { AT_MARKER = 10, AT_WIDTH = 16 };
-    ck_assert_int_eq(fault_with(jpeg, AT_MARKER, '\xc3'), EVD_PICTURE_DAMAGED);
+    enum { AT_MARKER = 10, AT_BITS = 13, AT_WIDTH = 16 };
+    ck_assert_int_eq(fault_with(jpeg, AT_MARKER, '\xc3'), EVD_PICTURE_RARE_JPEG);
+    ck_assert_int_eq(fault_with(jpeg, AT_BITS, 12), EVD_PICTURE_RARE_JPEG);
+    ck_assert_int_eq(fault_with(jpeg, AT_MARKER, '\xc4'), EVD_PICTURE_DAMAGED);
     ck_assert_int_eq(fault_with(jpeg, AT_WIDTH, '\x18'), EVD_PICTURE_TOO_MANY_PIXELS);
+}
+END_TEST
+
+/* With these bytes after its start. */
+static struct evd_picture jpeg_with(struct evd_text added) {
+    struct evd_buffer file;
+    evd_buffer_init(&file, &arena, 128);
+    evd_buffer_add(&file, jpeg.bytes, 2);
+    evd_buffer_add_text(&file, added);
+    evd_buffer_add(&file, jpeg.bytes + 2, jpeg.size_bytes - 2);
+    return evd_picture_of(evd_buffer_text(&file));
+}
+
+#define EXIF(tiff) EVD_TEXT("\xff\xe1\x00\x1e\x45xif\0\0" tiff)
+
+START_TEST(a_jpeg_has_the_size_that_a_browser_shows) {
+    const struct {
+        struct evd_text added;
+        uint32_t width;
+    } cases[] = {
+        {EVD_TEXT("\xff\xfe\x00\x02\x00\x00"), 3000}, /* stray bytes after a comment */
+        {EXIF("MM\0*\0\0\0\x08\0\x01\x01\x12\0\x03\0\0\0\x01\0\x06\0\0"), 600},
+        {EXIF("II*\0\x08\0\0\0\x01\0\x12\x01\x03\0\x01\0\0\0\x08\0\0\0"), 600},
+        {EXIF("II*\0\x08\0\0\0\x01\0\x12\x01\x03\0\x01\0\0\0\x03\0\0\0"), 3000},       /* upside down */
+        {EXIF("II*\0\xff\xff\xff\xff\x01\0\x12\x01\x03\0\x01\0\0\0\x06\0\0\0"), 3000}, /* no such directory */
+        {EXIF("II*\0\x08\0\0\0\xff\xff\x13\x01\x03\0\x01\0\0\0\x06\0\0\0"), 3000},     /* too few entries */
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        const struct evd_picture picture = jpeg_with(cases[i].added);
+        ck_assert_int_eq(picture.fault, EVD_PICTURE_SOUND);
+        ck_assert_uint_eq(picture.width, cases[i].width);
+        ck_assert_uint_eq(picture.height, 3600 - cases[i].width);
+    }
 }
 END_TEST
 
@@ -58,5 +93,5 @@ START_TEST(a_page_shrinks_its_picture_and_escapes_its_texts) {
 END_TEST
 
 EVD_TEST_MAIN("formats: pictures", a_file_that_is_cut_anywhere_is_refused, any_changed_byte_of_a_png_is_noticed,
-              a_jpeg_needs_a_frame_that_browsers_draw_within_the_limit,
+              a_jpeg_needs_a_frame_that_browsers_draw_within_the_limit, a_jpeg_has_the_size_that_a_browser_shows,
               a_page_shrinks_its_picture_and_escapes_its_texts)
