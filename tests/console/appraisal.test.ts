@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { unzipSync } from 'fflate';
 import type { Page } from 'playwright-core';
 import { toolQuestions } from '../../web/src/rules/appraisal.js';
-import { linesOf, toolsOf, withItems, withTool } from '../../web/src/pages/forms/appraisal/tools.js';
+import { linesOf, oneLine, toolsOf, withItems, withTool } from '../../web/src/pages/forms/appraisal/tools.js';
 import { remove } from '../../web/src/pages/forms/edit.js';
 import type { Schemas } from '../http/support/caller.js';
 import { approve } from '../http/support/gold.js';
@@ -145,6 +145,32 @@ story('in a pasted list, a line without a marker continues its item', async () =
   assert.deepEqual(linesOf('• Sites\ndescribed\n• Plots'), ['Sites described', 'Plots']);
   assert.deepEqual(linesOf('Sites\nPlots'), ['Sites', 'Plots']);
   assert.deepEqual(linesOf('1. Funding\nSites\nPlots', ['Sites']), ['Funding', 'Sites', 'Plots']);
+});
+
+story('items are read alike from Word, a PDF and a spreadsheet', async () => {
+  const pasted = [
+    '1.\tSites described\r2.\tPlots',
+    '1\tSites\u00a0described\n2\tPlots',
+    '(1) Sites  described\n(2) Plots',
+    '1.Sites described\n2.Plots',
+    '1.\nSites\ndescribed\n2.\nPlots',
+    '\uf0b7\tSites described\n\uf0b7\tPlots',
+    '1. Sites described □ □ □\n2. Plots\n□ □ □',
+  ];
+  for (const text of pasted) assert.deepEqual(linesOf(text), ['Sites described', 'Plots'], text);
+});
+
+story('an item whose label has a number or two lines keeps its answers when another is added', async () => {
+  const labels = ['1. Sites', 'Plots,\nand their size'];
+  const questions = toolQuestions(NOS)
+    .slice(0, 2)
+    .map((each, at) => ({ ...each, id: `item${at}`, label: labels[at]!, measures: 'biasDomain' as const }));
+  const present = labels.map(oneLine);
+  const edited = withItems(toolsOf(questions, [])[0]!, linesOf([...present, 'Funding'].join('\n'), present));
+  assert.deepEqual(
+    edited.questions.map(({ id, label }) => `${id.replace(/^new:.*/, 'new')} ${label}`),
+    ['item0 1. Sites', 'item1 Plots,\nand their size', 'new Funding'],
+  );
 });
 
 story('removing a tool’s first item keeps its description, and a new item gets no old answers', async () => {

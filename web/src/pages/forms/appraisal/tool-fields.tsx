@@ -10,6 +10,7 @@ import {
   itemsOf,
   linesOf,
   mostPoints,
+  oneLine,
   overallSourceOf,
   sharedOptions,
   toolName,
@@ -34,7 +35,7 @@ type Props = {
 
 export function ToolFields({ start, isNew, others, questions, onSave }: Props) {
   const [tool, setTool] = useState(start);
-  const present = itemsOf(start).map(({ label }) => label.replace(/\s*\n\s*/g, ' '));
+  const present = itemsOf(start).map(({ label }) => oneLine(label));
   const [lines, setLines] = useState(present.join('\n'));
   const [hasPoints, setHasPoints] = useState(mostPoints(start) > 0);
   const [displaces, setDisplaces] = useState(isNew);

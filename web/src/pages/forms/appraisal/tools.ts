@@ -154,25 +154,32 @@ export function withPoints(tool: Tool, isOn: boolean): Tool {
   };
 }
 
-const MARKER = /^(?:\d{1,3}[.)]|[-•*])\s+/;
+/** Word's own bullets arrive as private characters. A number in a table's first column is followed by a tab. */
+const MARKER = /^(?:\(?\d{1,3}[.)](?:\s+|$|(?=\p{Lu}))|\d{1,3}\t|[-–•*·◦▪■●○\uf0a7\uf0b7](?:\s+|$))/u;
+const EMPTY_BOXES = /[□☐]/g;
 /** Such as "2a." and "2.1", which stay in the label. */
 const SUBITEM_NUMBER = /^(?:(?:\d{1,3}[a-z]|[a-z])[.)]|\d{1,3}(?:\.\d{1,2})+\.?)\s/;
 
+/** A label as the list of items shows it. */
+export const oneLine = (label: string): string => label.replace(/\s+/g, ' ').trim();
+
 /**
- * A list's numbers and bullets are not part of its items. After one, a line without any continues the item, unless it
- * is among the `present` labels: a numbered item may be pasted above those.
+ * A list's numbers, bullets and tick boxes are not part of its items. After a number or bullet, a line without any
+ * continues the item. The `present` labels stay as they are: a numbered item may be pasted above those.
  */
 export function linesOf(text: string, present: string[] = []): string[] {
   const items: string[] = [];
   let isInList = false;
-  for (const line of text.split(/\r?\n/).map((each) => each.trim())) {
+  for (const typed of text.split(/[\r\n\u2028\v]/)) {
+    const isPresent = present.includes(oneLine(typed));
+    const line = isPresent ? typed : typed.replace(EMPTY_BOXES, '').trim();
+    const isMarked = !isPresent && MARKER.test(line);
     if (!line) continue;
-    if (MARKER.test(line)) isInList = true;
-    else if (present.includes(line)) isInList = false;
-    const continues = isInList && !MARKER.test(line) && !SUBITEM_NUMBER.test(line);
-    items.push(continues ? `${items.pop()} ${line}` : line.replace(MARKER, ''));
+    isInList = isMarked || (isInList && !isPresent);
+    if (isMarked) items.push(line.replace(MARKER, ''));
+    else items.push(isInList && !SUBITEM_NUMBER.test(line) ? `${items.pop()} ${line}` : line);
   }
-  return items;
+  return items.map(oneLine).filter(Boolean);
 }
 
 /**
@@ -182,13 +189,14 @@ export function linesOf(text: string, present: string[] = []): string[] {
 export function withItems(tool: Tool, labels: string[]): Tool {
   const left = new Set(itemsOf(tool));
   const kept = labels.map((label) => {
-    const item = [...left].find((each) => each.label === label);
+    const item = [...left].find((each) => oneLine(each.label) === label);
     if (item) left.delete(item);
     return item;
   });
   const reworded = kept.filter((item) => !item).length === left.size ? [...left] : [];
   const isOfItem = (each: Question) => itemsOf(tool).some((item) => each === item || isReasonFor(each, item));
-  const items = labels.flatMap((label, at) => {
+  const items = labels.flatMap((line, at) => {
+    const label = kept[at]?.label ?? line;
     const item = kept[at] ?? reworded.shift() ?? newItem(label, sharedOptions(tool));
     const relabel = (reason: Question) =>
       reason.label === `${item.label}: reasons` ? { ...reason, label: `${label}: reasons` } : reason;
