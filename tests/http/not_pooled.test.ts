@@ -8,7 +8,7 @@ import { Daemon } from './support/daemon.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
 import { ADJUSTED, COHORTS, counts, CRUDE, ESTIMATE_QUESTIONS, estimates, study } from './support/observational.js';
-import { reviewOf } from './support/outcome-form.js';
+import { ask, reviewOf } from './support/outcome-form.js';
 import { cells, exported, type Tree } from './support/results.js';
 import type { Review } from './support/review.js';
 import { body } from './support/screening.js';
@@ -111,6 +111,25 @@ test('a review without analyses prints every result as it was entered', async ()
   const text = textOf(await manuscriptOf(review), 'not-pooled');
   assert.match(text, /gives 3 results as reported\. Nothing was pooled\./);
   assert.match(text, /Stay \(days\), 1 year \| Drug: median 4/);
+});
+
+test('the time series of different subgroups do not share a row', async () => {
+  const questions = [
+    ...ESTIMATE_QUESTIONS.filter(({ id }) => id !== 'se'),
+    ask('se', 'series', 'result'),
+    ask('subgroup', 'text', 'result'),
+  ] as Schemas['QuestionInput'][];
+  const series = (subgroup: string, average: string) => ({
+    subgroup,
+    participants: 10,
+    se: [{ time: '7', average, error: '1' }],
+  });
+  const tables = [study('parallel', [{ outcome: 'Weight' }, series('Men', '80'), series('Women', '60')])];
+  const rows = await listed(await reviewOf(daemon, tables, questions));
+  assert.deepEqual(
+    rows.map(({ subgroup, result }) => `${subgroup}|${result}`),
+    ['Men|Drug: mean 80 (SE 1; n = 10)', 'Women|Placebo: mean 60 (SE 1; n = 10)'],
+  );
 });
 
 test('each result that an analysis lacks has its own reason, and one that fits is a finding', async () => {

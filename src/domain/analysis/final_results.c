@@ -25,9 +25,8 @@ static struct evd_text numbers_of(const struct evd_result *result, struct evd_ar
 static evd_uuid group_of(const struct evd_found_result *found, struct evd_uuid_map *repeats,
                          struct evd_arena *scratch) {
     const size_t kind[] = {found->result.type, found->arm == NULL ? found->order : SIZE_MAX};
-    const struct evd_text parts[] = {{(const char *)kind, sizeof kind},
-                                     evd_names_join(found->key, " ", found->result.point_time, scratch)};
-    const evd_uuid subject = evd_uuid_derive("finalResult", parts, parts[1].size_bytes > 0 ? 2 : 1),
+    const struct evd_text parts[] = {{(const char *)kind, sizeof kind}, found->key, found->result.point_time};
+    const evd_uuid subject = evd_uuid_derive("finalResult", parts, sizeof parts / sizeof *parts),
                    of_arm = evd_made_id("finalResultOfArm", subject, evd_uuid_nil(), (uintptr_t)found->arm);
     size_t *count = evd_uuid_map_get(repeats, of_arm);
     if (count == NULL) {
