@@ -150,9 +150,21 @@ static struct evd_arena_block *allocate_block(struct evd_arena *arena, size_t si
     return block;
 }
 
+/* One whose cap made its first block small is kept in large numbers, so it grows by an eighth instead of doubling. */
+static size_t step_bytes_of(const struct evd_arena *arena) {
+    const struct evd_arena_block *first = arena->blocks;
+    if (first == NULL) return FIRST_BLOCK_BYTES;
+    size_t step_bytes = first->size_bytes * 2;
+    if (arena->held_bytes / 8 < LARGEST_STEP_BYTES) {
+        while (first->older != NULL)
+            first = first->older;
+        if (first->size_bytes < FIRST_BLOCK_BYTES) step_bytes = first->size_bytes + arena->held_bytes / 8;
+    }
+    return step_bytes < LARGEST_STEP_BYTES ? step_bytes : LARGEST_STEP_BYTES;
+}
+
 static struct evd_arena_block *block_new(struct evd_arena *arena, size_t need_bytes) {
-    size_t size_bytes = arena->blocks == NULL ? FIRST_BLOCK_BYTES : arena->blocks->size_bytes * 2;
-    if (size_bytes > LARGEST_STEP_BYTES) size_bytes = LARGEST_STEP_BYTES;
+    size_t size_bytes = step_bytes_of(arena);
     if (size_bytes < need_bytes) size_bytes = need_bytes;
     if (arena->held_bytes + sizeof(struct evd_arena_block) > arena->cap_bytes) evd_arena_exhausted(arena);
     size_t left_bytes = arena->cap_bytes - arena->held_bytes - sizeof(struct evd_arena_block);

@@ -13,7 +13,7 @@
 #include <stdatomic.h>
 #include <sys/queue.h>
 
-enum { BUCKETS = 16384, BUDGET_DIVISOR = 10, FIRST_BLOCK_BYTES = 1024 };
+enum { BUCKETS = 16384, BUDGET_DIVISOR = 8, FIRST_BLOCK_BYTES = 1024 };
 
 const struct evd_parameter evd_parameter_uncached = {.name = "uncached", .kind = EVD_PARAMETER_FLAG};
 
@@ -306,7 +306,7 @@ struct evd_cached_part *evd_cached_part_new(struct evd_call *call, struct evd_ar
         .cache = call->runtime->results,
         .users = 1,
         .arena = {.cap_bytes = FIRST_BLOCK_BYTES, .owner = holder, .account = holder->account}};
-    /* Most parts are small, and the cap bounds the first block. */
+    /* Most parts are small, and the cap bounds the first block, which sets how the arena grows. */
     (void)evd_arena_alloc(&part->arena, 0);
     part->arena.cap_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES;
     return part;

@@ -73,8 +73,8 @@ struct evd_result_cache_metrics evd_result_cache_metrics(const struct evd_runtim
 struct evd_budget;
 
 /**
- * Holds up to EVD_LIMIT_RESULT_CACHE_BYTES, which the daemon sets aside, and a tenth of the budget, which it is charged
- * to. Borrows the budget, which may be NULL.
+ * Holds up to EVD_LIMIT_RESULT_CACHE_BYTES, which the daemon sets aside, and an eighth of the budget, which it is
+ * charged to. Borrows the budget, which may be NULL.
  */
 struct evd_result_cache *evd_result_cache_new(struct evd_budget *budget);
 void evd_result_cache_free(struct evd_result_cache *cache);

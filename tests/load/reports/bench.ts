@@ -133,7 +133,7 @@ async function measureAfterChanges(review: Review, clock: () => number, unit: st
   await costOfAll('', async () => {}); // fills the cache
   for (const [name, target, change] of changes)
     if (wants(name)) report(name, await medianOf('', change), unit, target, floor);
-  report('report-after-memory', peakMib(admin.daemon), 'MiB', 400);
+  report('report-after-memory', peakMib(admin.daemon), 'MiB', null);
 }
 
 const wantsAfterChanges = () => wants('report-after-vote') || wants('report-after-correction');

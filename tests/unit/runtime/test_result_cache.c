@@ -7,8 +7,8 @@
 #include "evidenced/records/keys.h"
 #include "runtime/private.h"
 
-#define BUDGET_BYTES (160 * EVD_MIB)
-#define LIMIT_BYTES  (EVD_LIMIT_RESULT_CACHE_BYTES + BUDGET_BYTES / 10)
+#define BUDGET_BYTES (128 * EVD_MIB)
+#define LIMIT_BYTES  (EVD_LIMIT_RESULT_CACHE_BYTES + BUDGET_BYTES / 8)
 #define PART_BYTES   (10 * EVD_MIB) /* four of them fit */
 
 static const struct evd_command view = {.commit = EVD_COMMIT_READ};
@@ -113,6 +113,18 @@ START_TEST(the_budget_pays_for_what_is_not_set_aside_and_gets_it_back) {
 }
 END_TEST
 
+START_TEST(a_small_part_holds_little_more_than_its_content) {
+    enum { ARRAY_BYTES = 24 * EVD_KIB, TEXTS = 256, TEXT_BYTES = 16 };
+    begin();
+    struct evd_arena *arena = evd_cached_part_arena(evd_cached_part_new(&call, &holder));
+    ck_assert_ptr_nonnull(evd_arena_alloc(arena, ARRAY_BYTES));
+    for (size_t i = 0; i < TEXTS; i++)
+        ck_assert_ptr_nonnull(evd_arena_alloc(arena, TEXT_BYTES));
+    ck_assert_uint_lt(arena->held_bytes, (ARRAY_BYTES + TEXTS * TEXT_BYTES) * 5 / 4);
+    end();
+}
+END_TEST
+
 START_TEST(parts_serve_neither_another_project_nor_a_command) {
     begin();
     (void)share(0, 'a');
@@ -127,4 +139,4 @@ END_TEST
 EVD_TEST_MAIN("runtime: the result cache", the_least_recently_used_part_makes_room,
               a_part_without_room_stays_with_its_request, a_replaced_part_lasts_and_counts_until_its_holder_ends,
               the_budget_pays_for_what_is_not_set_aside_and_gets_it_back,
-              parts_serve_neither_another_project_nor_a_command)
+              a_small_part_holds_little_more_than_its_content, parts_serve_neither_another_project_nor_a_command)

@@ -11,6 +11,9 @@
 /* The list of the two arms that stand in for those that an estimate does not name. */
 #define EVD_UNNAMED_ARMS SIZE_MAX
 
+/* These structs are cached and hashed: a new pointer must point into the arena of its study, and needs a line in
+ * data_digest.c. */
+
 struct evd_study_arm {
     struct evd_term name;
     struct evd_term *former; /* its names in earlier final answers, the newest first */
@@ -160,11 +163,6 @@ void evd_review_data_add(struct evd_review_data *data, const struct evd_result_f
 
 /** SizeLimitExceeded if the data are incomplete. */
 struct evd_outcome evd_review_data_refuse(const struct evd_review_data *data, struct evd_arena *arena);
-
-/** Complete data as bytes that only this process can unpack, into the data's arena. A new pointer needs a line there.
- */
-struct evd_text evd_review_data_pack(struct evd_review_data *data, struct evd_arena *arena);
-void evd_review_data_unpack(struct evd_review_data *data, struct evd_text packed);
 
 /** NULL if the form has no included study. */
 struct evd_form_data *evd_review_data_form(const struct evd_review_data *data, evd_uuid form);
