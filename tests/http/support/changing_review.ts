@@ -138,7 +138,6 @@ export class ChangingReview {
   readonly changes: Record<string, Change> = {
     vote: () => this.#vote(this.pair[1], this.#unscreened.pop()!, 'exclude'),
     records: async () => this.#unscreened.push(...(await this.#addRecords(this.#pick([2, 12])))),
-    trial: () => this.#addTrial(),
     exclusion: async (pause) => {
       const study = this.#pick(this.#trials);
       for (const reviewer of this.pair) await this.#vote(reviewer, study, 'exclude');
@@ -189,10 +188,12 @@ export class ChangingReview {
       await pause();
       await this.#post(`studies/${report}/unlink`, main);
     },
-    /* The first trial's label gets a letter, although nothing of that study changes. */
-    namesake: async () => {
-      const { authors } = await this.#get(`studies/${this.#trials[0]}`);
-      await this.#editStudy(this.#pick(this.#trials.slice(1)), { authors, title: `Namesake ${this.#count++}` });
+    /* The new trial's label then gets a letter, although nothing of that study changes. */
+    namesake: async (pause) => {
+      await this.#addTrial();
+      await pause();
+      const { authors } = await this.#get(`studies/${this.#trials.at(-1)}`);
+      await this.#editStudy(this.#pick(this.#trials.slice(0, -1)), { authors });
     },
     retraction: () => markRetracted(this.review, this.#pick(this.#trials)),
     /* One row matches a trial, which adds a citation and changes no study. Undoing it deletes that citation. */
