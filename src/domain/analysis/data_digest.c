@@ -89,7 +89,7 @@ static void add_result(struct evd_sha256_running *running, const struct evd_stud
                                 &result.unit.name,    &result.printed,   &result.adjusted_for};
     assert(result.numbers == NULL);
     evd_sha256_add(running, &study->id, sizeof study->id);
-    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
+    for (size_t i = 0; i < sizeof texts / sizeof(struct evd_text *); i++)
         take_text(running, texts[i]);
     take_arm(running, study, &result.arm);
     take_arm(running, study, &result.comparator);

@@ -109,7 +109,7 @@ void evd_final_results_append(struct evd_final_results *finals, const struct evd
     for (struct evd_final_result *each = copy->results; each < copy->results + copy->result_count; each++) {
         struct evd_text *texts[] = {&each->outcome, &each->time,         &each->subgroup, &each->unit,
                                     &each->design,  &each->adjusted_for, &each->numbers};
-        for (size_t i = 0; i < sizeof texts / sizeof *texts; i++)
+        for (size_t i = 0; i < sizeof texts / sizeof(struct evd_text *); i++)
             own(finals, texts[i]);
     }
     *(finals->last_study == NULL ? &finals->studies : &finals->last_study->next) = copy;
