@@ -196,6 +196,7 @@ test('the main analyses of a published review are the six of its own table', { s
   const parts = await partsOf(review);
   assertNothingLost(await manuscriptOf(review), parts);
   assert.equal(analysesIn(parts.paper).length, 6);
+  assert.doesNotMatch(JSON.stringify(parts.paper), /not sought/, 'the file does not say what its authors sought');
   assert.doesNotMatch(textOf(parts.paper, 'synthesis'), /\(analys/, 'the six share their methods');
   assert.match(textOf(parts.paper, 'reporting-bias'), /It is not known for every study whether it reported/);
   assert.match(textOf(parts.paper, 'reporting-bias-methods'), /^We could not tell whether a study had reported/);
