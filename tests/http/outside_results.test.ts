@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import type { Schemas } from './support/caller.js';
-import { CONVERSION_QUESTIONS, MEDIANS, REPORTED } from './support/conversions.js';
+import { atWeek8, CONVERSION_QUESTIONS, mean, MEDIANS, REPORTED, trialOf as tablesOf } from './support/conversions.js';
 import { parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
 import { deleteProject, dump, load } from './support/dump.js';
@@ -11,6 +11,7 @@ import { manuscriptOf, textOf } from './support/manuscript.js';
 import { add, QUESTIONS, reviewOf } from './support/outcome-form.js';
 import { analyse, NETWORK, networkSheet, outsideResult, paddedPng, png, trialOf } from './support/outside.js';
 import { estimated } from './support/pooling.js';
+import type { Tree } from './support/results.js';
 import { markRetracted } from './support/retractions.js';
 import type { Review } from './support/review.js';
 import { body } from './support/screening.js';
@@ -95,6 +96,23 @@ test('a study of three interventions that lacks one estimate has no effects, and
     ['-0.2231', '', '', ''],
   );
   assert.equal(lines.filter((line) => /needs an effect for each pair/.test(line['note']!)).length, 2);
+});
+
+test('converted effects of three arms are in the sheet only if they add up', async () => {
+  const names = ['Drug', 'Other', 'Placebo'];
+  const threeArms = (...rows: Tree[]) => tablesOf([atWeek8(rows)], names);
+  const review = await reviewOf(
+    daemon,
+    [threeArms(mean(5, 4), mean(6, 4), mean(9, 4)), threeArms(mean(5, 2), mean(6, 4), mean(9, 8))],
+    CONVERSION_QUESTIONS,
+  );
+  const conversions = { otherMeasures: true, signs: [{ reversed: false }] };
+  const settings = { outcomes: ['Pain'], times: ['8 weeks'], conversions };
+  const lines = parseRecords(await networkSheet(review, await analyse(review, names, settings)));
+  assert.deepEqual(
+    lines.map((line) => line['note'] || Number(line['TE']).toFixed(4)),
+    ['-0.4534', '-1.8138', '-1.3603', ...Array(3).fill('Its effects were converted one pair at a time, and do not add up.')],
+  );
 });
 
 test('the sheet marks converted numbers', async () => {

@@ -4,6 +4,8 @@
  */
 #include "evidenced/domain/synthesis/network.h"
 
+#include "evidenced/domain/conversion/choices.h"
+
 #include <math.h>
 
 struct arm {
@@ -16,6 +18,7 @@ struct arms {
     struct arm *items;
     size_t count, row_count;
     bool are_raw, are_reported; /* all rows have arms; none has */
+    bool are_converted;         /* some row is */
     bool differ;                /* between two rows */
 };
 
@@ -43,6 +46,7 @@ static struct arms arms_of(const struct evd_network_study *study, struct evd_are
         arms.row_count++;
         arms.are_raw &= each->has_arms;
         arms.are_reported &= each->data.kind == EVD_META_ESTIMATE;
+        arms.are_converted |= evd_conversions_are_chosen(each->conversions);
         add_arm(&arms, each->sides[0], each->data.intervention);
         add_arm(&arms, each->sides[1], each->data.comparator);
     }
@@ -103,6 +107,29 @@ static bool is_complete(struct arms arms) {
     return arms.count < 2 || arms.row_count == arms.count * (arms.count - 1) / 2;
 }
 
+/* The sum of an intervention's effects against all others. */
+static double sum_of_effects(const struct evd_network_study *study, const struct evd_intervention *intervention) {
+    double sum = 0;
+    for (const struct evd_network_comparison *each = study->comparisons; each < study->comparisons + study->count;
+         each++)
+        if (evd_network_has_effect(each))
+            sum += ((each->sides[0] == intervention) - (each->sides[1] == intervention)) * each->effect.estimate;
+    return sum;
+}
+
+/* By netmeta's own test and default tolerance, because it refuses the whole sheet otherwise. Needs every pair. */
+static bool adds_up(const struct evd_network_study *study, size_t arm_count) {
+    const double tolerance = 0.001;
+    for (const struct evd_network_comparison *each = study->comparisons; each < study->comparisons + study->count;
+         each++) {
+        if (!evd_network_has_effect(each)) continue;
+        const double fitted =
+            (sum_of_effects(study, each->sides[0]) - sum_of_effects(study, each->sides[1])) / (double)arm_count;
+        if (fabs(each->effect.estimate - fitted) > tolerance) return false;
+    }
+    return true;
+}
+
 void evd_network_study_settle(struct evd_network_study *study, enum evd_meta_measure measure,
                               struct evd_arena *scratch) {
     const struct arms arms = arms_of(study, scratch);
@@ -113,6 +140,9 @@ void evd_network_study_settle(struct evd_network_study *study, enum evd_meta_mea
         if (arms.row_count > 1 && arms.are_raw) each->effect = effect_among(&arms, each, measure);
         each->note = evd_text_from(evd_meta_estimability_reason(each->effect.estimability));
     }
-    if (!is_complete(arms_of(study, scratch)))
+    const struct arms left = arms_of(study, scratch);
+    if (!is_complete(left))
         note_all(study, EVD_TEXT("A study of three or more interventions needs an effect for each pair of them."));
+    else if (left.are_converted && !adds_up(study, left.count))
+        note_all(study, EVD_TEXT("Its effects were converted one pair at a time, and do not add up."));
 }
