@@ -38,11 +38,20 @@ static bool are_equal(struct evd_retraction_status a, struct evd_retraction_stat
            evd_retraction_matches_equal(a.match, b.match);
 }
 
+/* Never the first, which has no start. */
+static const struct evd_retraction_status *shortest_of(const struct evd_study *study) {
+    const struct evd_retraction_status *all = study->former_retractions.items, *shortest = &all[1];
+    for (const struct evd_retraction_status *each = &all[2]; each < all + study->former_retractions.count; each++)
+        if (each->until - each[-1].until < shortest->until - shortest[-1].until) shortest = each;
+    return shortest;
+}
+
+/* The time of a dropped status reads like the next one's, so the shortest goes. */
 static void keep(struct evd_study *study, struct evd_retraction_status status, int64_t until_ms,
                  struct evd_arena *arena) {
     assert(study->former_retractions.count <= EVD_LIMIT_RETRACTION_CHANGES);
     if (study->former_retractions.count == EVD_LIMIT_RETRACTION_CHANGES)
-        EVD_LIST_PUT(arena, study->former_retractions, &study->former_retractions.items[0], NULL);
+        EVD_LIST_PUT(arena, study->former_retractions, shortest_of(study), NULL);
     status.until = until_ms;
     EVD_LIST_PUT(arena, study->former_retractions, NULL, &status);
 }

@@ -30,13 +30,18 @@ START_TEST(a_mark_counts_from_the_change_that_set_it_until_it_is_cleared) {
 }
 END_TEST
 
-START_TEST(only_the_latest_changes_are_kept) {
+START_TEST(many_changes_lose_only_the_shortest_statuses) {
     evd_arena_init(&arena, EVD_MIB);
     struct evd_study study = {.title = EVD_TEXT("A trial")};
-    for (int64_t at = 1; at <= 41; at++)
+    set_mark(&study, "A notice", 1000);
+    set_mark(&study, "", 2000);
+    for (int64_t at = 3001; at <= 3040; at++)
         set_mark(&study, at % 2 == 1 ? "A notice" : "", at);
     ck_assert_uint_eq(study.former_retractions.count, EVD_LIMIT_RETRACTION_CHANGES);
-    for (int64_t at = 41 - EVD_LIMIT_RETRACTION_CHANGES; at <= 41; at++)
+    ck_assert(!evd_study_was_retracted(&study, 999));
+    ck_assert(evd_study_was_retracted(&study, 1500));
+    ck_assert(!evd_study_was_retracted(&study, 2500));
+    for (int64_t at = 3030; at <= 3040; at++)
         ck_assert(evd_study_was_retracted(&study, at) == (at % 2 == 1));
     evd_arena_done(&arena);
 }
@@ -89,7 +94,7 @@ START_TEST(a_mark_without_a_time_counts_from_when_it_was_filled_in) {
 END_TEST
 
 EVD_TEST_MAIN("domain: when a study was marked as retracted",
-              a_mark_counts_from_the_change_that_set_it_until_it_is_cleared, only_the_latest_changes_are_kept,
+              a_mark_counts_from_the_change_that_set_it_until_it_is_cleared, many_changes_lose_only_the_shortest_statuses,
               the_marks_of_an_earlier_release_keep_their_times_after_a_change,
               a_confirmed_match_gives_the_kind_and_words_do_not, a_mark_that_an_earlier_release_cleared_never_counts,
               a_mark_without_a_time_counts_from_when_it_was_filled_in)
