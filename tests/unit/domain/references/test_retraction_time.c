@@ -94,7 +94,8 @@ START_TEST(a_mark_without_a_time_counts_from_when_it_was_filled_in) {
 END_TEST
 
 EVD_TEST_MAIN("domain: when a study was marked as retracted",
-              a_mark_counts_from_the_change_that_set_it_until_it_is_cleared, many_changes_lose_only_the_shortest_statuses,
+              a_mark_counts_from_the_change_that_set_it_until_it_is_cleared,
+              many_changes_lose_only_the_shortest_statuses,
               the_marks_of_an_earlier_release_keep_their_times_after_a_change,
               a_confirmed_match_gives_the_kind_and_words_do_not, a_mark_that_an_earlier_release_cleared_never_counts,
               a_mark_without_a_time_counts_from_when_it_was_filled_in)
