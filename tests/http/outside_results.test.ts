@@ -109,15 +109,12 @@ test('converted effects of three arms are in the sheet only if they add up', asy
   const conversions = { otherMeasures: true, signs: [{ reversed: false }] };
   const settings = { outcomes: ['Pain'], times: ['8 weeks'], conversions };
   const lines = parseRecords(await networkSheet(review, await analyse(review, names, settings)));
-  assert.deepEqual(
-    lines.map((line) => line['note'] || Number(line['TE']).toFixed(4)).sort(),
-    [
-      '-0.4534',
-      '-1.3603',
-      '-1.8138',
-      ...Array(3).fill('Its effects were converted one pair at a time, and do not add up.'),
-    ],
-  );
+  assert.deepEqual(lines.map((line) => line['note'] || Number(line['TE']).toFixed(4)).sort(), [
+    '-0.4534',
+    '-1.3603',
+    '-1.8138',
+    ...Array(3).fill('Its effects were converted one pair at a time, and do not add up.'),
+  ]);
 });
 
 test('the sheet marks converted numbers', async () => {

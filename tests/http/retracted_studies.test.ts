@@ -231,6 +231,25 @@ test('a retracted report that is linked to a study counts against that study', a
   );
 });
 
+test('an earlier analysis keeps a retracted report that was unlinked or excluded since', async (context) => {
+  const published = await Published.of(await start(context), [30, 38, 36], { model: 'inverseVariance' });
+  const { review } = published;
+  const [first, second] = review.studies as [string, string];
+  const [unlinked, excluded] = [await published.record(), await published.record()];
+  await published.post(`studies/${unlinked}/link`, { mainReportId: first });
+  await published.post(`studies/${excluded}/link`, { mainReportId: second });
+  for (const report of [unlinked, excluded]) await correct(review, report, { set: { retraction: 'By the journal' } });
+  const { headers } = await review.admin.get(`${review.path}/exports/manuscript.md`);
+  const resultAt = async (query: string) =>
+    (await read(review, `analyses/${published.analysis}/result${query}`)).retractions?.studyIds;
+  assert.deepEqual(await resultAt(''), [first, second]);
+
+  await published.post(`studies/${unlinked}/unlink`, { mainReportId: first });
+  await body(published.abstracts.decide(published.reviewer, excluded, 'exclude'));
+  assert.equal(await resultAt(''), undefined);
+  assert.deepEqual(await resultAt(`?asOf=${headers.get('as-of')}`), [first, second]);
+});
+
 test('a title and year propose a match, and only a person marks the study', async (context) => {
   const daemon = await start(context);
   const published = await Published.of(daemon, [30, 38, 36, 35, 34]);

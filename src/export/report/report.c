@@ -241,9 +241,10 @@ struct visit {
     struct evd_study_visitor visitor;
     struct evd_summarisers summarisers;
     struct evd_gold_checks *checks; /* may be NULL */
+    struct evd_former_links former_links;
 };
 
-static struct evd_gold_batch visit_batch(const struct visit *visit, struct evd_gold_cursor cursor) {
+static struct evd_gold_batch visit_batch(struct visit *visit, struct evd_gold_cursor cursor) {
     struct evd_call *call = visit->call;
     const struct evd_report *report = visit->report;
     const struct evd_result_form *form = &visit->summarisers.form->results;
@@ -253,7 +254,7 @@ static struct evd_gold_batch visit_batch(const struct visit *visit, struct evd_g
                is_synthesised = evd_report_syntheses_need(report, form->id);
     if (is_analysed) evd_gold_batch_add_history(call, form, &batch);
     if (is_analysed || is_synthesised)
-        evd_result_studies_mark_retracted(call, report->request.stamp, batch.studies, batch.count);
+        evd_result_studies_mark_retracted(call, report, &visit->former_links, batch.studies, batch.count);
     if (is_synthesised) evd_gold_batch_add_answered_versions(call, &batch);
     if (visit->checks != NULL) evd_gold_checks_begin_batch(call, visit->checks, &batch);
     for (size_t i = 0; i < batch.count; i++) {

@@ -14,6 +14,8 @@
 #include "evidenced/formats/references/citation.h"
 #include "evidenced/records/json.h"
 #include "evidenced/records/list.h"
+#include "evidenced/workflow/batch.h"
+#include "evidenced/workflow/history.h"
 #include "evidenced/workflow/merge.h"
 
 struct listing {
@@ -56,28 +58,61 @@ bool evd_retraction_match_is_dismissed(struct evd_call *call, evd_uuid study, co
     return evd_finding_was_accepted(acceptance, reopened, stamp);
 }
 
-static bool has_retracted_link(struct evd_call *call, const struct evd_study *study, evd_stamp stamp) {
+/* The study of which this was a retracted report at the cut, and neither excluded nor removed. Else nil. */
+static evd_uuid study_marked_by(struct evd_call *call, const struct evd_report *report,
+                                const struct evd_study *record) {
+    const evd_stamp stamp = report->request.stamp;
+    const evd_uuid main = evd_link_main_at(record, stamp);
+    if (evd_uuid_is_nil(main) || !evd_study_was_retracted(record, evd_stamp_ms(stamp))) return evd_uuid_nil();
+    const struct evd_position_facts facts = evd_position_facts_at(call, report->workflow, record, stamp);
+    return facts.is_gone || facts.excluded_by.count > 0 ? evd_uuid_nil() : main;
+}
+
+static bool has_retracted_link(struct evd_call *call, const struct evd_report *report, const struct evd_study *study) {
     const size_t count = study->linked_reports.count;
     if (count == 0) return false;
     struct evd_reader_scope scope = evd_reader_scope_inherit(call);
-    const struct evd_study **reports = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, count);
+    const struct evd_study **linked = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, count);
     bool is_retracted = false;
     for (size_t i = 0; i < count; i++)
-        EVD_WANT(call, STUDY, study->linked_reports.items[i], &reports[i]);
+        EVD_WANT(call, STUDY, study->linked_reports.items[i], &linked[i]);
     evd_reader_fetch(call);
     for (size_t i = 0; i < count; i++)
-        is_retracted |= reports[i] != NULL && !evd_study_has_left(reports[i]) &&
-                        evd_uuid_equal(evd_link_main_at(reports[i], stamp), study->base.id) &&
-                        evd_study_was_retracted(reports[i], evd_stamp_ms(stamp));
+        is_retracted |= linked[i] != NULL && evd_uuid_equal(study_marked_by(call, report, linked[i]), study->base.id);
     evd_reader_scope_end(call, &scope);
     return is_retracted;
 }
 
-void evd_result_studies_mark_retracted(struct evd_call *call, evd_stamp stamp, struct evd_result_study *studies,
+static struct evd_uuid_map *read_former_links(struct evd_call *call, const struct evd_report *report) {
+    struct evd_uuid_map *studies = EVD_NEW(report->totals, struct evd_uuid_map);
+    struct evd_batch batch = evd_batch_of(EVD_INDEX_changed_studies);
+    batch.walk = (struct evd_walk){.has_begun = true,
+                                   .values = {{.kind = EVD_VALUE_I64, .i64 = (int64_t)report->request.stamp + 1}}};
+    evd_uuid_map_init(studies, report->totals, EVD_LIMIT_LINKED_REPORTS);
+    while (evd_batch_next(call, &batch))
+        for (size_t i = 0; i < batch.count; i++) {
+            const evd_uuid main = study_marked_by(call, report, batch.records[i]);
+            if (!evd_uuid_is_nil(main)) evd_uuid_map_put(studies, main, studies);
+        }
+    return studies;
+}
+
+/* A study names only today's reports. Unlinking writes both, so the others are among the records changed since. */
+static bool had_retracted_link(struct evd_call *call, const struct evd_report *report, const struct evd_study *study,
+                               struct evd_former_links *former) {
+    if (study->base.stamp <= report->request.stamp) return false;
+    if (former->studies == NULL) former->studies = read_former_links(call, report);
+    return evd_uuid_map_get(former->studies, study->base.id) != NULL;
+}
+
+void evd_result_studies_mark_retracted(struct evd_call *call, const struct evd_report *report,
+                                       struct evd_former_links *former, struct evd_result_study *studies,
                                        size_t count) {
+    const int64_t cut_ms = evd_stamp_ms(report->request.stamp);
     for (struct evd_result_study *each = studies; each < studies + count; each++)
-        each->is_retracted = each->study != NULL && (evd_study_was_retracted(each->study, evd_stamp_ms(stamp)) ||
-                                                     has_retracted_link(call, each->study, stamp));
+        each->is_retracted = each->study != NULL && (evd_study_was_retracted(each->study, cut_ms) ||
+                                                     has_retracted_link(call, report, each->study) ||
+                                                     had_retracted_link(call, report, each->study, former));
 }
 
 /* A record that nobody has screened, extracted or linked is in no version. A merged one's primary usually has its mark.

@@ -4,6 +4,7 @@
 
 #include "evidenced/domain/manuscript/retractions.h"
 #include "evidenced/domain/results/form_study.h"
+#include "export/report/report.h"
 #include "export/stream/stream.h"
 
 extern const struct evd_export_source evd_source_retractions;
@@ -15,8 +16,16 @@ struct evd_retraction_coverage evd_retraction_coverage_read(struct evd_call *cal
 bool evd_retraction_match_is_dismissed(struct evd_call *call, evd_uuid study, const struct evd_retraction_match *match,
                                        evd_stamp stamp);
 
-/** For a read hook: sets each study's `is_retracted` as of the stamp. Fetches only if one has linked reports. */
-void evd_result_studies_mark_retracted(struct evd_call *call, evd_stamp stamp, struct evd_result_study *studies,
-                                       size_t count);
+/* Starts as zeros, and serves all batches of one report. */
+struct evd_former_links {
+    struct evd_uuid_map *studies; /* with a retracted report that changed after the cut; NULL until it is needed */
+};
+
+/**
+ * For a read hook: sets each study's `is_retracted` as of the report's cut. Fetches only if one has linked reports, or
+ * changed after the cut.
+ */
+void evd_result_studies_mark_retracted(struct evd_call *call, const struct evd_report *report,
+                                       struct evd_former_links *former, struct evd_result_study *studies, size_t count);
 
 #endif
