@@ -20,7 +20,7 @@ const struct evd_parameter evd_parameter_uncached = {.name = "uncached", .kind =
 /* An entry. A result has `bytes`, and a part has `value`. */
 struct evd_cached_part {
     LIST_ENTRY(evd_cached_part) in_bucket;
-    TAILQ_ENTRY(evd_cached_part) in_unused;
+    TAILQ_ENTRY(evd_cached_part) in_unused, in_age;
     struct evd_result_cache *cache;
     evd_uuid project, id;
     uint64_t revision; /* 0: the id alone determines the content */
@@ -41,6 +41,7 @@ struct evd_result_cache {
     pthread_mutex_t mutex; /* of all below, and of the entries' links and users */
     LIST_HEAD(bucket, evd_cached_part) buckets[BUCKETS];
     TAILQ_HEAD(unused, evd_cached_part) unused; /* the least recently used first */
+    TAILQ_HEAD(by_age, evd_cached_part) by_age; /* all in the table, the first to expire first */
     size_t size_bytes, unused_bytes;
     struct evd_budget_account account;
 };
@@ -50,6 +51,7 @@ struct evd_result_cache *evd_result_cache_new(struct evd_budget *budget) {
     if (cache == NULL) abort();
     (void)pthread_mutex_init(&cache->mutex, NULL);
     TAILQ_INIT(&cache->unused);
+    TAILQ_INIT(&cache->by_age);
     cache->account.budget = budget;
     cache->limit_bytes = EVD_LIMIT_RESULT_CACHE_BYTES + (budget == NULL ? 0 : budget->limit_bytes / BUDGET_DIVISOR);
     return cache;
@@ -87,16 +89,26 @@ static void unlist_unused(struct evd_cached_part *entry) {
 
 static void drop(struct evd_cached_part *entry) {
     LIST_REMOVE(entry, in_bucket);
+    TAILQ_REMOVE(&entry->cache->by_age, entry, in_age);
     entry->is_in_table = false;
     if (entry->users > 0) return;
     unlist_unused(entry);
     entry_free(entry);
 }
 
-/* Drops the least recently used entries while they have expired or the cache is larger than that. */
+static void drop_expired(struct evd_result_cache *cache, int64_t now_ms) {
+    for (struct evd_cached_part *oldest = TAILQ_FIRST(&cache->by_age), *next; oldest != NULL; oldest = next) {
+        if (oldest->expires_ms > now_ms) return;
+        next = TAILQ_NEXT(oldest, in_age);
+        drop(oldest);
+    }
+}
+
+/* Drops the expired entries, and then the least recently used ones while the cache is larger than that. */
 static void trim(struct evd_result_cache *cache, size_t most_bytes, int64_t now_ms) {
+    drop_expired(cache, now_ms);
     for (struct evd_cached_part *oldest = TAILQ_FIRST(&cache->unused), *next; oldest != NULL; oldest = next) {
-        if (cache->size_bytes <= most_bytes && oldest->expires_ms > now_ms) return;
+        if (cache->size_bytes <= most_bytes) return;
         next = TAILQ_NEXT(oldest, in_unused);
         drop(oldest);
     }
@@ -150,6 +162,7 @@ static bool insert(struct evd_call *call, evd_uuid id, struct evd_cached_part *e
         entry->counted_bytes = size_bytes;
         entry->is_in_table = true;
         LIST_INSERT_HEAD(bucket_of(cache, id), entry, in_bucket);
+        TAILQ_INSERT_TAIL(&cache->by_age, entry, in_age);
     }
     (void)pthread_mutex_unlock(&cache->mutex);
     return fits;

@@ -125,6 +125,25 @@ START_TEST(a_small_part_holds_little_more_than_its_content) {
 }
 END_TEST
 
+START_TEST(a_part_that_was_used_lately_is_freed_when_it_expires) {
+    struct evd_test_clock clock;
+    begin();
+    evd_test_clock_init(&clock, 1);
+    runtime.options.clock = &clock.clock;
+    (void)share(0, 'a');
+    evd_test_clock_advance(&clock, EVD_LIMIT_RESULT_CACHE_MS - 1);
+    (void)share(1, 'a');
+    evd_arena_done(&holder);
+    ck_assert_ptr_nonnull(borrow(0));
+    evd_arena_done(&holder);
+    evd_test_clock_advance(&clock, 1);
+    evd_result_cache_expire(runtime.results, evd_clock_monotonic_ms(runtime.options.clock));
+    ck_assert_uint_lt(size_bytes(), 2 * PART_BYTES);
+    ck_assert_ptr_nonnull(borrow(1));
+    end();
+}
+END_TEST
+
 START_TEST(parts_serve_neither_another_project_nor_a_command) {
     begin();
     (void)share(0, 'a');
@@ -139,4 +158,5 @@ END_TEST
 EVD_TEST_MAIN("runtime: the result cache", the_least_recently_used_part_makes_room,
               a_part_without_room_stays_with_its_request, a_replaced_part_lasts_and_counts_until_its_holder_ends,
               the_budget_pays_for_what_is_not_set_aside_and_gets_it_back,
-              a_small_part_holds_little_more_than_its_content, parts_serve_neither_another_project_nor_a_command)
+              a_small_part_holds_little_more_than_its_content, a_part_that_was_used_lately_is_freed_when_it_expires,
+              parts_serve_neither_another_project_nor_a_command)
