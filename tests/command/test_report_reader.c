@@ -5,6 +5,7 @@
 #include "../support/scripted_store.h"
 #include "../support/street.h"
 
+#include "commands/import/import.h"
 #include "evidenced/domain/results/as_of.h"
 #include "evidenced/domain/results/flow.h"
 #include "evidenced/workflow/batch.h"
@@ -24,13 +25,16 @@ static evd_uuid seen_id(const char *name) {
     return imports_id(&(struct reply){.body = run.seen}, name);
 }
 
-/* A project in which one vote lets a study into a form that two reviewers complete. */
-static void begin(void) {
+static void begin_empty(void) {
     house_open(&house, 0);
     run = (struct reconciling){.house = &house, .key = 90000, .seen = json_object()};
     must(&evd_command_create_project, 0, "{'name':'P'}");
     house.project = run.ids.project = seen_id("id");
     house.admin = person(0);
+}
+
+/* One vote lets a study into a form that two reviewers complete. */
+static void add_stages(void) {
     review_roles(&house, 1, "['reviewer']");
     review_roles(&house, 2, "['reviewer']");
     must(&evd_command_create_profile, 0, "{'name':'P','definition':{'agreement':{'mode':'single'}}}");
@@ -45,6 +49,11 @@ static void begin(void) {
     must(&evd_command_create_stage, 0, "{'name':'Extraction','formId':$id,'requiresInclude':$profile}");
     json_object_set(run.seen, "extraction", json_object_get(run.seen, "id"));
     must(&evd_command_publish_form, 0, "{'baseVersion':2}");
+}
+
+static void begin(void) {
+    begin_empty();
+    add_stages();
 }
 
 static void end(void) {
@@ -150,6 +159,54 @@ START_TEST(after_a_change_the_manuscript_reads_only_the_changed_study_and_its_an
 }
 END_TEST
 
+static bool checks_have(const char *text) {
+    const struct evd_ids ids = {.project = run.ids.project};
+    struct streamed file = ask_streamed(&house, &evd_command_export_checks, ids, house.admin, EVD_LIMIT_PAGE_DEFAULT);
+    ck_assert_int_eq(file.code, EVD_OK);
+    const bool has_text = strstr(file.bytes, text) != NULL;
+    streamed_done(&file);
+    return has_text;
+}
+
+START_TEST(the_checks_forget_a_record_of_an_import_that_rolled_back) {
+    struct imports imports;
+    char *others = imports_csv(0, EVD_LIMIT_IMPORT_BATCH), *csv = NULL; /* so that a second batch follows */
+    ck_assert_int_gt(asprintf(&csv, "title,doi\nRETRACTED: Gait,10.1/x%s", strchr(others, '\n')), 0);
+    begin();
+    must(&evd_command_add_studies, 0, "{'studies':[{'title':'Gait','doi':'10.1/x'}]}");
+    run.ids.study = seen_id("studyId");
+    must(&evd_command_decide, 1, "{'profileVersion':1,'decision':'include'}");
+    review_roles(&house, 3, "['admin']");
+    imports_open(&imports, &house);
+    struct reply asked = imports_ask(&imports, person(3), 1, &(struct import_file){.content = csv});
+    ck_assert(imports_step_until(&imports, &evd_command_apply_import_batch));
+    ck_assert(checks_have("says so."));
+    review_roles(&house, 3, "['reviewer']");
+    imports_run(&imports);
+    ck_assert(!checks_have("says so."));
+    reply_done(&asked);
+    imports_close(&imports);
+    free(others);
+    free(csv);
+    end();
+}
+END_TEST
+
+START_TEST(checks_that_were_read_under_a_wrong_date_hide_no_later_study) {
+    enum { DAY_MS = 86400000 };
+    begin_empty();
+    house.clock.wall_ms += DAY_MS;
+    ck_assert(!checks_have("says so."));
+    house.clock.wall_ms -= DAY_MS;
+    add_stages();
+    must(&evd_command_add_studies, 0, "{'studies':[{'title':'RETRACTED: Gait'}]}");
+    run.ids.study = seen_id("studyId");
+    must(&evd_command_decide, 1, "{'profileVersion':1,'decision':'include'}");
+    ck_assert(checks_have("says so."));
+    end();
+}
+END_TEST
+
 START_TEST(a_namesake_that_is_excluded_after_the_cut_keeps_its_letter) {
     begin();
     add_reconciled(1);
@@ -243,6 +300,8 @@ EVD_TEST_MAIN("commands: the report reader",
               store_calls_grow_with_neither_votes_nor_studies_and_an_unchanged_project_takes_one,
               the_paper_reads_each_record_once_and_results_read_no_unscreened_one,
               after_a_change_the_manuscript_reads_only_the_changed_study_and_its_answers,
+              the_checks_forget_a_record_of_an_import_that_rolled_back,
+              checks_that_were_read_under_a_wrong_date_hide_no_later_study,
               a_namesake_that_is_excluded_after_the_cut_keeps_its_letter,
               a_flow_waits_for_a_commit_that_was_stamped_before_its_time,
               a_slow_clock_cannot_change_a_flow_and_an_unsealed_time_is_refused)

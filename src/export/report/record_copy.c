@@ -119,9 +119,15 @@ static bool has_sealed_present(const struct evd_call *call, const struct evd_rep
            evd_watermark_get(call->runtime, call->now_ms) >= call->cut.stamp;
 }
 
+/* An undo deletes citations, and so does an import that rolls back. Nothing else does. */
+static bool deletes_citations(const struct evd_operation *operation) {
+    return operation->kind.value == EVD_OPERATION_IMPORT_UNDO ||
+           (operation->kind.value == EVD_OPERATION_IMPORT && operation->refusal.size_bytes > 0);
+}
+
 /*
  * Stamps show neither a deleted record nor one that a dump brought back, so the key changes with each load, and with
- * each undone import, which alone deletes citations. Nil while one is being undone.
+ * each operation that deletes citations. Nil while one is running.
  */
 static evd_uuid key_of(struct evd_call *call, enum evd_copy_kind kind) {
     const struct evd_known_project *project;
@@ -134,7 +140,7 @@ static evd_uuid key_of(struct evd_call *call, enum evd_copy_kind kind) {
     for (struct evd_batch batch = evd_batch_of(EVD_INDEX_operations); evd_batch_next(call, &batch);)
         for (size_t i = 0; i < batch.count; i++) {
             const struct evd_operation *operation = batch.records[i];
-            if (operation->kind.value != EVD_OPERATION_IMPORT_UNDO) continue;
+            if (!deletes_citations(operation)) continue;
             is_undoing |= operation->finished_at == 0;
             key = evd_digest_with(key, &evd_type_operation, operation, evd_call_arena(call));
         }
@@ -178,8 +184,9 @@ struct evd_copy_walk *evd_copy_walk_new(struct evd_call *call, const struct evd_
     if (has_sealed_present(call, report)) walk->key = key_of(call, kind);
     if (evd_uuid_is_nil(walk->key)) return walk;
     const struct copy *copy = evd_cached_part_borrow(call, walk->key, walk->arena);
-    /* A later one may have commits that this snapshot lacks. */
-    walk->is_copied = copy != NULL && copy->newest <= call->cut.stamp && read_changes(walk, copy);
+    /* A later one may have commits that this snapshot lacks, or a seal that was made under a wrong date. */
+    const bool is_earlier = copy != NULL && copy->newest <= call->cut.stamp && copy->sealed <= call->cut.stamp;
+    walk->is_copied = is_earlier && read_changes(walk, copy);
     if (walk->is_copied) {
         walk->next = copy->first;
     } else {
