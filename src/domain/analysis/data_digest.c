@@ -117,7 +117,9 @@ static void add_study(struct evd_data_digests *digests, const struct evd_form_da
     for (size_t i = 0; i < study->bias_count; i++)
         add_appraisal(shared, form, study->bias_rows[i]);
     for (const struct evd_study_result *each = study->results; each < study->results + study->result_count; each++) {
+        /* An analysis also says which other outcomes a study reports. */
         evd_sha256_add(shared, &each->outcome.key, sizeof each->outcome.key);
+        evd_sha256_add(shared, &each->is_blank, sizeof each->is_blank);
         add_result(&outcome_of(digests, each->outcome)->results, study, *each);
     }
     take_text(shared, &rest.label);

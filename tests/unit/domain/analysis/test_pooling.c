@@ -1,5 +1,6 @@
 #include "../../../support/test.h"
 #include "evidenced/base/buffer.h"
+#include "evidenced/domain/analysis/data_digest.h"
 #include "evidenced/domain/analysis/pooling.h"
 #include "evidenced/records/json.h"
 
@@ -506,7 +507,31 @@ START_TEST(one_row_more_than_the_limit_pools_nothing_and_names_the_limit) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: from gold to rows", a_study_gives_its_rows_or_a_reason, a_choice_that_counts_twice_is_explained,
+static evd_uuid digest_of_pain(double pain, double sleep, bool is_sleep_blank) {
+    struct evd_analysis analysis = {.definition = definition_of("'measure':'MD'")};
+    const struct evd_analysis_plan plan = {.analyses = {&analysis, 1}};
+    struct evd_study_arm arm = {.name = term("Drug")};
+    struct evd_study_result results[] = {result_of(&(struct result){1, .value = pain}, &arm),
+                                         result_of(&(struct result){1, .value = sleep, .outcome = "Sleep"}, &arm)};
+    results[1].is_blank = is_sleep_blank;
+    struct evd_study_data study = {.arms = &arm, .arm_count = 1, .results = results, .result_count = 2};
+    struct evd_form_data form = {.id = analysis.definition->form, .studies = &study, .study_count = 1};
+    const struct evd_review_data data = {.arena = &arena, .forms = &form};
+    return evd_analysis_data_digest(evd_data_digests_of(&data, &arena), &plan, &analysis, &arena);
+}
+
+START_TEST(a_digest_follows_its_own_numbers_and_whether_other_outcomes_are_reported) {
+    evd_arena_init(&arena, EVD_MIB);
+    const evd_uuid usual = digest_of_pain(1, 2, false);
+    ck_assert(!evd_uuid_equal(usual, digest_of_pain(3, 2, false)));
+    ck_assert(!evd_uuid_equal(usual, digest_of_pain(1, 2, true)));
+    ck_assert(evd_uuid_equal(usual, digest_of_pain(1, 3, false)));
+    evd_arena_done(&arena);
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: from gold to rows", a_digest_follows_its_own_numbers_and_whether_other_outcomes_are_reported,
+              a_study_gives_its_rows_or_a_reason, a_choice_that_counts_twice_is_explained,
               subgroups_of_nearly_one_time_are_a_warning, an_arm_without_a_dose_is_not_in_the_test_between_doses,
               a_label_says_who_is_in_the_row, changes_favour_no_arm_until_their_direction_is_stated,
               combined_arms_have_the_sd_of_all_their_participants, no_total_holds_a_participant_twice,
