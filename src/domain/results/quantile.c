@@ -70,13 +70,19 @@ double evd_t_p_value(double t, int64_t degrees) {
     return sin(angle) * remainder;
 }
 
-/* Without degrees of freedom, on the normal distribution. It searches by p itself, because 1 - p loses a small one. */
+/* Without degrees of freedom, on the normal distribution. */
+static double tail_of(double statistic, int64_t degrees) {
+    if (degrees == 0) return evd_normal_p_value(statistic);
+    return degrees > MOST_SUMMED_DEGREES ? evd_f_p_value(statistic * statistic, 1, degrees)
+                                         : evd_t_p_value(statistic, degrees);
+}
+
+/* It searches by p itself, because 1 - p loses a small one. */
 static double statistic_of(double p, int64_t degrees) {
     double low = -50, high = 50; /* logarithms */
     for (int i = 0; i < BISECTIONS; i++) {
         const double middle = (low + high) / 2;
-        const double tail = degrees == 0 ? evd_normal_p_value(exp(middle)) : evd_t_p_value(exp(middle), degrees);
-        *(tail > p ? &low : &high) = middle;
+        *(tail_of(exp(middle), degrees) > p ? &low : &high) = middle;
     }
     return exp((low + high) / 2);
 }
@@ -88,7 +94,10 @@ double evd_normal_of_p_value(double p) {
 
 double evd_t_of_p_value(double p, int64_t degrees) {
     assert(p > 0 && p < 1 && degrees >= 1);
-    return degrees > MOST_SUMMED_DEGREES ? t_from_z(statistic_of(p, 0), (double)degrees) : statistic_of(p, degrees);
+    /* The expansion is in powers of z² / degrees, so it loses digits far in the tail. */
+    const double z = statistic_of(p, 0);
+    const bool expands = degrees > MOST_SUMMED_DEGREES && z * z < (double)degrees / 100;
+    return expands ? t_from_z(z, (double)degrees) : statistic_of(p, degrees);
 }
 
 /* 26.4.4 and 26.4.5, with the terms as logarithms because the first ones can underflow. */

@@ -80,7 +80,8 @@ END_TEST
 START_TEST(a_p_value_gives_the_sd_of_huge_arms) {
     static const struct {
         double n, p, t;
-    } cases[] = {{501, 1e-12, 7.223955}, {502, 1e-12, 7.223766}, {1e9, 0.05, 1.959964}};
+    } cases[] = {{501, 1e-12, 7.223955},   {502, 1e-12, 7.223766},     {502, 1e-300, 54.296218},
+                 {629, 1e-131, 27.636235}, {50000, 1e-300, 37.193558}, {1e9, 0.05, 1.959964}};
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         const struct evd_meta_arm a = {.mean = 1, .n = cases[i].n}, b = {.n = cases[i].n};
         double sd = 0;
