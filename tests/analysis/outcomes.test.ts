@@ -276,11 +276,13 @@ test('an estimate of the control against the treatment is left out, not pooled w
 });
 
 const asSmd = (script: string) => script.replace('CONTINUOUS <- "MD"', 'CONTINUOUS <- "SMD"');
+/** An estimate of 0 may come out as -1e-17. */
+const twoDecimals = (value: number) => Number(value.toFixed(2)).toFixed(2);
 /** `variant|k|estimate` of each plot, with a ratio on its own scale. */
 const estimates = (csv: string) =>
   parseRecords(csv).map(
     ({ variant, k, scale, estimate }) =>
-      `${variant}|${k}|${estimate && (scale === 'log' ? Math.exp(+estimate) : +estimate).toFixed(2)}`,
+      `${variant}|${k}|${estimate && twoDecimals(scale === 'log' ? Math.exp(+estimate) : +estimate)}`,
   );
 const LISTED = OUTCOMES.definition.questions.map((question) =>
   question.id !== 'listed'
