@@ -11,7 +11,7 @@ static size_t row_count_of(const struct evd_described_study *study) {
     return study->judged_count + study->partial_count;
 }
 
-/* A row's options are in the form, which each report compiles anew. */
+/* A row's options point into the form, which lasts for only one report. So the cache holds their numbers. */
 static size_t *detach_options(const struct evd_bias_tool *tool, struct evd_bias_row *row, struct evd_arena *arena) {
     size_t *numbers = EVD_NEW_ARRAY(arena, size_t, tool->count);
     for (size_t i = 0; i < tool->count; i++) {

@@ -19,7 +19,7 @@ export async function prepareVotes(
     review.reviewers[0].post(`${stage}/studies/${studies.pop()}/decision`, { profileVersion: 1, decision: 'include' });
 }
 
-/** Returns a function that makes one number of a pooled study final anew: both reviewers change it, and it is approved. */
+/** Returns a function that corrects one number of a pooled study: both reviewers change it, and it is approved. */
 export async function prepareCorrections(review: Review): Promise<() => Promise<unknown>> {
   const { admin, path, form, stages } = review;
   type Listed = { items: { studyId: string }[] };
