@@ -7,6 +7,7 @@ import { Daemon } from './support/daemon.js';
 import { approve } from './support/gold.js';
 import { judgement, seen, summaryOf } from './support/grade.js';
 import { counts, hazardRatio, Meanings, questionsOf, sidesOf, type Listed, type Study } from './support/meaning.js';
+import { republish } from './support/publishing.js';
 import { verified } from './support/upgrade.js';
 
 let daemon: Daemon;
@@ -210,6 +211,29 @@ test('a likely slip is still found after the name of its arm is corrected', asyn
     await made.findings('likelySlip'),
     before.map((each) => each.replace('Drug', 'Zeta')),
   );
+});
+
+test('an analysis keeps its outcome when names are swapped and a tool is added afterwards', async () => {
+  const both = trial(counts({ listed: 'a' }, 20, 40), counts({ listed: 'b' }, 60, 30));
+  const made = await Meanings.of(daemon, [death, cure], [both]);
+  await made.sortArms(['Drug'], ['Placebo']);
+  const id = await made.analyse('Death', 'RR', { biasFormId: undefined });
+  const swapped = [named(death, 'Cure'), named(cure, 'Death')];
+  await made.list(swapped);
+  const item: Schemas['QuestionInput'] = {
+    id: 'selection',
+    label: 'Selection',
+    kind: 'choice',
+    measures: 'biasDomain',
+    toolId: 'stars',
+    tool: { name: 'Stars', rates: 'quality' },
+    options: [{ id: 'star', label: 'Star', rating: { countsAs: 'low' } }],
+  };
+  await republish(made.review, [...questionsOf(swapped), item], { policy: { completed: 'keepCounted' } });
+
+  const { analysis, rows } = await pooled(made.review, id);
+  assert.equal(analysis.definition.biasFormId, made.review.form);
+  assert.deepEqual([analysis.definition.outcomes, Number(rows[0]!.estimate)], [['Cure'], 0.5]);
 });
 
 test('nothing moves when outcomes are renamed, even if they swap their names', async () => {

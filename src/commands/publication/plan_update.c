@@ -32,7 +32,8 @@ static bool adds_tool(const struct evd_next_version *next) {
     return false;
 }
 
-/* False if every analysis names a form already. */
+/* False if every analysis names a form already. Each keeps its time, because its names and unit are those of that time.
+ */
 static bool name_form(struct evd_call *call, struct evd_analysis_plan *plan, evd_uuid form) {
     bool is_changed = false;
     plan->analyses.items =
@@ -43,8 +44,6 @@ static bool name_form(struct evd_call *call, struct evd_analysis_plan *plan, evd
         analysis->definition = EVD_CHANGE(call, analysis_definition, analysis->definition);
         analysis->definition->bias_form = form;
         analysis->version++;
-        analysis->actor = call->caller;
-        analysis->at = call->now_ms;
         is_changed = true;
     }
     return is_changed;
