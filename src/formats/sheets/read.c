@@ -113,8 +113,7 @@ static void ask_about_lone_arm(struct evd_sheet_reader *reader, const struct evd
 /* Sheets of results say which studies there are. Other sheets may list excluded ones too. */
 static void read_sheets(struct evd_sheet_reader *reader) {
     bool has_data = false;
-    for (size_t at = 0; at < reader->sheet_count; at++)
-        evd_sheet_find_suffixes(reader, &reader->sheets[at]);
+    evd_sheet_find_suffixes(reader);
     for (size_t at = 0; at < reader->sheet_count; at++) {
         struct evd_result_sheet *sheet = &reader->sheets[at];
         if (sheet->block_count == 0 && !sheet->has_bias) continue;

@@ -238,30 +238,53 @@ static bool is_se_or_variance(const struct evd_sheet_column *column) {
     return column->role == EVD_HOLDS_SE || column->role == EVD_HOLDS_VARIANCE;
 }
 
-/* The estimate directly before a bare SE or variance, if no other column can complete an estimate. Otherwise NULL. */
-static const struct evd_sheet_column *sole_estimate_with_spread(const struct evd_result_sheet *sheet) {
+/* A bare SE or variance, or the first of both, if no other column can complete an estimate. Otherwise NULL. */
+static const struct evd_sheet_column *sole_spread(const struct evd_result_sheet *sheet) {
     const struct evd_sheet_column *found = NULL;
     if (has_role(sheet, EVD_HOLDS_LOWER) || has_role(sheet, EVD_HOLDS_INTERVAL)) return NULL;
     EACH_COLUMN(column, sheet) {
         if (!is_se_or_variance(column)) continue;
-        if (column->index == 0 || column->heading.rest.size_bytes > 0) return NULL;
-        if (is_se_or_variance(column - 1)) continue;
-        if (found != NULL || column[-1].role != EVD_HOLDS_ESTIMATE) return NULL;
-        found = column - 1;
+        if (column->heading.rest.size_bytes > 0 || (found != NULL && !is_se_or_variance(column - 1))) return NULL;
+        if (found == NULL) found = column;
     }
     return found;
 }
 
+static bool has_digit(const struct evd_sheet_reader *reader, struct evd_text text) {
+    (void)reader;
+    return find_any(text, "0123456789") < text.size_bytes;
+}
+
+/* Also with cells such as "0.5 points", which are not read as numbers. */
+static bool may_be_estimate(const struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
+                            const struct evd_sheet_column *column) {
+    return column->role == EVD_HOLDS_ESTIMATE ||
+           (column->shape == EVD_SHAPE_TEXT && (column->heading.numbers & EVD_COLUMN_BIT(EVD_HOLDS_ESTIMATE)) != 0 &&
+            2 * evd_sheet_count_cells(reader, sheet, column, has_digit) > column->filled);
+}
+
+/* The last estimate before the spread, or else the first after it. NULL if the spread may be that of a mean. */
+static const struct evd_sheet_column *likely_owner(const struct evd_sheet_reader *reader,
+                                                   const struct evd_result_sheet *sheet,
+                                                   const struct evd_sheet_column *spread) {
+    const struct evd_sheet_column *found = NULL;
+    EACH_COLUMN(column, sheet)
+    if ((found == NULL || column < spread) && may_be_estimate(reader, sheet, column)) found = column;
+    return found != NULL && (found + 1 == spread || !has_role(sheet, EVD_HOLDS_MEAN)) ? found : NULL;
+}
+
 static bool ask_about_spread(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
-                             const struct evd_sheet_column *owner, const struct evd_sheet_column *other) {
+                             const struct evd_sheet_column *spread, const struct evd_sheet_column *owner,
+                             const struct evd_sheet_column *other) {
     static struct evd_imported_option options[] = {
         {EVD_TEXT_INIT("adjacent"), EVD_TEXT_INIT("Yes: read no other column as an estimate")},
         {EVD_TEXT_INIT("any"), EVD_TEXT_INIT("No: keep the columns as they are read")}};
     const struct evd_text id = evd_sheet_question_id(reader, "spreadOwner", sheet->name),
                           *asked = evd_sheet_asked(reader, id);
     if (asked != NULL) return equals(*asked, "adjacent");
-    const struct evd_text where = evd_sheet_where(reader, sheet, NULL, owner + 1),
+    const struct evd_text where = evd_sheet_where(reader, sheet, NULL, spread),
                           name = evd_sheet_name(reader, owner->name), other_name = evd_sheet_name(reader, other->name);
+    const bool is_likely = owner + 1 == spread && owner->role == EVD_HOLDS_ESTIMATE && owner->filled >= spread->filled;
     const struct evd_imported_question question = {
         .id = id,
         .topic = EVD_IMPORTED_ASKS_OTHER,
@@ -272,23 +295,27 @@ static bool ask_about_spread(struct evd_sheet_reader *reader, const struct evd_r
         .option_count = sizeof options / sizeof *options,
         .answer = options[1].value,
         .is_doubt = true,
-        .proposal = owner->filled >= owner[1].filled ? options[0].value : EVD_TEXT("")};
+        .proposal = is_likely ? options[0].value : EVD_TEXT("")};
     return equals(evd_sheet_ask(reader, question), "adjacent");
 }
 
 /* In `Control mean difference, Effect direction, Hedges' g, SE`, the first two would be pooled with the SE of g. */
 static void settle_spread_owner(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
-    const struct evd_sheet_column *owner = sole_estimate_with_spread(sheet);
+    const struct evd_sheet_column *spread = sole_spread(sheet),
+                                  *owner = spread == NULL ? NULL : likely_owner(reader, sheet, spread);
     if (owner == NULL) return;
     const struct evd_text chosen = evd_sheet_chosen_meaning(reader, sheet, owner);
     if (chosen.size_bytes > 0 && !equals(chosen, "estimate")) return;
     EACH_COLUMN(column, sheet) {
-        if (column == owner || column->role != EVD_HOLDS_ESTIMATE || column->shape != EVD_SHAPE_NUMBER) continue;
+        if (column == owner || column->role != EVD_HOLDS_ESTIMATE || column->filled == 0 ||
+            column->shape > EVD_SHAPE_NUMBER)
+            continue;
         /* As in "OR, log OR, SE", where the block takes the right one anyway. */
-        const bool yields = column + 1 >= owner && have_same_subject(&column->heading, &owner->heading);
+        const bool yields = owner < spread && owner->role == EVD_HOLDS_ESTIMATE && column + 1 >= owner &&
+                            have_same_subject(&column->heading, &owner->heading);
         if (yields || evd_sheet_chosen_meaning(reader, sheet, column).size_bytes > 0) continue;
         sheet->columns[owner->index].is_estimate_in_doubt = true;
-        if (ask_about_spread(reader, sheet, owner, column)) column->role = EVD_HOLDS_CHARACTERISTIC;
+        if (ask_about_spread(reader, sheet, spread, owner, column)) column->role = EVD_HOLDS_CHARACTERISTIC;
     }
 }
 

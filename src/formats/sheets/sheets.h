@@ -403,7 +403,7 @@ void evd_sheet_finish_papers(struct evd_sheet_reader *reader);
 /* suffixes.c */
 
 /** Before any row is read: ask whether labels that differ only in the words after their year are one study. */
-void evd_sheet_find_suffixes(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet);
+void evd_sheet_find_suffixes(struct evd_sheet_reader *reader);
 
 /** If they are, move those words from the row's label to its suffix. */
 void evd_sheet_take_suffix(struct evd_sheet_reader *reader, struct evd_sheet_place *place);

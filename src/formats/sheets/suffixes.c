@@ -42,21 +42,25 @@ static bool ask_if_one_study(struct evd_sheet_reader *reader, struct evd_text ea
     return equals(evd_sheet_ask(reader, question), "same");
 }
 
-void evd_sheet_find_suffixes(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet) {
-    const struct evd_sheet_column *column = sheet->by_role[EVD_HOLDS_STUDY];
-    if (sheet->block_count == 0 || reader->file->needs_outcome_names) return; /* an existing project has its studies */
+void evd_sheet_find_suffixes(struct evd_sheet_reader *reader) {
+    if (reader->file->needs_outcome_names) return; /* an existing project has its studies */
     struct evd_text *first_labels = NULL;
     size_t count = 0;
-    const struct evd_text sheet_key = evd_text_print(reader->arena, "%td", sheet - reader->sheets);
-    for (size_t at = sheet->first_data_row; at < sheet->row_count && count < EVD_IMPORTED_STUDIES; at++) {
-        const struct evd_text cell = evd_sheet_text(&sheet->rows[at], column);
-        if (cell.size_bytes == 0) continue;
-        const struct evd_text label = evd_sheet_name(reader, cell), stem = split_label(label).stem;
-        size_t *first = evd_sheet_position(reader, "firstSuffix", (const struct evd_text[]){sheet_key, stem}, 2);
-        if (*first == EVD_IMPORTED_NONE) {
-            *first = count;
-            *EVD_SHEET_APPEND(reader, first_labels, count) = label;
-        } else if (!evd_text_equal_ignoring_case(split_label(first_labels[*first]).suffix, split_label(label).suffix)) {
+    for (const struct evd_result_sheet *sheet = reader->sheets; sheet < reader->sheets + reader->sheet_count; sheet++) {
+        if (sheet->block_count == 0) continue;
+        const struct evd_sheet_column *column = sheet->by_role[EVD_HOLDS_STUDY];
+        if (column == NULL) column = sheet->by_role[EVD_HOLDS_AUTHOR];
+        for (size_t at = sheet->first_data_row; at < sheet->row_count && count < EVD_IMPORTED_STUDIES; at++) {
+            const struct evd_text cell = evd_sheet_text(&sheet->rows[at], column);
+            if (cell.size_bytes == 0) continue;
+            const struct evd_text label = evd_sheet_name(reader, cell), stem = split_label(label).stem;
+            size_t *first = evd_sheet_position(reader, "firstSuffix", &stem, 1);
+            if (*first == EVD_IMPORTED_NONE) {
+                *first = count;
+                *EVD_SHEET_APPEND(reader, first_labels, count) = label;
+            }
+            if (evd_text_equal_ignoring_case(split_label(first_labels[*first]).suffix, split_label(label).suffix))
+                continue;
             if (!ask_if_one_study(reader, first_labels[*first], label)) return;
             *evd_sheet_position(reader, "sharedStem", &stem, 1) = at;
         }

@@ -217,10 +217,16 @@ START_TEST(a_lone_se_is_proposed_for_the_estimate_before_it) {
         {ONE_SE "\nB,8,3,0.7,0.3\nC,9,3,0.7,0.4", LOWER, "spreadOwner=adjacent"},
         {ONE_SE "\nB,8,3,,0.3", LOWER, "spreadOwner"},
         {ONE_SE, LOWER "|column:4=ignore", ""},
+        {"Study,SE,Hedges' g,Control mean difference\nA,0.2,0.5,7", LOWER, "spreadOwner"},
+        {"Study,Control mean difference,Effect direction,Hedges' g,N,SE\nA,7,3,0.5,40,0.2", LOWER, "spreadOwner"},
+        {"Study,MD,Hedges' g,SE\nA,7,0.5 points,0.2", LOWER, "spreadOwner"},
+        {"Study,MD,Effect direction,SE\nA,7,positive,0.2", LOWER, ""},
         {"Study,OR,log OR,SE\nA,2,0.69,0.2", LOWER, ""},
         {"Study,Pain MD,Pain SE,Sleep MD,Sleep SE\nA,2,1,3,1", LOWER, ""},
     };
     static const struct example studies[] = {
+        {"Study,SE,Hedges' g,Control mean difference\nA,0.2,0.5,7", LOWER "|spreadOwner=adjacent",
+         "A: Pain estimate SMD 0.2 0.5; Control mean difference=7\n"},
         {ONE_SE, LOWER "|spreadOwner=adjacent",
          "A: Pain estimate SMD 0.2 0.5; Control mean difference=7 Effect direction=3\n"}};
     EXPECT_ALL(doubts_of, doubts);
@@ -233,6 +239,10 @@ END_TEST
 START_TEST(labels_that_differ_after_the_year_are_one_study_if_a_person_says_so) {
     static const struct example doubts[] = {
         {KNEES, LOWER, "suffixes"},
+        {"Pain\nStudy,Cases,N\nLund 2020 left,1,9\nBerg 2019,2,9\n\nFalls\nStudy,Events,Total\nLund 2020 "
+         "right,2,9\nBerg 2019,3,9",
+         LOWER, "suffixes"},
+        {"Author,Cases,N\nLund 2020 left,1,9\nLund 2020 right,2,9", LOWER, "suffixes"},
         {"Study,Cases,N\nLund 2020,1,9\nLund 2020 per protocol,1,8", LOWER, "suffixes"},
         {"Study,Cases,N\nLund 2020a left,1,9\nLund 2020b right,2,9", LOWER, ""},
         {"Study,Cases,N\nLund 2020 a,1,9\nLund 2020 (b),2,9", LOWER, ""},
