@@ -167,16 +167,30 @@ async function listAfter(lines: string[], labels: string[]) {
 test('a load with only some of the late outcomes gets a caution', async () => {
   const check = await listAfter(['Study,arm,control', 'Bor 2015,Drug,no', 'So 2010,Drug,no'], ['Sleep', 'Falls']);
   const { refusals, omissions } = await check([
-    'Study,outcome,format',
-    'Bor 2015,Sleep,events',
-    'Bor 2015,Falls,events',
-    'So 2010,Sleep,events',
+    'Study,outcome,format,funder',
+    'Bor 2015,Sleep,events,None',
+    'Bor 2015,Falls,events,None',
+    'So 2010,Sleep,events,None',
   ]);
   assert.equal(refusals, undefined);
   assert.match(omissions![0]!.what, /will count as not reported/);
   assert.deepEqual(
     omissions!.map(({ count, firstRow }) => [count, firstRow]),
     [[1, 4]],
+  );
+});
+
+test('a load without an optional question that was added later gets a caution', async () => {
+  const { review, load, questions } = await setUp();
+  const funder = { id: 'funder', label: 'Funder', kind: 'text' } as const;
+  await republish(review, [...questions, ...TOOL, funder], {
+    policy: { completed: 'keepCounted', askAdditions: true },
+  });
+  const { omissions } = await load(['Study,sel,comp,funder', 'Bor 2015,1,1,None', 'So 2010,1,0,'], 'dryRun=true');
+  assert.match(omissions![0]!.what, /without an optional question that was added later/);
+  assert.deepEqual(
+    omissions!.map(({ count, firstRow }) => [count, firstRow]),
+    [[1, 3]],
   );
 });
 
@@ -206,6 +220,19 @@ test('a study whose year differs by one is offered, and is taken only if it is p
   );
   const picked = await load(lines, `pick=2=${studyId},3=skip`);
   assert.deepEqual([picked.changed, picked.refusals], [1, undefined]);
+});
+
+test('a pick of the study that another row has found gets a caution', async () => {
+  const { rows, load } = await setUp();
+  const { studyId } = (await rows()).find(({ label }) => label === 'Bor 2015')!;
+  const cautions = async (years: number[], picks: string) => {
+    const lines = [SHEET[0]!, ...years.map((year) => `Bor,${year},1,1`)];
+    const { omissions = [] } = await load(lines, `pick=${picks}`, 'dryRun=true');
+    return omissions.filter(({ what }) => what.endsWith('both count as one study')).map(({ firstRow }) => firstRow);
+  };
+  assert.deepEqual(await cautions([2014, 2015], `2=${studyId}`), [3]);
+  assert.deepEqual(await cautions([2015, 2014], `3=${studyId}`), [3]);
+  assert.deepEqual(await cautions([2014, 2014], `2=${studyId},3=${studyId}`), []);
 });
 
 test('a completed form is never left unfinished, and never gets a second set of arms', async () => {

@@ -86,6 +86,18 @@ test('a doubt is listed with what was assumed, until it is answered', async () =
   assert.equal((await load(file, ...ANSWERS, 'answer=spelling=same')).omissions, undefined);
 });
 
+test('askDoubts refuses a load until its doubts are answered', async () => {
+  const { review, ada, external, load } = await setUp();
+  const file = ['Study,Outcome,Cases,N', 'Lund 2020,Pain,1,20', 'Berg 2019,Pain.,2,20'];
+  const path = external.loadPath(`reviewer=${ada.id}`, ...ANSWERS, 'askDoubts=true');
+  const errors: Schemas['ValidationError'][] = (await review.admin.finish(path, fileOf(file.join('\n')))).json.errors;
+  assert.deepEqual(
+    errors.map(({ code, asks }) => [code, asks!.id]),
+    [['openQuestion', 'spelling:Pain.']],
+  );
+  assert.equal((await load(file, ...ANSWERS, 'askDoubts=true', 'answer=spelling=same')).changed, 2);
+});
+
 test('an answer also counts for a table with a column for each question', async () => {
   const { review, external, load } = await setUp();
   const file = [

@@ -65,6 +65,8 @@ export type LoadOptions = Omit<ImportOptions, 'labels' | 'fileName' | 'findDupli
   targets?: Readonly<Record<string, string>>;
   /** Answers to the questions about a table of results, as `{ control: 'Usual care' }`. */
   answers?: Readonly<Record<string, string>>;
+  /** Assume none of those answers: refuse each doubt as an open question. */
+  askDoubts?: boolean;
   /** The member id for each reviewer name in the file. */
   members?: Readonly<Record<string, string>>;
   /** What the values of a decision column mean, as `{ 1: 'include', 2: 'exclude' }`. */
@@ -126,12 +128,12 @@ export class Operations {
 
   /** Load another tool's decisions and answers into an external stage, all or nothing. */
   loadExternalData(project: string, stage: string, file: Blob | string, options: LoadOptions = {}): Promise<OperationResult> {
-    const { dryRun, delimiter, encoding, sheet, headerRow, reviewer, decision, mediaType = mediaTypeOf(file) } = options;
+    const { dryRun, delimiter, encoding, sheet, headerRow, reviewer, decision, askDoubts, mediaType = mediaTypeOf(file) } = options;
     const [map, column, member, coding, answer] = [options.columns, options.targets, options.members, options.coding, options.answers]
       .map(pairs => Object.entries(pairs ?? {}).map(pair => pair.join('=')));
     const pick = Object.entries(options.picks ?? {}).map(pair => pair.join('=')).join() || undefined;
     const importing = options.importMissing ? { importMissing: true, addSimilar: options.addSimilar, source: options.source, skipRefused: options.skipRefused } : {};
-    const query = { dryRun, delimiter, encoding, sheet, headerRow, reviewer, decision, map, column, member, coding, pick, answer, ...importing };
+    const query = { dryRun, delimiter, encoding, sheet, headerRow, reviewer, decision, map, column, member, coding, pick, answer, askDoubts, ...importing };
     return this.#upload(project, pathOf('/v1/projects/{project}/stages/{stage}/external-data', { project, stage }, query), file, mediaType, options);
   }
 

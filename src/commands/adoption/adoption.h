@@ -34,7 +34,7 @@ struct evd_adopted_session {
     const struct evd_form_session_version *base; /* the stored session's current version, which the values add to */
     struct evd_answers own;                      /* of `base` */
     struct evd_text late_outcome_refusal;        /* set by evd_adopted_late_outcomes_read */
-    const char *late_outcome_caution;            /* instead, if the values add outcomes */
+    const char *late_outcome_caution;            /* instead, if they add outcomes or lack only a question */
     struct evd_adopted_session *next;
 };
 

@@ -39,6 +39,7 @@ operations:
 queries:
   pick: "`ROW=STUDY` chooses one of a doubtful row's `candidateIds`. With `importMissing`, `ROW=new` imports a row that only resembles them. `ROW=skip` leaves a row out, such as a wrong one of `weakMatches`. Up to 150, separated by commas."
   answer: "`ID=VALUE`: the answer to a question about a table of results, such as `control=Usual care`."
+  askDoubts: Assume no answer about a table of results. Each doubt is refused as `openQuestion` too.
   addSimilar: With `importMissing`, a row that resembles a study without matching it is imported as a new study, instead of being refused as `ambiguousMatch`.
   importMissing: Load nothing, and instead start an import of the file's studies that the project lacks, each once. `source` and `skipRefused` apply to that import.
   force: Adopt claimed studies too. A claim ends if adopted work fills its slot; drafts are kept.

@@ -1,6 +1,6 @@
 /*
  * Adding to a form completes it on the newest version. An outcome that the review has listed meanwhile would then count
- * as sought and not reported, although nobody looked for it.
+ * as sought and not reported, although nobody looked for it. So would a new optional question.
  */
 #include "commands/adoption/adoption.h"
 #include "evidenced/domain/results/late_items.h"
@@ -22,20 +22,27 @@ static enum addition addition_of(const struct evd_adoption *adoption, const stru
     return addition;
 }
 
-/* The first late outcome that neither the form nor the load has; empty if there is none. */
-static struct evd_text read_missing(const struct evd_adoption *adoption, const struct evd_adopted_session *session) {
+/* What neither the form nor the load has. */
+struct missing {
+    struct evd_text outcome; /* the first late one; empty if there is none */
+    bool has_question;
+};
+
+static struct missing read_missing(const struct evd_adoption *adoption, const struct evd_adopted_session *session) {
     struct evd_arena *arena = evd_call_arena(adoption->call);
     const struct evd_form_version *completed;
     EVD_WANT(adoption->call, FORM_VERSION, session->base->form_version, &completed);
     evd_reader_fetch(adoption->call);
-    if (completed == NULL || session->own.map == NULL || !evd_answers_are_whole(&session->own)) return EVD_TEXT("");
+    if (completed == NULL || session->own.map == NULL || !evd_answers_are_whole(&session->own))
+        return (struct missing){.outcome = EVD_TEXT("")};
     const struct evd_texts names =
         evd_late_outcomes_between(completed, evd_definition_version(adoption->definition), arena);
-    if (names.count == 0) return EVD_TEXT("");
     const struct evd_answer_set answers = evd_adopted_session_answers(session, arena);
     for (size_t i = 0; i < names.count; i++)
-        if (!evd_answers_have_outcome(adoption->definition, answers, names.items[i], arena)) return names.items[i];
-    return EVD_TEXT("");
+        if (!evd_answers_have_outcome(adoption->definition, answers, names.items[i], arena))
+            return (struct missing){.outcome = names.items[i]};
+    return (struct missing){.outcome = EVD_TEXT(""),
+                            .has_question = evd_answers_lack_late_question(adoption->definition, completed, answers)};
 }
 
 void evd_adopted_late_outcomes_read(const struct evd_adoption *adoption, const struct evd_adopted_study *adopted) {
@@ -48,7 +55,11 @@ void evd_adopted_late_outcomes_read(const struct evd_adoption *adoption, const s
             continue;
         const enum addition addition = addition_of(adoption, session);
         if (addition == ADDS_NOTHING) continue;
-        const struct evd_text name = evd_text_cut(read_missing(adoption, session), NAME_BYTES);
+        const struct missing missing = read_missing(adoption, session);
+        if (missing.has_question)
+            session->late_outcome_caution = "Rows that complete a form without an optional question that was added "
+                                            "later, which will count as not reported where it applies";
+        const struct evd_text name = evd_text_cut(missing.outcome, NAME_BYTES);
         if (name.size_bytes == 0) continue;
         if (addition == ADDS_OUTCOMES) { /* the file's author may have looked for all of them */
             session->late_outcome_caution =

@@ -9,8 +9,9 @@ extern const struct evd_parameter evd_parameter_load_pick;
 struct evd_picks {
     struct evd_pick {
         int64_t row;
-        evd_uuid study; /* nil: a new one */
-        bool skips;     /* the row is left out */
+        evd_uuid study;      /* nil: a new one */
+        bool skips;          /* the row is left out */
+        evd_uuid first_name; /* of the first row that found `study`, with or without a pick */
     } * items;
     size_t count;
 };
@@ -22,5 +23,8 @@ struct evd_outcome evd_picks_parse(struct evd_call *call, struct evd_picks *ret_
 const struct evd_pick *evd_picks_find(struct evd_picks picks, int64_t row);
 
 bool evd_picks_skip(struct evd_picks picks, int64_t row);
+
+/** Note that a row of this name has found the study. True if that is picked, and its first row had another name. */
+bool evd_picks_note_row(struct evd_picks *picks, evd_uuid study, struct evd_text name);
 
 #endif

@@ -17,6 +17,7 @@ enum { MOST_ANSWERS = 100, MOST_REVIEWERS = 20, NAMED_OPTIONS = 12, LISTED_REASO
 #define SHEET_ROWS INT64_C(10000000)
 
 const struct evd_parameter evd_parameter_load_answer = {.name = "answer", .max = 600, .max_count = MOST_ANSWERS};
+const struct evd_parameter evd_parameter_ask_doubts = {.name = "askDoubts", .kind = EVD_PARAMETER_FLAG};
 
 /* The id is empty if the text is not ID=VALUE. */
 static struct evd_imported_choice choice_of(struct evd_text text) {
@@ -226,14 +227,17 @@ static void report_unread(struct evd_load *load, const struct evd_imported_revie
 }
 
 /* A load plans no analysis, so the choice between MD and SMD does not concern it. */
+static bool is_doubt_of_load(const struct evd_imported_question *question) {
+    return evd_imported_question_is_doubt(question) && !evd_text_starts_with(question->id, EVD_TEXT("scales:"));
+}
+
 static void report_doubts(struct evd_load *load, const struct evd_imported_review *review) {
     enum { ANSWER_BYTES = 60, ID_BYTES = 50 };
     struct evd_bulk_report *report = &load->file.report;
     struct evd_arena *arena = load->call->arena;
     for (size_t i = 0; i < review->question_count; i++) {
         const struct evd_imported_question *question = &review->questions[i];
-        if (!evd_imported_question_is_doubt(question) || evd_text_starts_with(question->id, EVD_TEXT("scales:")))
-            continue;
+        if (!is_doubt_of_load(question)) continue;
         if (report->omissions.count >= LISTED_REASONS) {
             evd_bulk_report_omission(report, "Other questions whose answers were assumed", 0, arena);
             continue;
@@ -287,6 +291,7 @@ bool evd_load_results_open(struct evd_load *load) {
     struct evd_errors *errors = EVD_NEW(call->arena, struct evd_errors);
     const struct evd_texts reviewers = list_reviewers(load, &file.only_column);
     bool is_demanded = evd_call_argument(call, &evd_parameter_load_answer).count > 0;
+    const bool asks_doubts = evd_call_argument(call, &evd_parameter_ask_doubts).number != 0;
     evd_errors_init(errors, call->arena);
     for (size_t at = 0; at < reviewers.count; at++) {
         file.only_value = reviewers.items[at];
@@ -298,7 +303,8 @@ bool evd_load_results_open(struct evd_load *load) {
         }
         if (evd_load_ignores_reviewer(call, file.only_value)) continue;
         for (size_t i = 0; i < review->question_count; i++)
-            if (review->questions[i].is_open) add_question(errors, &review->questions[i]);
+            if (review->questions[i].is_open || (asks_doubts && is_doubt_of_load(&review->questions[i])))
+                add_question(errors, &review->questions[i]);
         report_unread(load, review, file.only_column);
         report_doubts(load, review);
         add_studies(load, review, file.only_value);

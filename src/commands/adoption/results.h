@@ -9,7 +9,7 @@
 #include "commands/support.h"
 #include "evidenced/domain/imported/answers.h"
 
-extern const struct evd_parameter evd_parameter_load_answer;
+extern const struct evd_parameter evd_parameter_load_answer, evd_parameter_ask_doubts;
 
 struct evd_load;
 

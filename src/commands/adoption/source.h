@@ -90,6 +90,7 @@ void evd_load_missing_derive(struct evd_call *call);
 bool evd_load_is_known(const void *context, struct evd_text name);
 void evd_load_read_header(struct evd_call *call, struct evd_bulk_file *file);
 void evd_load_reopen(struct evd_call *call, struct evd_bulk_file *file);
+bool evd_load_read_row(struct evd_call *call, const struct evd_table_row *source, struct evd_bulk_row *row);
 enum evd_table_next evd_load_next(struct evd_bulk_file *file, struct evd_table_row *row,
                                   struct evd_table_refusal *refusal);
 

@@ -77,6 +77,24 @@ bool evd_answers_have_outcome(const struct evd_definition *form, struct evd_answ
     return is_found;
 }
 
+static bool has_answer(struct evd_answer_set answers, struct evd_text question) {
+    for (size_t i = 0; i < answers.count; i++)
+        if (evd_text_equal(answers.items[i].question, question)) return true;
+    return false;
+}
+
+bool evd_answers_lack_late_question(const struct evd_definition *form, const struct evd_form_version *completed,
+                                    struct evd_answer_set answers) {
+    const struct evd_form_version *version = evd_definition_version(form);
+    for (size_t i = 0; i < version->questions.count; i++) {
+        const struct evd_question *question = &version->questions.items[i];
+        if (!question->required && question->tool_id.size_bytes == 0 &&
+            evd_form_version_question(completed, question->id) == NULL && !has_answer(answers, question->id))
+            return true;
+    }
+    return false;
+}
+
 bool evd_loaded_answers_are_partial(const struct evd_definition *form, struct evd_answer_set loaded) {
     const struct evd_form_version *version = evd_definition_version(form);
     bool asks_results = false, asks_more = false, has_results = false, has_more = false;

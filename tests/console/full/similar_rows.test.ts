@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { External } from '../../http/support/adoption.js';
 import { QUESTIONS } from '../../http/support/outcome-form.js';
 import { expectFlow, importCsv } from '../../http/support/flow.js';
+import { manuscriptOf, textOf } from '../../http/support/manuscript.js';
 import { read } from '../../http/support/merging.js';
 import { Review } from '../../http/support/review.js';
 import { Screening } from '../../http/support/screening.js';
@@ -118,6 +119,33 @@ story('the lead answers what a table of results leaves open, and moves it in', a
   await click(page, 'Import 1 record and continue');
   await click(page, 'Load the work on 1 study');
   await sees(page, 'Studies with changes');
+});
+
+story('a doubt is asked before it is assumed, and the tool is not named as a database', async () => {
+  const review = await Review.create(daemon),
+    ada = await review.member('reviewer');
+  await review.addForm({ target: 1 }, QUESTIONS);
+  const { stage } = await External.ofForm(review);
+  const page = await open(review.admin, `/projects/${review.project}/move-in/${stage}`);
+  await attach(
+    page,
+    'pain.csv',
+    'Study,Outcome,Better,Cases,N\nLund 2020,Falls,lower,1,20\nBerg 2019,Falls.,lower,2,20\n',
+  );
+  await page.getByLabel('Whose work is it?').selectOption(ada.id);
+  await click(page, 'Check the file');
+  await sees(page, 'The file leaves questions open');
+  await audit(page, 'sheet-doubts');
+  await click(page, 'Check the file');
+  await click(page, 'Import 2 records and continue');
+  await sees(page, 'Assumed: Two outcomes');
+  assert.match(textOf(await manuscriptOf(review)), /name the source/);
+
+  await page.getByLabel('Are “Falls” and “Falls.” one outcome?').selectOption('same');
+  await page.getByText('Assumed:').waitFor({ state: 'detached' });
+  await click(page, 'Check the file');
+  await sees(page, 'Load the work on 2 studies');
+  assert.equal(await page.getByText('Assumed:').count(), 0);
 });
 
 story('a sheet without titles lists its unread columns, and the totals warn of conflicting answers', async () => {

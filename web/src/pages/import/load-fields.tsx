@@ -97,7 +97,7 @@ export function LoadFields({ stage, columns, onFileChosen }: Props) {
   return (
     <>
       <Field label="The work was done in" hint={TOOLS[tool]}>
-        <select name="source" value={tool} onChange={(event) => setTool(event.currentTarget.value as typeof tool)}>
+        <select value={tool} onChange={(event) => setTool(event.currentTarget.value as typeof tool)}>
           {Object.keys(TOOLS).map((name) => (
             <option>{name}</option>
           ))}

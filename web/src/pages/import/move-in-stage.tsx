@@ -1,21 +1,23 @@
 // Moving in: loading files into an external stage.
-import type { OperationView, Schemas } from '@evidenced/client';
+import type { LoadOptions, OperationView, Schemas } from '@evidenced/client';
 import { useRef, useState } from 'preact/hooks';
 import { ImportReport, Upload, type UploadProps } from './upload';
 import { useProject } from '../../api/context';
-import { Button, textOf } from '../../ui/controls';
+import { Button } from '../../ui/controls';
 import { count } from '../../rules/format';
 import { Note, Page, Totals } from '../../ui/layout';
 import { BusyStudies } from './busy-studies';
 import { Cutover } from './cutover';
 import { DecisionCounts } from './decision-counts';
 import { LoadFields, loadOptions } from './load-fields';
-import { useReading } from './reading-options';
+import { questionsOf, useReading } from './reading-options';
 import { NewStudies } from './new-studies';
 import { LoadProblem } from './load-problem';
 import { DoubtfulRows, isDoubtful } from './doubtful-rows';
 import { WeakMatches } from './weak-matches';
 import { PicksContext, type Picks } from './picks';
+
+const OPEN_QUESTIONS = 'The file leaves questions open. Answer them above, and check it again.';
 
 function LoadReport({ operation }: { operation: OperationView }) {
   if (operation.kind === 'import')
@@ -23,7 +25,8 @@ function LoadReport({ operation }: { operation: OperationView }) {
       <>
         <Note>
           These studies are not in the project yet. They are imported first, and PRISMA counts each once as a search
-          result. If you expected none, check their titles in the file.
+          result. Afterwards, name their source under Import: choose Report in its History. If you expected none, check
+          their titles in the file.
           {operation.counts.refused > 0 && ' If a row resembles a study, the next step shows which.'}
         </Note>
         <ImportReport operation={operation} />
@@ -103,12 +106,24 @@ export function MoveInStagePage({ stage }: { stage: Schemas['StageView'] }) {
     picksField.current!.dispatchEvent(new Event('input', { bubbles: true }));
   }
 
+  /** Stops once for each doubt, to show it. One that stays unanswered is assumed, and the preview warns of it. */
+  async function importMissing(file: File, options: LoadOptions) {
+    const request = (more: LoadOptions = {}) =>
+      operations.loadExternalData(api.project, stage.id, file, { ...options, ...more }).then(columns.learn);
+    if (!stage.formId || !options.dryRun) return request();
+    const strict = await request({ askDoubts: true });
+    if (strict.outcome === 'Done') return strict;
+    const shown = columns.reading.questions.map(({ id }) => id);
+    if (questionsOf(strict).some(({ id }) => !shown.includes(id))) throw new Error(OPEN_QUESTIONS);
+    return request();
+  }
+
   const send: UploadProps['send'] = async (file, data, options, previewed) => {
     const load = (dryRun: boolean) =>
       operations.loadExternalData(api.project, stage.id, file, { ...options, ...loadOptions(data), dryRun });
     if (previewed?.kind === 'bulkUpdate') return load(false);
-    const references = { ...options, ...loadOptions(data), importMissing: true, source: textOf(data, 'source') };
-    const imported = columns.learn(await operations.loadExternalData(api.project, stage.id, file, references));
+    const references = { ...options, ...loadOptions(data), importMissing: true };
+    const imported = await importMissing(file, references);
     const unknown =
       imported.outcome === 'ValidationFailed' && imported.errors.find(({ code }) => code === 'noKnownColumn');
     // No heading is known, so list those of the table's first row for the lead to explain.
@@ -125,8 +140,7 @@ export function MoveInStagePage({ stage }: { stage: Schemas['StageView'] }) {
     const needsUser = previewed ? imported.outcome !== 'Done' : added;
     if (needsUser) return imported;
     const checked = columns.learn(await load(true));
-    if (checked.outcome === 'ValidationFailed' && checked.errors.some(({ asks }) => asks))
-      throw new Error('The file leaves questions open. Answer them above, and check it again.');
+    if (questionsOf(checked).length > 0) throw new Error(OPEN_QUESTIONS);
     return checked;
   };
 

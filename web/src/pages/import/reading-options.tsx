@@ -31,6 +31,9 @@ type Reading = { fields: Map<string, string | null>; needsHelp: boolean; files: 
 
 const UNREAD: Reading = { fields: new Map(), needsHelp: false, files: 0, questions: [] };
 
+export const questionsOf = (result: OperationResult): Question[] =>
+  result.outcome === 'ValidationFailed' ? result.errors.flatMap(({ asks }) => asks ?? []) : [];
+
 /** Learns a file's columns from the responses to its checks. */
 export function useReading() {
   const [reading, setReading] = useState(UNREAD);
@@ -42,7 +45,7 @@ export function useReading() {
     ];
     // A sheet of answers may be refused as a list of references. Then only its load names the columns.
     const unread = ('operation' in result && result.operation?.result?.bulkUpdate?.ignoredColumns) || [];
-    const asked = errors.flatMap(({ asks }) => asks ?? []);
+    const asked = questionsOf(result);
     setReading((known) => ({
       questions: [...new Map([...known.questions, ...asked].map((question) => [question.id, question])).values()],
       files: known.files,
