@@ -13963,6 +13963,12 @@ paths:
               maxLength: 600
               x-max-bytes: 600
               minLength: 1
+        - name: askDoubts
+          in: query
+          description: Assume no answer about a table of results. Each doubt is refused as `openQuestion` too.
+          schema:
+            type: boolean
+            default: false
         - $ref: "#/components/parameters/IdempotencyKey"
         - $ref: "#/components/parameters/Prefer"
       requestBody:
@@ -40149,8 +40155,8 @@ components:
             type: string
             maxLength: 40
             x-max-bytes: 40
-          description: Which of `direction`, `size`, `certainty` and the authors' own `wording` differ, or else `statement` if
-            only the sentences can tell. Empty unless both times have a conclusion.
+          description: Which of `direction`, `size`, `certainty`, the analysis's `restriction` and the authors' own `wording`
+            differ, or else `statement` if only the sentences can tell. Empty unless both times have a conclusion.
         before:
           $ref: "#/components/schemas/GradeConclusion"
           description: Absent if the row had no rating or no result.
@@ -45752,6 +45758,10 @@ components:
         byAuthors:
           type: boolean
           description: The authors wrote the statement.
+        restrictionId:
+          type: string
+          format: uuid
+          description: A digest of the analysis's restrictions, whatever their labels and order. Absent without any.
     GradeDefinition:
       type: object
       description: What a summary-of-findings table shows.

@@ -39,4 +39,6 @@ story('a lead restricts an analysis by a choice and a range', async () => {
   await sees(page.locator('.analysis-list'), 'Blinded: Yes; Mean age: at most 50.5');
   await sees(page.locator('.analysis-list'), 'Blinded: Yes; Mean age: at most 60');
   await audit(page, 'analysis-restricted');
+  await visit(page, 'Protocol');
+  await page.getByRole('link', { name: '(Blinded: Yes; Mean age: at most 60)' }).waitFor();
 });

@@ -5,7 +5,7 @@ import { after, before, test } from 'node:test';
 import { confirm, pooled } from './support/analyses.js';
 import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
-import { stateKind, summaryOf } from './support/grade.js';
+import { judgement, seen, stateKind, summaryOf } from './support/grade.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
 import { ask, reviewOf } from './support/outcome-form.js';
 import { republish } from './support/publishing.js';
@@ -137,6 +137,10 @@ test('an experiment without the answer is a finding until the lead decides', asy
   const { review, id, result } = await analysed(papers, { restrictions: [MICE] });
   assert.deepEqual(reasons(result), ['pooled!', 'unanswered!']);
   assert.match(result.studies[0]!.explanation!, /is restricted: Experiment 2, Drug 4 mg\./);
+  assert.match(
+    (await review.admin.get(`${review.path}/checks`)).text,
+    /Immobility \(Species: Mouse\): Lacks an answer/,
+  );
 
   await body(update(review, result, { restrictions: [{ ...MICE, unanswered: 'leftOut' }] }));
   const without = await pooled(review, id);
@@ -198,6 +202,30 @@ test('the changes since a version name the earlier restriction', async () => {
   await body(update(review, result, { restrictions: [{ ...MICE, choiceIds: ['r'] }] }));
   const { analyses } = await body(review.admin.get(`${review.path}/versions/${version.id}/changes`));
   assert.match(analyses[0].warning, /^The earlier result was restricted to “Species: Mouse”\./);
+});
+
+test('a conclusion that is rated alike under another restriction has changed', async () => {
+  const dosed = { questionId: 'dose', from: '1' };
+  const { review, id } = await analysed(mixed(), { restrictions: [{ ...MICE, choiceIds: ['m', 'r'] }, dosed] });
+  const post = (path: string, request: object) => body(review.admin.post(`${review.path}/${path}`, request));
+  const table = await post('grade-tables', { definition: (await summaryOf(review)).proposals[0]!.definition });
+  const rate = async () =>
+    post(`grade-tables/${table.id}/rate`, {
+      ...seen((await summaryOf(review)).tables[0]!.rows[0]!),
+      judgement: { ...judgement(), size: 'large' },
+    });
+  await rate();
+  const version = await post('versions', { name: 'Submitted' });
+  async function changedParts(...restrictions: object[]) {
+    await body(update(review, await pooled(review, id), { restrictions }));
+    await rate();
+    const changes: Schemas['ReviewChanges'] = await body(
+      review.admin.get(`${review.path}/versions/${version.id}/changes`),
+    );
+    return (changes.conclusions ?? []).flatMap(({ parts }) => parts);
+  }
+  assert.deepEqual(await changedParts(dosed, { ...MICE, choiceIds: ['r', 'm'] }), []);
+  assert.deepEqual(await changedParts(dosed, MICE), ['restriction']);
 });
 
 test('new labels change no number, and a lost question pools nothing', async () => {

@@ -213,6 +213,7 @@ types:
       certainty: Absent while the rating is outdated.
       statement: Its sentence, or the narrative.
       byAuthors: The authors wrote the statement.
+      restrictionId: A digest of the analysis's restrictions, whatever their labels and order. Absent without any.
   grade_row_view:
     description: One outcome with its result and rating.
     members:

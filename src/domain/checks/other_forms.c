@@ -53,7 +53,8 @@ void evd_other_forms_append(struct evd_checks *checks, const struct evd_other_fo
     memcpy(add_study(checks, study->form, study->id)->fits, study->fits, sizeof study->fits);
 }
 
-void evd_other_forms_check(struct evd_checks *checks, size_t at, const struct evd_analysis_result *result) {
+void evd_other_forms_check(struct evd_checks *checks, size_t at, struct evd_text name,
+                           const struct evd_analysis_result *result) {
     const struct evd_analysis_definition *definition = result->analysis->definition;
     struct evd_uuid_map settled;
     assert(at < EVD_LIMIT_ANALYSES);
@@ -68,7 +69,7 @@ void evd_other_forms_check(struct evd_checks *checks, size_t at, const struct ev
         const struct evd_text detail = evd_text_print(checks->scratch,
                                                       EVD_TEXT_FMT ": Reports this outcome in the form “" EVD_TEXT_FMT
                                                                    "”, which the analysis does not read.",
-                                                      EVD_TEXT_ARG(definition->name), EVD_TEXT_ARG(study->form));
+                                                      EVD_TEXT_ARG(name), EVD_TEXT_ARG(study->form));
         evd_checklist_add(checks->checklist, (struct evd_checklist_case){.kind = EVD_CHECKLIST_ANALYSIS,
                                                                          .form = definition->form,
                                                                          .analysis = result->analysis->id,

@@ -6,6 +6,7 @@
 #include "evidenced/domain/wording/names.h"
 
 #include <assert.h>
+#include <stdlib.h>
 
 enum { MOST_NAMED_CHOICES = 3 }; /* above this, naming the others may be shorter */
 
@@ -145,4 +146,33 @@ struct evd_text evd_restrictions_words(const struct evd_restrictions *restrictio
                                arena);
     }
     return words;
+}
+
+static int compare_texts(const void *a, const void *b) {
+    return evd_text_compare(*(const struct evd_text *)a, *(const struct evd_text *)b);
+}
+
+static evd_uuid digest_of_set(struct evd_texts set, struct evd_arena *scratch) {
+    if (set.count == 0) return evd_uuid_nil();
+    struct evd_text *sorted = evd_arena_copy(scratch, set.items, set.count * sizeof *set.items);
+    qsort(sorted, set.count, sizeof *sorted, compare_texts);
+    evd_uuid digest = evd_uuid_nil();
+    for (size_t i = 0; i < set.count; i++)
+        digest = evd_uuid_derive("restrictionSet", (const struct evd_text[]){evd_uuid_part(&digest), sorted[i]}, 2);
+    return digest;
+}
+
+evd_uuid evd_restrictions_digest(const struct evd_analysis_definition *definition, struct evd_arena *scratch) {
+    evd_uuid digests[EVD_LIMIT_RESTRICTIONS];
+    struct evd_text items[EVD_LIMIT_RESTRICTIONS];
+    assert(definition->restrictions.count <= EVD_LIMIT_RESTRICTIONS);
+    for (size_t i = 0; i < definition->restrictions.count; i++) {
+        const struct evd_analysis_restriction *each = &definition->restrictions.items[i];
+        const evd_uuid choices = digest_of_set(each->choices, scratch);
+        const struct evd_text parts[] = {each->question, evd_uuid_part(&choices), each->from, each->to,
+                                         evd_text_from(each->unanswered.value == EVD_UNANSWERED_KEPT ? "kept" : "")};
+        digests[i] = evd_uuid_derive("restriction", parts, sizeof parts / sizeof *parts);
+        items[i] = evd_uuid_part(&digests[i]);
+    }
+    return digest_of_set((struct evd_texts){items, definition->restrictions.count}, scratch);
 }

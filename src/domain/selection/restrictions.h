@@ -37,4 +37,7 @@ bool evd_restrictions_prefer(const struct evd_restrictions *restrictions, const 
 /** "Species: Mouse or Rat; Dose: 5 to 10". Empty without restrictions. */
 struct evd_text evd_restrictions_words(const struct evd_restrictions *restrictions, struct evd_arena *arena);
 
+/** The same for definitions that keep the same answers, in whatever order they list them. Nil without restrictions. */
+evd_uuid evd_restrictions_digest(const struct evd_analysis_definition *definition, struct evd_arena *scratch);
+
 #endif

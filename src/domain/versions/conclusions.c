@@ -1,5 +1,6 @@
 #include "evidenced/domain/versions/conclusions.h"
 
+#include "domain/selection/restrictions.h"
 #include "evidenced/domain/grade/certainty.h"
 #include "evidenced/domain/grade/conclusion.h"
 
@@ -55,6 +56,8 @@ struct evd_grade_conclusion *evd_row_conclusion(const struct evd_grade_row_view 
     } else if (conclusion.certainty.value != EVD_CERTAINTY_VERY_LOW) {
         add_effect(&conclusion, evd_conclusion_of(evidence, is_current ? judgement->size.value : 0));
     }
+    if (evidence != NULL)
+        conclusion.restriction = evd_restrictions_digest(evidence->pooling->view.analysis->definition, arena);
     conclusion.statement = evd_text_cut(conclusion.statement, EVD_LIMIT_TEXT_BYTES);
     return evd_arena_copy(arena, &conclusion, sizeof conclusion);
 }
@@ -137,6 +140,7 @@ static void find_parts(struct evd_conclusion_change *change, struct evd_arena *a
                  {EVD_TEXT("size"), sizes_differ(was->size.value, is->size.value)},
                  {EVD_TEXT("certainty"),
                   was->certainty.value != 0 && is->certainty.value != 0 && was->certainty.value != is->certainty.value},
+                 {EVD_TEXT("restriction"), !evd_uuid_equal(was->restriction, is->restriction)},
                  {EVD_TEXT("wording"), statements_differ(was, is)}};
     change->parts.items = EVD_NEW_ARRAY(arena, struct evd_text, sizeof parts / sizeof *parts);
     for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)

@@ -18,6 +18,7 @@ void evd_other_forms_add(struct evd_checks *checks, const struct evd_analysed *a
 void evd_other_forms_append(struct evd_checks *checks, const struct evd_other_form_study *study);
 
 /** After all forms: a finding for each such study that the plan's analysis number `at` neither pools nor excludes. */
-void evd_other_forms_check(struct evd_checks *checks, size_t at, const struct evd_analysis_result *result);
+void evd_other_forms_check(struct evd_checks *checks, size_t at, struct evd_text name,
+                           const struct evd_analysis_result *result);
 
 #endif

@@ -94,6 +94,24 @@ START_TEST(a_single_group_has_no_arms_to_restrict) {
 }
 END_TEST
 
+START_TEST(the_digest_ignores_only_the_order_of_any_number_of_choices) {
+    struct evd_arena scratch;
+    evd_arena_init(&scratch, EVD_MIB);
+    struct evd_text listed[EVD_LIMIT_OPTIONS], reversed[EVD_LIMIT_OPTIONS];
+    for (size_t i = 0; i < EVD_LIMIT_OPTIONS; i++)
+        listed[i] = reversed[EVD_LIMIT_OPTIONS - 1 - i] = evd_text_print(&scratch, "%zu", i);
+    struct evd_analysis_restriction country = {.question = EVD_TEXT("country"), .choices = {listed, EVD_LIMIT_OPTIONS}};
+    const struct evd_analysis_definition definition = {.restrictions = {&country, 1}};
+    const evd_uuid digest = evd_restrictions_digest(&definition, &scratch);
+    country.choices.items = reversed;
+    ck_assert(evd_uuid_equal(evd_restrictions_digest(&definition, &scratch), digest));
+    country.choices.count--;
+    ck_assert(!evd_uuid_equal(evd_restrictions_digest(&definition, &scratch), digest));
+    evd_arena_done(&scratch);
+}
+END_TEST
+
 EVD_TEST_MAIN("domain: restrictions of an analysis", an_answer_is_judged_by_its_id_or_number,
               an_unnamed_arm_follows_the_treated_arms_if_they_agree,
-              a_changed_answer_waits_unless_another_rules_the_arm_out, a_single_group_has_no_arms_to_restrict)
+              a_changed_answer_waits_unless_another_rules_the_arm_out, a_single_group_has_no_arms_to_restrict,
+              the_digest_ignores_only_the_order_of_any_number_of_choices)

@@ -2,7 +2,7 @@ import { useProject } from '../../api/context';
 import { useGet } from '../../api/query';
 import { Loaded, Note, Page } from '../../ui/layout';
 import { NewAnalysis } from './proposals/new-analysis';
-import { RestrictionNote } from './restrictions/restriction-note';
+import { useRestrictionText } from '../../components/plots/use-restriction-text';
 import { NotPooled } from './result/not-pooled';
 import { ResultView } from './result/result-view';
 import { ROLE_NAMES, roleOf } from './role';
@@ -18,6 +18,7 @@ export function AnalysesPage({ id }: { id?: string }) {
   const others = useGet('/syntheses', {});
   const syntheses = others.value?.items ?? [];
   const nameOf = useSynthesisNames(syntheses);
+  const { keptOf } = useRestrictionText(list.value?.items);
   const isScoping = useGet('/protocol', {}, { statementsOnly: true }).value?.statements.kind === 'scoping';
   const origin = useGet('', {}).value?.origin;
   const shown = list.value?.items.find((each) => !id || each.id === id);
@@ -65,7 +66,7 @@ export function AnalysesPage({ id }: { id?: string }) {
                     aria-current={each === shown && 'page'}
                   >
                     {nameText(each.definition)} <small>{comparisonText(each.definition, sorting)}</small>
-                    {each.definition.restrictions?.[0] && <RestrictionNote definition={each.definition} />}
+                    {each.definition.restrictions?.[0] && <small> · {keptOf(each.definition)}</small>}
                     {roleOf(each.definition) !== 'main' && <small> · {ROLE_NAMES[roleOf(each.definition)]}</small>}
                   </a>
                 ))}

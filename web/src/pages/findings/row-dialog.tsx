@@ -8,6 +8,7 @@ import { Dialog } from '../../ui/dialog';
 import { Loaded } from '../../ui/layout';
 import { Select } from '../../ui/select';
 import { measureOf } from '../../rules/analysis';
+import { useRestrictionText } from '../../components/plots/use-restriction-text';
 import { EffectFields } from './effect-fields';
 import { rowToSend, withRow, type StoredRow } from './row-settings';
 import { TextField } from './text-field';
@@ -48,6 +49,7 @@ export function RowDialog({ table: latest, rowId, onClose }: Props) {
     ({ definition: { interventionId, comparatorId } }) =>
       !table || (interventionId === table.definition.interventionId && comparatorId === table.definition.comparatorId),
   );
+  const { nameOf } = useRestrictionText(analyses);
   const analysis = analyses.find(({ id }) => id === row.analysisId);
 
   async function store(next: StoredRow[]) {
@@ -79,7 +81,10 @@ export function RowDialog({ table: latest, rowId, onClose }: Props) {
             <Select
               label="Analysis"
               none="None: describe the result in words"
-              options={[...analyses, ...outside].map(({ id, definition }) => [id, definition.name])}
+              options={[
+                ...analyses.map(({ id, definition }): [string, string] => [id, nameOf(definition)]),
+                ...outside.map(({ id, definition }): [string, string] => [id, definition.name]),
+              ]}
               value={row.analysisId ?? row.outsideResultId ?? undefined}
               onChange={chooseAnalysis}
             />

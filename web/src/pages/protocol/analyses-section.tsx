@@ -6,6 +6,7 @@ import { measureOf, measureWithId, modelOf, type ModelChoice } from '../../rules
 import type { Scope } from '../../rules/outcome-meaning';
 import { Button } from '../../ui/controls';
 import { Table } from '../../ui/layout';
+import { useRestrictionText } from '../../components/plots/use-restriction-text';
 import { PlanDialog } from './plan-dialog';
 import { plannableOutcomes } from './planned-analysis';
 import { Section } from './section';
@@ -31,6 +32,7 @@ type Props = { plan: Schemas['AnalysisList']; forms: FormOutcomes[]; scope: Scop
 export function AnalysesSection({ plan: { items, sorting }, forms, scope }: Props) {
   const { archived, link } = useProject();
   const [isPlanning, setPlanning] = useState(false);
+  const { nameOf } = useRestrictionText(items);
   const outcomes = plannableOutcomes(forms);
   const comparisonOf = ({ interventionId, comparatorId }: Schemas['AnalysisDefinition']) =>
     [interventionId, comparatorId]
@@ -47,7 +49,7 @@ export function AnalysesSection({ plan: { items, sorting }, forms, scope }: Prop
         <Table
           columns={['Analysis', 'Comparison', 'Outcomes', 'Method']}
           rows={items.map(({ id, definition }) => [
-            <a href={archived ? link('analyses', id) : link('analyses', id, 'edit')}>{definition.name}</a>,
+            <a href={archived ? link('analyses', id) : link('analyses', id, 'edit')}>{nameOf(definition)}</a>,
             comparisonOf(definition),
             definition.outcomes.join(', '),
             methodText(definition),

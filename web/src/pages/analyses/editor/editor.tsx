@@ -10,7 +10,7 @@ import { useUnsent } from '../../../ui/unsent';
 import { ConversionFields } from '../conversions/conversion-fields';
 import { withPlainConversions } from '../conversions/conversions';
 import { RestrictionFields } from '../restrictions/restriction-fields';
-import { withPlainRanges } from '../restrictions/restrictions';
+import { withPlainRanges } from '../restrictions/ranges';
 import { withSortedNames } from '../sorting/names';
 import { SuggestedArms } from '../sorting/suggested-arms';
 import { applicable, combined, SETTINGS, withPlainAxis, type Analysis, type Definition } from '../definition';

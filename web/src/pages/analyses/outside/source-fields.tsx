@@ -1,11 +1,13 @@
 import { useGet } from '../../../api/query';
 import { Select } from '../../../ui/select';
+import { useRestrictionText } from '../../../components/plots/use-restriction-text';
 import { EXPORTS, type Source } from './sources';
 
 type Props = { source: Source; onChange: (source: Source) => void };
 
 export function SourceFields({ source, onChange }: Props) {
   const analyses = useGet('/analyses', {}).value?.items ?? [];
+  const { nameOf } = useRestrictionText(analyses);
   const forms = useGet('/forms', {}).value?.items ?? [];
   return (
     <>
@@ -26,7 +28,7 @@ export function SourceFields({ source, onChange }: Props) {
         ) : (
           <Select
             label="Analysis"
-            options={analyses.map(({ id, definition }) => [id, definition.name])}
+            options={analyses.map(({ id, definition }) => [id, nameOf(definition)])}
             value={source.analysisId}
             onChange={(analysisId) => onChange({ export: source.export, analysisId })}
           />

@@ -2,7 +2,8 @@ import { toggled } from '../../../rules/format';
 import { Choice } from '../../../ui/controls';
 import { Select } from '../../../ui/select';
 import { TextField } from '../editor/text-field';
-import { choicesOf, endProblem, type Question, type Restriction } from './restrictions';
+import { choicesOf, type Question, type Restriction } from '../../../rules/restrictions';
+import { endProblem } from './ranges';
 
 type Props = { restriction: Restriction; question: Question; onChange: (change: Partial<Restriction>) => void };
 

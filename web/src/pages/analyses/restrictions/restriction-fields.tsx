@@ -3,7 +3,7 @@ import { SETTINGS } from '../definition';
 import { formOf, type FieldsProps } from '../editor/fields';
 import { QuestionChoices } from '../editor/question-choices';
 import { KeptAnswers } from './kept-answers';
-import type { Restriction } from './restrictions';
+import type { Restriction } from '../../../rules/restrictions';
 
 export function RestrictionFields(props: FieldsProps) {
   const { definition, onChange } = props;

@@ -1,0 +1,22 @@
+import type { Schemas } from '@evidenced/client';
+import { useGet } from '../../api/query';
+import { keptText } from '../../rules/restrictions';
+
+type Definition = Schemas['AnalysisDefinition'];
+
+/** Tells a restricted analysis from its namesakes, in a list that lacks the results' titles. */
+export function useRestrictionText(analyses: { definition: Definition }[] = []) {
+  const enabled = analyses.some(({ definition }) => definition.restrictions?.[0]);
+  const forms = useGet('/analysis-proposals', {}, undefined, { enabled }).value?.forms;
+  function keptOf({ formId, restrictions = [] }: Definition): string {
+    const questions = forms?.find(({ id }) => id === formId)?.moderators;
+    const kept = restrictions.flatMap((restriction) => {
+      const question = questions?.find(({ id }) => id === restriction.questionId);
+      return question ? `${question.label}: ${keptText(restriction, question)}` : [];
+    });
+    return kept.join('; ') || 'Restricted';
+  }
+  const nameOf = (definition: Definition): string =>
+    definition.restrictions?.[0] ? `${definition.name} (${keptOf(definition)})` : definition.name;
+  return { keptOf, nameOf };
+}
