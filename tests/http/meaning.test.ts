@@ -153,6 +153,7 @@ test('a rating of a subgroup by outcome survives the renaming of that outcome', 
   const swapped = await table();
   assert.deepEqual([swapped.rows[0]!.state, swapped.rows[0]!.result], ['current', result]);
   assert.equal(swapped.definition.rows[0]!.subgroup, 'Stroke');
+  assert.deepEqual((await made.get('grade-tables')).items[0].definition, swapped.definition);
   await rate();
   await made.post(`grade-tables/${id}`, { baseVersion: swapped.version, definition: swapped.definition });
   await made.list([named(death, 'Mortality'), stroke]);
@@ -234,6 +235,22 @@ test('an analysis keeps its outcome when names are swapped and a tool is added a
   const { analysis, rows } = await pooled(made.review, id);
   assert.equal(analysis.definition.biasFormId, made.review.form);
   assert.deepEqual([analysis.definition.outcomes, Number(rows[0]!.estimate)], [['Cure'], 0.5]);
+});
+
+test('a judgement keeps its outcome when names are swapped and another answer is corrected', async () => {
+  const instances = [
+    { assessed: 'Death', biasOverall: 'High' },
+    { assessed: 'Cure', biasOverall: 'Low' },
+  ];
+  const both = trial(counts({ listed: 'a' }, 20, 40), counts({ listed: 'b' }, 60, 30));
+  const made = await Meanings.of(daemon, [death, cure], [{ ...both, more: { assessed: { instances } } }]);
+  await made.sortArms(['Drug'], ['Placebo']);
+  const id = await made.analyse('Death', 'RR');
+  await made.list([named(death, 'Cure'), named(cure, 'Death')]);
+  await made.renameArms(0, {}, { 20: 10 });
+
+  const [row] = (await pooled(made.review, id)).rows;
+  assert.deepEqual([Number(row!.estimate), row!.riskOfBias], [0.25, 'High']);
 });
 
 test('nothing moves when outcomes are renamed, even if they swap their names', async () => {

@@ -128,7 +128,7 @@ static void run_grade(struct run *run) {
          json_of("{'baseVersion':1," GRADE_TABLE "}", 2, quote(run->ids.analysis).text));
     step(run, &evd_command_confirm_rating, 0, 11,
          json_of("{'rowId':'n','baseVersion':2,'resultId':%s}", quote(narrative_result(2)).text));
-    step(run, &evd_command_list_grade_tables, 0, 3, NULL);
+    step(run, &evd_command_list_grade_tables, 0, 6, NULL);
     step(run, &evd_command_withdraw_rating, 0, 7, json_of("{'rowId':'n','baseVersion':4}"));
     step(run, &evd_command_delete_grade_table, 0, 7, json_of("{'baseVersion':2}"));
     run->ids.table = evd_uuid_nil();

@@ -124,17 +124,33 @@ const struct evd_command evd_command_delete_grade_table = {
     .derive = delete_derive,
 };
 
+struct listing {
+    struct evd_grade_stored stored;
+    const struct evd_analysis_plan *plan;
+    struct evd_outcome_history history;
+};
+
 static void list_read(struct evd_call *call) {
-    evd_grade_stored_read(call, EVD_CALL_STATE(call, evd_grade_stored));
+    struct listing *listing = EVD_CALL_STATE(call, listing);
+    evd_grade_stored_read(call, &listing->stored);
+    listing->plan = evd_analysis_plan_read_named(call, INT64_MAX, (struct evd_uuids){0}, &listing->history);
 }
 
 static struct evd_outcome list_refuse(struct evd_call *call) {
-    return evd_grade_stored_refuse(call->state, false);
+    const struct listing *listing = call->state;
+    return listing->plan == NULL ? evd_outcome_of(EVD_STORE_IS_CORRUPT)
+                                 : evd_grade_stored_refuse(&listing->stored, false);
 }
 
+/* With today's names, because an update that sends a definition back is read by those. */
 static void list_derive(struct evd_call *call) {
-    const struct evd_grade_stored *stored = call->state;
-    const struct evd_grade_table_list list = {.items = {stored->set->tables.items, stored->set->tables.count}};
+    const struct listing *listing = call->state;
+    const struct evd_grade_set *set = listing->stored.set;
+    struct evd_arena *arena = evd_call_arena(call);
+    const struct evd_grade_table_list list = {
+        .items = {EVD_NEW_ARRAY(arena, struct evd_grade_table, set->tables.count), set->tables.count}};
+    for (size_t i = 0; i < set->tables.count; i++)
+        list.items.items[i] = *evd_grade_table_renamed(&set->tables.items[i], listing->plan, &listing->history, arena);
     evd_call_receipt(call, &evd_type_grade_table_list, &list);
 }
 

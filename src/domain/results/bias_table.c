@@ -103,16 +103,14 @@ static struct evd_text full_name(const struct evd_element *element, struct evd_a
     return name;
 }
 
-/* Rows of one name stay in the order of their elements, which `number_bytes` holds until they are sorted. */
+/* Rows of one name stay in the order of their elements. */
 static int compare_rows(const void *left, const void *right) {
     const struct evd_bias_row *a = left, *b = right;
     int order = evd_text_compare(a->name, b->name);
-    return order != 0 ? order : (a->number_bytes > b->number_bytes) - (a->number_bytes < b->number_bytes);
+    return order != 0 ? order : (a->element > b->element) - (a->element < b->element);
 }
 
 static void sort_and_number(struct evd_bias_row *rows, size_t count, struct evd_arena *arena) {
-    for (size_t i = 0; i < count; i++)
-        rows[i].number_bytes = i;
     qsort(rows, count, sizeof *rows, compare_rows);
     for (size_t first = 0, i = 0; i < count; i++) {
         if (!evd_text_equal(rows[i].name, rows[first].name))
@@ -147,6 +145,7 @@ static size_t add_rows(const struct evd_bias_form *form, size_t at, const struct
         if (!applies(form, tool, element)) continue;
         struct evd_bias_row *row = &rows[count++];
         *row = empty_row(form, at, arena);
+        row->element = (size_t)(element - elements->items);
         row->name = full_name(element, arena);
         if (element->parent != NULL && !evd_text_equal(name_of(element), element->name)) row->own_name = element->name;
         judge(form, element, row);

@@ -34,6 +34,10 @@ void evd_gold_batch_add_history(struct evd_call *call, const struct evd_result_f
 /** Only their `answered_seq`. Fetches. */
 void evd_gold_batch_add_answered_versions(struct evd_call *call, const struct evd_gold_batch *batch);
 
+/** The `judged_ms` of their rows of bias, which matters only once an outcome was renamed. Fetches. */
+void evd_gold_batch_add_judgement_times(struct evd_call *call, const struct evd_result_form *form,
+                                        const struct evd_gold_batch *batch);
+
 void evd_report_lists_begin(struct evd_report *report);
 void evd_report_lists_add(struct evd_report *report, struct evd_cut_studies studies);
 void evd_report_lists_finish(struct evd_call *call, struct evd_report *report);

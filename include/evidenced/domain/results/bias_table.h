@@ -71,6 +71,8 @@ struct evd_bias_row {
      * checklist that has neither. */
     enum evd_judgement risk;
     size_t number_bytes; /* of the " #2" that ends a repeated name */
+    size_t element;      /* the index of the one that it judges */
+    int64_t judged_ms;   /* when its name or a judgement last changed. 0: the time of the study's gold serves */
     bool is_complete;
 };
 

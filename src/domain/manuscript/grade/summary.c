@@ -29,30 +29,6 @@ static const struct evd_pooling *pooling_of(struct run *run, const struct evd_an
     return run->poolings[at];
 }
 
-/* With the present name of its outcome. */
-static struct evd_grade_row renamed(const struct run *run, const struct evd_grade_table *table,
-                                    struct evd_grade_row row) {
-    const struct evd_analysis *analysis = evd_analysis_find(run->sources.plan, row.analysis);
-    if (analysis == NULL) return row;
-    const struct evd_naming naming = {.history = &run->sources.data->history,
-                                      .form = analysis->definition->form,
-                                      .written_ms = table->at,
-                                      .read_ms = EVD_TODAY};
-    row.outcome = evd_text_cut(evd_outcome_title(naming, row.outcome, run->arena), EVD_LIMIT_NAME_BYTES);
-    if (analysis->definition->subgroups_within.value == EVD_WITHIN_OUTCOME)
-        row.subgroup = evd_outcome_name(naming, row.subgroup, run->arena);
-    return row;
-}
-
-static const struct evd_grade_table *with_renamed_rows(const struct run *run, const struct evd_grade_table *stored) {
-    struct evd_grade_table *table = evd_arena_copy(run->arena, stored, sizeof *stored);
-    table->definition = evd_arena_copy(run->arena, stored->definition, sizeof *stored->definition);
-    table->definition->rows.items = EVD_NEW_ARRAY(run->arena, struct evd_grade_row, stored->definition->rows.count);
-    for (size_t i = 0; i < stored->definition->rows.count; i++)
-        table->definition->rows.items[i] = renamed(run, stored, stored->definition->rows.items[i]);
-    return table;
-}
-
 static struct evd_evidence evidence_of(struct run *run, const struct evd_grade_definition *table,
                                        const struct evd_grade_row *row) {
     const struct evd_analysis *analysis = evd_analysis_find(run->sources.plan, row->analysis);
@@ -128,7 +104,9 @@ struct evd_grade_result *evd_grade_result_of(struct evd_grade_sources sources, c
     if (!evd_uuid_is_nil(row->outside)) return evd_grade_outside_result(sources.syntheses, row, arena);
     if (evd_uuid_is_nil(row->analysis)) return result_of_narrative(row, arena);
     struct run run = {.sources = sources, .arena = arena};
-    const struct evd_grade_row present = renamed(&run, table, *row);
+    const struct evd_grade_table *renamed =
+        evd_grade_table_renamed(table, run.sources.plan, &run.sources.data->history, run.arena);
+    const struct evd_grade_row present = *evd_grade_row_find(renamed->definition, row->id);
     const struct evd_evidence evidence = evidence_of(&run, table->definition, &present);
     if (evidence.problem != NULL) return NULL;
     const struct evd_grade_format format = evd_grade_format_of(&evidence, arena);
@@ -474,7 +452,8 @@ static struct evd_text legend_of(const struct evd_grade_table_view *table, struc
 }
 
 static struct evd_grade_table_view show_table(struct run *run, const struct evd_grade_table *stored) {
-    const struct evd_grade_table *table = with_renamed_rows(run, stored);
+    const struct evd_grade_table *table =
+        evd_grade_table_renamed(stored, run->sources.plan, &run->sources.data->history, run->arena);
     struct evd_arena *arena = run->arena;
     size_t count = table->definition->rows.count;
     struct evd_grade_table_view view = {
