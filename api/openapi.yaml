@@ -40150,7 +40150,7 @@ components:
           description: The row's outcome.
         parts:
           type: array
-          maxItems: 4
+          maxItems: 5
           items:
             type: string
             maxLength: 40

@@ -1,6 +1,18 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { keptText, type Question } from '../../web/src/rules/restrictions.js';
 import { analysedReview, pooled } from './analyses.js';
 import { audit, click, sees, textbox, visit } from './browser.js';
 import { story } from './stories.js';
+
+test('restrictions that keep different answers have different names', () => {
+  const question = { choices: [...'ABCDE'], choiceIds: [...'abcde'] } as Question;
+  assert.equal(keptText({ questionId: 'q', choiceIds: [...'abcd'] }, question), 'any except E');
+  assert.equal(
+    keptText({ questionId: 'q', choiceIds: [...'ba'], unanswered: 'kept' }, question),
+    'A or B, or not stated',
+  );
+});
 
 story('a lead restricts an analysis by a choice and a range', async () => {
   const { page, add } = await analysedReview({

@@ -171,6 +171,14 @@ test('a paper that reports only its rats is missing from the mice, and an exclud
   assert.deepEqual(reasons(await pooled(review, id)), ['pooled', 'pooled', 'otherAnswer', 'notReported']);
 });
 
+test('a control’s result leaves with the only dose that has one too', async () => {
+  const [vehicle, low, high] = arms([5, 40]);
+  const { mean: _mean, sd: _sd, ...silent } = low!;
+  const papers = [paper({ m: arms([5]) }), paper({ m: [vehicle!, silent, high!] })];
+  const { result } = await analysed(papers, { restrictions: [{ questionId: 'dose', to: '20' }] });
+  assert.deepEqual(reasons(result), ['pooled', 'notReported']);
+});
+
 test('of two controls that no arm names, the one of another species is left out', async () => {
   const arm = (name: string, species: string, mean: number) => ({
     arm: name,
@@ -224,7 +232,7 @@ test('a conclusion that is rated alike under another restriction has changed', a
     );
     return (changes.conclusions ?? []).flatMap(({ parts }) => parts);
   }
-  assert.deepEqual(await changedParts(dosed, { ...MICE, choiceIds: ['r', 'm'] }), []);
+  assert.deepEqual(await changedParts({ ...dosed, from: '1.0' }, { ...MICE, choiceIds: ['r', 'm'] }), []);
   assert.deepEqual(await changedParts(dosed, MICE), ['restriction']);
 });
 

@@ -108,10 +108,31 @@ const struct evd_study_arm *evd_deciding_arm(const struct evd_placements *placed
     return is_inverted ? result->comparator : result->arm;
 }
 
+/* Is this a control's result, and do only treated arms outside the restrictions have a matching one? */
+static bool serves_only_ineligible(const struct evd_placements *placed, const struct evd_study_result *result) {
+    if (result->comparator != NULL || evd_placement_of(placed, result->arm)->side != EVD_SIDE_COMPARATOR) return false;
+    bool serves_any = false;
+    for (size_t i = 0; i < placed->study->result_count; i++) {
+        const struct evd_study_result *other = &placed->study->results[i];
+        if (other->arm == NULL || other->is_blank || !evd_terms_equal(other->outcome, result->outcome) ||
+            !evd_terms_equal(other->time, result->time) || !evd_terms_equal(other->subgroup, result->subgroup))
+            continue;
+        const struct evd_placement *placement = evd_placement_of(placed, other->arm);
+        if (placement->side != EVD_SIDE_INTERVENTION ||
+            !is_in_experiment_of(placed, (size_t)(placement - placed->arms), result->arm))
+            continue;
+        if (placement->eligibility != EVD_INELIGIBLE) return false;
+        serves_any = true;
+    }
+    return serves_any;
+}
+
 enum evd_eligibility evd_result_eligibility(const struct evd_placements *placed,
                                             const struct evd_study_result *result) {
     const struct evd_study_arm *arm = evd_deciding_arm(placed, result);
-    return arm == NULL ? placed->eligibility : evd_placement_of(placed, arm)->eligibility;
+    if (arm == NULL) return placed->eligibility;
+    if (placed->rules->restrictions.are_of_arms && serves_only_ineligible(placed, result)) return EVD_INELIGIBLE;
+    return evd_placement_of(placed, arm)->eligibility;
 }
 
 struct evd_placements evd_placements_of(const struct evd_analysis_rules *rules, const struct evd_study_data *study) {

@@ -35,7 +35,7 @@ bool evd_placements_are_opposite(const struct evd_placement *a, const struct evd
 const struct evd_study_arm *evd_deciding_arm(const struct evd_placements *placed,
                                              const struct evd_study_result *result);
 
-/** That of its deciding arm, or else of the study. */
+/** That of its deciding arm, or else of the study. A control's result leaves with the results that it serves. */
 enum evd_eligibility evd_result_eligibility(const struct evd_placements *placed, const struct evd_study_result *result);
 
 #endif

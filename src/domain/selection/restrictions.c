@@ -169,7 +169,9 @@ evd_uuid evd_restrictions_digest(const struct evd_analysis_definition *definitio
     for (size_t i = 0; i < definition->restrictions.count; i++) {
         const struct evd_analysis_restriction *each = &definition->restrictions.items[i];
         const evd_uuid choices = digest_of_set(each->choices, scratch);
-        const struct evd_text parts[] = {each->question, evd_uuid_part(&choices), each->from, each->to,
+        const struct evd_text parts[] = {each->question, evd_uuid_part(&choices),
+                                         evd_decimal_shortest(each->from, scratch),
+                                         evd_decimal_shortest(each->to, scratch),
                                          evd_text_from(each->unanswered.value == EVD_UNANSWERED_KEPT ? "kept" : "")};
         digests[i] = evd_uuid_derive("restriction", parts, sizeof parts / sizeof *parts);
         items[i] = evd_uuid_part(&digests[i]);

@@ -12,11 +12,18 @@ export function choicesOf({ choiceIds: kept = [] }: Restriction, { choices, choi
 
 const MOST_NAMED_CHOICES = 3;
 
-/** Short enough for a button. */
-export function keptText(restriction: Restriction, question: Question): string {
+function answersText(restriction: Restriction, question: Question): string {
   const { from, to, choiceIds = [] } = restriction;
   if (from && to) return from === to ? from : `${from} to ${to}`;
   if (from || to) return from ? `at least ${from}` : `at most ${to}`;
-  const kept = choicesOf(restriction, question).filter(({ id }) => choiceIds.includes(id));
-  return kept.length > MOST_NAMED_CHOICES ? `${kept.length} answers` : kept.map(({ label }) => label).join(' or ');
+  const choices = choicesOf(restriction, question);
+  const labels = (isKept: boolean) =>
+    choices.filter(({ id }) => choiceIds.includes(id) === isKept).map(({ label }) => label);
+  const [kept, others] = [labels(true), labels(false)];
+  if (kept.length <= Math.max(MOST_NAMED_CHOICES, others.length)) return kept.join(' or ');
+  return others.length > 0 ? `any except ${others.join(' and ')}` : 'any';
 }
+
+/** As in the title of its result. */
+export const keptText = (restriction: Restriction, question: Question): string =>
+  [answersText(restriction, question), restriction.unanswered === 'kept' && 'not stated'].filter(Boolean).join(', or ');
