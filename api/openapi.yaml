@@ -60807,6 +60807,9 @@ components:
             text:
               type: string
               description: The question in words.
+            assumed:
+              type: string
+              description: "Of a doubt: the answer that is assumed without `askDoubts`. It may be empty."
             options:
               type: array
               description: The possible answers.

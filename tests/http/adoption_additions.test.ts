@@ -230,7 +230,7 @@ test('a pick of the study that another row has found gets a caution', async () =
     const { omissions = [] } = await load(lines, `pick=${picks}`, 'dryRun=true');
     return omissions.filter(({ what }) => what.endsWith('both count as one study')).map(({ firstRow }) => firstRow);
   };
-  assert.deepEqual(await cautions([2014, 2015], `2=${studyId}`), [3]);
+  assert.deepEqual(await cautions([2014, 2015], `2=${studyId}`), [2]);
   assert.deepEqual(await cautions([2015, 2014], `3=${studyId}`), [3]);
   assert.deepEqual(await cautions([2014, 2014], `2=${studyId},3=${studyId}`), []);
 });

@@ -92,10 +92,20 @@ test('askDoubts refuses a load until its doubts are answered', async () => {
   const path = external.loadPath(`reviewer=${ada.id}`, ...ANSWERS, 'askDoubts=true');
   const errors: Schemas['ValidationError'][] = (await review.admin.finish(path, fileOf(file.join('\n')))).json.errors;
   assert.deepEqual(
-    errors.map(({ code, asks }) => [code, asks!.id]),
-    [['openQuestion', 'spelling:Pain.']],
+    errors.map(({ code, asks }) => [code, asks!.id, asks!.assumed]),
+    [['openQuestion', 'spelling:Pain.', 'apart']],
   );
   assert.equal((await load(file, ...ANSWERS, 'askDoubts=true', 'answer=spelling=same')).changed, 2);
+});
+
+test('rows whose labels differ after the year are loaded as one study if the lead says so', async () => {
+  const { review, external, load } = await setUp();
+  const file = ['Study,Outcome,Cases,N', 'Lund 2020 left,Pain,1,20', 'Lund 2020 right,Pain,2,20'];
+  assert.match((await load(file, ...ANSWERS, 'dryRun=true')).omissions![0]!.what, /question suffixes/);
+  assert.equal((await load(file, ...ANSWERS, 'answer=suffixes=same')).changed, 1);
+  await external.adopt();
+  await approve(review);
+  assert.deepEqual(await columnsOf(review, 'effects.csv', 'subgroup', 'xi'), ['left 1', 'right 2']);
 });
 
 test('an answer also counts for a table with a column for each question', async () => {

@@ -23,14 +23,16 @@ bool evd_picks_skip(struct evd_picks picks, int64_t row) {
     return pick != NULL && pick->skips;
 }
 
-bool evd_picks_note_row(struct evd_picks *picks, evd_uuid study, struct evd_text name) {
+int64_t evd_picks_note_row(struct evd_picks *picks, evd_uuid study, struct evd_text name) {
     for (struct evd_pick *pick = picks->items; pick < picks->items + picks->count; pick++) {
         if (!evd_uuid_equal(pick->study, study)) continue;
         const evd_uuid key = evd_uuid_derive("rowName", &name, 1);
         if (evd_uuid_is_nil(pick->first_name)) pick->first_name = key;
-        return !evd_uuid_equal(pick->first_name, key);
+        if (pick->has_second_name || evd_uuid_equal(pick->first_name, key)) return 0;
+        pick->has_second_name = true;
+        return pick->row;
     }
-    return false;
+    return 0;
 }
 
 static bool add_pick(struct evd_picks *picks, struct evd_text text) {

@@ -12,6 +12,7 @@ struct evd_picks {
         evd_uuid study;      /* nil: a new one */
         bool skips;          /* the row is left out */
         evd_uuid first_name; /* of the first row that found `study`, with or without a pick */
+        bool has_second_name;
     } * items;
     size_t count;
 };
@@ -24,7 +25,10 @@ const struct evd_pick *evd_picks_find(struct evd_picks picks, int64_t row);
 
 bool evd_picks_skip(struct evd_picks picks, int64_t row);
 
-/** Note that a row of this name has found the study. True if that is picked, and its first row had another name. */
-bool evd_picks_note_row(struct evd_picks *picks, evd_uuid study, struct evd_text name);
+/**
+ * Note that a row of this name has found the study. Returns the row of the study's first pick when it gets its second
+ * name, and otherwise 0.
+ */
+int64_t evd_picks_note_row(struct evd_picks *picks, evd_uuid study, struct evd_text name);
 
 #endif

@@ -181,6 +181,10 @@ static void add_question(struct evd_errors *errors, const struct evd_imported_qu
     evd_json_write_string(question->id, &members);
     evd_buffer_print(&members, ",\"text\":");
     evd_json_write_string(question->text, &members);
+    if (evd_imported_question_is_doubt(question)) {
+        evd_buffer_print(&members, ",\"assumed\":");
+        evd_json_write_string(question->answer, &members);
+    }
     evd_buffer_print(&members, ",\"options\":[");
     for (size_t i = 0; i < question->option_count; i++) {
         const struct evd_imported_option *option = &question->options[i];

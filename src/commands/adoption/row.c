@@ -350,6 +350,23 @@ static void reject_candidates(const struct parser *parser, const struct evd_stud
     problem->message = evd_text_from(message);
 }
 
+/* For a row that has its study. `name` is what it calls that. */
+static void check_shared_pick(const struct parser *parser, struct evd_text name) {
+    const int64_t picked = evd_picks_note_row(&parser->load->picks, parser->row->study, name);
+    if (picked != 0)
+        evd_bulk_report_omission(
+            &parser->load->file.report,
+            "Picks of a study that a row of another title or name has too, so that both count as one study", picked,
+            parser->call->arena);
+}
+
+/* False if the text is no id. */
+static bool take_id(const struct parser *parser, struct evd_text id) {
+    if (!evd_uuid_parse(id, &parser->row->study)) return false;
+    check_shared_pick(parser, id);
+    return true;
+}
+
 /* Gives the row its study, or its problem. False if it has neither yet. */
 static bool take_found(const struct parser *parser, const struct evd_study *cited, struct evd_found *ret_found) {
     const struct evd_pick *pick = evd_picks_find(parser->load->picks, parser->source->number);
@@ -364,9 +381,7 @@ static bool take_found(const struct parser *parser, const struct evd_study *cite
     if (!found.is_certain) return false;
     parser->row->study = found.studies[0];
     if (is_doubtful(parser, &found)) report_weak_match(parser, cited);
-    if (evd_picks_note_row(&parser->load->picks, found.studies[0], evd_finder_describe_row(cited, parser->arena)))
-        report_omission(parser, "Rows that share a picked study with an earlier row of another title or name, so that "
-                                "both count as one study");
+    check_shared_pick(parser, evd_finder_describe_row(cited, parser->arena));
     if (found.is_excluded)
         report_omission(parser,
                         "Rows that are loaded but will not count, because screening has excluded their studies");
@@ -425,7 +440,7 @@ static void find_study(const struct parser *parser) {
 static void find_named_study(const struct parser *parser, const struct evd_loaded_study *loaded) {
     const struct evd_study cited = evd_loaded_study_cited(loaded, parser->arena);
     struct evd_found found;
-    if (evd_uuid_parse(loaded->study->label, &parser->row->study) || take_found(parser, &cited, &found)) return;
+    if (take_id(parser, loaded->study->label) || take_found(parser, &cited, &found)) return;
     if (found.count == 0)
         reject_unmatched(parser, &cited, loaded->study->label);
     else
@@ -542,7 +557,7 @@ bool evd_load_read_row(struct evd_call *call, const struct evd_table_row *source
     size_t key = evd_load_column_find(load->columns, EVD_LOAD_STUDY_ID, evd_uuid_nil());
     if (cell_at(&parser, key).size_bytes == 0)
         find_study(&parser);
-    else if (!evd_uuid_parse(cell_at(&parser, key), &row->study))
+    else if (!take_id(&parser, cell_at(&parser, key)))
         (void)reject(&parser, key, EVD_ERROR_NOT_A_UUID);
     join_options(&parser);
     return true;

@@ -43,7 +43,6 @@ static bool ask_if_one_study(struct evd_sheet_reader *reader, struct evd_text ea
 }
 
 void evd_sheet_find_suffixes(struct evd_sheet_reader *reader) {
-    if (reader->file->needs_outcome_names) return; /* an existing project has its studies */
     struct evd_text *first_labels = NULL;
     size_t count = 0;
     for (const struct evd_result_sheet *sheet = reader->sheets; sheet < reader->sheets + reader->sheet_count; sheet++) {

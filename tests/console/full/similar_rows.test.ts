@@ -136,6 +136,7 @@ story('a doubt is asked before it is assumed, and the tool is not named as a dat
   await click(page, 'Check the file');
   await sees(page, 'The file leaves questions open');
   await audit(page, 'sheet-doubts');
+  await sees(page, 'Without an answer, “Two outcomes” is used.');
   await click(page, 'Check the file');
   await click(page, 'Import 2 records and continue');
   await sees(page, 'Assumed: Two outcomes');

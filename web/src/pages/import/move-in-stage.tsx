@@ -112,9 +112,11 @@ export function MoveInStagePage({ stage }: { stage: Schemas['StageView'] }) {
       operations.loadExternalData(api.project, stage.id, file, { ...options, ...more }).then(columns.learn);
     if (!stage.formId || !options.dryRun) return request();
     const strict = await request({ askDoubts: true });
+    const asked = questionsOf(strict).map(({ id }) => id);
+    columns.keepQuestions([...asked, ...Object.keys(options.answers ?? {})]);
     if (strict.outcome === 'Done') return strict;
     const shown = columns.reading.questions.map(({ id }) => id);
-    if (questionsOf(strict).some(({ id }) => !shown.includes(id))) throw new Error(OPEN_QUESTIONS);
+    if (asked.some((id) => !shown.includes(id))) throw new Error(OPEN_QUESTIONS);
     return request();
   }
 
@@ -172,7 +174,8 @@ export function MoveInStagePage({ stage }: { stage: Schemas['StageView'] }) {
         <Note tone="good">
           <span class="grow">
             This stage is open for work. Where reviewers disagreed, there is a conflict to resolve.
-            {stage.formId && ' The loaded answers are used once you have made them final.'}
+            {stage.formId &&
+              ' The loaded answers are used once you have made them final. If the review has screening, that must first include their studies.'}
           </span>
           {stage.profileId && <a href={link('conflicts')}>Go to the conflicts</a>}
           {stage.formId && <a href={link('comparisons')}>Make the answers final</a>}

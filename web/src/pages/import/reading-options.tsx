@@ -59,7 +59,9 @@ export function useReading() {
     return result;
   }
   const forget = () => setReading(({ files }) => ({ ...UNREAD, files: files + 1 }));
-  return { reading, learn, forget };
+  const keepQuestions = (ids: string[]) =>
+    setReading((known) => ({ ...known, questions: known.questions.filter(({ id }) => ids.includes(id)) }));
+  return { reading, learn, forget, keepQuestions };
 }
 
 /** `children` are further options for every column. */
