@@ -7,6 +7,7 @@ import { Daemon } from './support/daemon.js';
 import { approve } from './support/gold.js';
 import { judgement, seen, summaryOf } from './support/grade.js';
 import { counts, hazardRatio, Meanings, questionsOf, sidesOf, type Listed, type Study } from './support/meaning.js';
+import { choice } from './support/outcome-form.js';
 import { republish } from './support/publishing.js';
 import { verified } from './support/upgrade.js';
 
@@ -251,6 +252,33 @@ test('a judgement keeps its outcome when names are swapped and another answer is
 
   const [row] = (await pooled(made.review, id)).rows;
   assert.deepEqual([Number(row!.estimate), row!.riskOfBias], [0.25, 'High']);
+
+  await made.correct(0, { biasOverall: { High: 'Low' } });
+  assert.equal((await pooled(made.review, id)).rows[0]!.riskOfBias, 'Low');
+});
+
+test('a nested judgement keeps its outcome when it is approved after a swap, and when its name is corrected', async () => {
+  const questions = [
+    { id: 'assessed', label: 'Outcomes assessed', kind: 'unit' },
+    { id: 'visit', label: 'Visits', kind: 'unit', unit: 'assessed' },
+    choice('biasOverall', 'visit', 'Low', 'High'),
+  ];
+  const judged = (assessed: string, biasOverall: string) => ({
+    assessed,
+    visit: { instances: [{ visit: '1 year', biasOverall }] },
+  });
+  const more = { assessed: { instances: [judged('Death', 'High'), judged('Cure', 'Low')] } };
+  const both = trial(counts({ listed: 'a' }, 20, 40), counts({ listed: 'b' }, 60, 30));
+  const made = await Meanings.of(daemon, [death, cure], [], questions);
+  await made.add([{ ...both, more }], false);
+  await made.list([named(death, 'Cure'), named(cure, 'Death')]);
+  await approve(made.review);
+  await made.sortArms(['Drug'], ['Placebo']);
+  const id = await made.analyse('Cure', 'RR');
+  const risk = async () => (await pooled(made.review, id)).rows[0]!.riskOfBias;
+  assert.equal(await risk(), 'High');
+  await made.correct(0, { assessed: { Death: 'Cure', Cure: 'Death' } });
+  assert.equal(await risk(), 'High');
 });
 
 test('nothing moves when outcomes are renamed, even if they swap their names', async () => {

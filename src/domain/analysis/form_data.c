@@ -361,10 +361,9 @@ static void copy_bias(const struct copying *copying, const struct evd_result_stu
         const struct evd_bias_tool *tool = &form->tools[row->tool];
         study->has_waiting_bias |= from->waiting != NULL && from->waiting->bias_rows[i];
         if (!row->is_complete) continue;
-        const bool is_typed =
-            from->gold != NULL && tool->within != NULL && evd_question_measure(tool->within) == EVD_NONE_OF_measure;
         struct evd_naming naming = {.history = &copying->data->history, .written_ms = EVD_TODAY, .read_ms = EVD_TODAY};
-        if (is_typed) naming.written_ms = row->judged_ms != 0 ? row->judged_ms : from->gold->published_at;
+        if (from->gold != NULL && row->typed_unit != 0)
+            naming.written_ms = row->typed_ms != 0 ? row->typed_ms : from->gold->published_at;
         /* Every judgement of a repeated result applies. */
         const struct evd_text name = {row->name.bytes, row->name.size_bytes - row->number_bytes};
         struct evd_appraised_result *kept = &study->bias_rows[study->bias_count++];

@@ -120,6 +120,13 @@ void evd_outcome_history_release_sorted(struct evd_outcome_history *history, con
     }
 }
 
+bool evd_outcome_history_reuses_names(const struct evd_outcome_history *history) {
+    for (const struct evd_outcome_span *span = history->newest; history->has_renames && span != NULL;
+         span = span->older)
+        if (span->namesake != NULL || span->is_released) return true;
+    return false;
+}
+
 /* The outcome that had the name when it was written. Otherwise the next one to get it, or else the last one to have it.
  */
 static const struct evd_outcome_span *holder_of(struct evd_naming naming, evd_uuid name) {

@@ -103,6 +103,15 @@ static struct evd_text full_name(const struct evd_element *element, struct evd_a
     return name;
 }
 
+static size_t typed_unit_of(const struct evd_elements *elements, const struct evd_element *element) {
+    if (element->parent == NULL) return 0;
+    while (element->parent->parent != NULL)
+        element = element->parent;
+    const bool is_typed =
+        element->question->measure == EVD_NONE_OF_measure && evd_element_listed_outcome(element) == NULL;
+    return is_typed ? (size_t)(element - elements->items) : 0;
+}
+
 /* Rows of one name stay in the order of their elements. */
 static int compare_rows(const void *left, const void *right) {
     const struct evd_bias_row *a = left, *b = right;
@@ -147,6 +156,7 @@ static size_t add_rows(const struct evd_bias_form *form, size_t at, const struct
         *row = empty_row(form, at, arena);
         row->element = (size_t)(element - elements->items);
         row->name = full_name(element, arena);
+        row->typed_unit = typed_unit_of(elements, element);
         if (element->parent != NULL && !evd_text_equal(name_of(element), element->name)) row->own_name = element->name;
         judge(form, element, row);
     }

@@ -13,14 +13,13 @@ struct trail {
     size_t renamings;
 };
 
-/* False if some are gone, as after an erasure. */
-static bool read_answers(struct evd_call *call, const struct evd_dataset *dataset,
-                         const struct evd_gold_snapshot *snapshot, struct evd_elements *ret_elements) {
+bool evd_pinned_elements_read(struct evd_call *call, const struct evd_dataset *dataset, evd_uuid version,
+                              struct evd_elements *ret_elements) {
     struct evd_arena *arena = evd_call_arena(call);
     const struct evd_pin_map *map;
     struct evd_pins pins;
     struct evd_revision_reads reads = {0};
-    EVD_WANT(call, PIN_MAP, snapshot->base.id, &map);
+    EVD_WANT(call, PIN_MAP, version, &map);
     evd_reader_fetch(call);
     if (map == NULL || !evd_pins_unpack(map->pins, &pins)) return false;
     const struct evd_annotation_revision **revisions =
@@ -43,7 +42,7 @@ static bool step_back(struct evd_call *call, const struct evd_result_form *form,
     trail->snapshot = previous;
     if (previous->pin_count == 0 || evd_arm_history_named_at(trail->arms) <= previous->base.stamp) return true;
     struct evd_elements *earlier = EVD_NEW(evd_call_arena(call), struct evd_elements);
-    if (!read_answers(call, &form->dataset, previous, earlier)) return false;
+    if (!evd_pinned_elements_read(call, &form->dataset, previous->base.id, earlier)) return false;
     evd_arm_history_add(trail->arms, earlier);
     return ++trail->renamings < MOST_RENAMINGS;
 }

@@ -27,6 +27,10 @@ struct evd_outcome evd_report_forms_read(struct evd_call *call, struct evd_repor
 void evd_report_gold_heads_read(struct evd_call *call, struct evd_report *report);
 void evd_report_forms_add(struct evd_call *call, struct evd_report *report, struct evd_cut_studies studies);
 
+/** The answers of a gold snapshot or a session's version. False if some are gone, as after an erasure. Fetches. */
+bool evd_pinned_elements_read(struct evd_call *call, const struct evd_dataset *dataset, evd_uuid version,
+                              struct evd_elements *ret_elements);
+
 /** Sets the members of its studies that only analyses read. */
 void evd_gold_batch_add_history(struct evd_call *call, const struct evd_result_form *form,
                                 const struct evd_gold_batch *batch);
@@ -34,9 +38,8 @@ void evd_gold_batch_add_history(struct evd_call *call, const struct evd_result_f
 /** Only their `answered_seq`. Fetches. */
 void evd_gold_batch_add_answered_versions(struct evd_call *call, const struct evd_gold_batch *batch);
 
-/** The `judged_ms` of their rows of bias, which matters only once an outcome was renamed. Fetches. */
-void evd_gold_batch_add_judgement_times(struct evd_call *call, const struct evd_result_form *form,
-                                        const struct evd_gold_batch *batch);
+/** The `typed_ms` of their rows of bias, which matters only once a name has had two meanings. Fetches. */
+void evd_gold_batch_add_judgement_times(struct evd_call *call, const struct evd_gold_batch *batch);
 
 void evd_report_lists_begin(struct evd_report *report);
 void evd_report_lists_add(struct evd_report *report, struct evd_cut_studies studies);

@@ -253,8 +253,8 @@ static struct evd_gold_batch visit_batch(struct visit *visit, struct evd_gold_cu
     const bool is_analysed = evd_report_analyses_need(report, form),
                is_synthesised = evd_report_syntheses_need(report, form->id);
     if (is_analysed) evd_gold_batch_add_history(call, form, &batch);
-    if (is_analysed && report->analyses->data.history.has_renames)
-        evd_gold_batch_add_judgement_times(call, form, &batch);
+    if (is_analysed && evd_outcome_history_reuses_names(&report->analyses->data.history))
+        evd_gold_batch_add_judgement_times(call, &batch);
     if (is_analysed || is_synthesised)
         evd_result_studies_mark_retracted(call, report, &visit->former_links, batch.studies, batch.count);
     if (is_synthesised) evd_gold_batch_add_answered_versions(call, &batch);

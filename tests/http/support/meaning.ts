@@ -21,7 +21,7 @@ const JUDGED = [
   choice('biasOverall', 'assessed', 'Low', 'High'),
 ];
 
-export const questionsOf = (outcomes: Listed[]) =>
+export const questionsOf = (outcomes: Listed[], judged: object[] = JUDGED) =>
   [
     ...QUESTIONS.filter(({ id }) => id !== 'biasOverall').map((question) => {
       if (question.id === 'estimateType') return choice('estimateType', 'outcome', 'HR', 'RR', 'OR', 'MD');
@@ -29,7 +29,7 @@ export const questionsOf = (outcomes: Listed[]) =>
     }),
     ask('eventCount', 'integer', 'result'),
     ask('personTime', 'decimal', 'result'),
-    ...JUDGED,
+    ...judged,
   ] as Schemas['QuestionInput'][];
 
 function treeOf({ arms: names, tables, more }: Study): Tree {
@@ -67,14 +67,15 @@ export class Meanings {
   private constructor(
     readonly review: Review,
     readonly reviewer: Caller,
+    private readonly judged?: object[],
   ) {}
 
-  static async of(daemon: Daemon, outcomes: Listed[], studies: Study[]): Promise<Meanings> {
+  static async of(daemon: Daemon, outcomes: Listed[], studies: Study[], judged?: object[]): Promise<Meanings> {
     const review = await Review.create(daemon);
-    await review.addForm({ target: 1 }, questionsOf(outcomes));
+    await review.addForm({ target: 1 }, questionsOf(outcomes, judged));
     const statements = { kind: 'intervention', subjects: 'people' };
     await body(review.admin.post(`${review.path}/protocol`, { baseVersion: 0, statements }));
-    const made = new Meanings(review, await review.member('reviewer'));
+    const made = new Meanings(review, await review.member('reviewer'), judged);
     await made.add(studies);
     return made;
   }
@@ -93,7 +94,7 @@ export class Meanings {
 
   /** Finished extractions keep counting. */
   async list(outcomes: Listed[]): Promise<void> {
-    await republish(this.review, questionsOf(outcomes), { policy: { completed: 'keepCounted' } });
+    await republish(this.review, questionsOf(outcomes, this.judged), { policy: { completed: 'keepCounted' } });
     this.formVersion++;
   }
 
@@ -112,11 +113,13 @@ export class Meanings {
     return (await this.post('analyses', { definition: { ...compared, ...definition, ...more } })).id;
   }
 
-  /** The reviewer corrects her form, perhaps with some numbers of `events`, and the lead takes her answers. */
-  async renameArms(study: number, names: Record<string, string>, events: Record<number, number> = {}): Promise<void> {
+  renameArms = (study: number, names: Record<string, string>, events: Record<number, number> = {}) =>
+    this.correct(study, { arm: names, events });
+
+  /** The reviewer replaces values of these questions, and the lead takes her answers. */
+  async correct(study: number, changes: Record<string, Record<string, string | number>>): Promise<void> {
     const task = taskPath(this.review, this.review.studies[study]);
     const session = await body(this.reviewer.get(`${task}/session`));
-    const changes: Record<string, Record<string, string | number>> = { arm: names, events };
     const answers = (session.answers as Schemas['GoldAnswer'][])
       .map(({ question, path, revision, value }) => ({
         question,

@@ -31,6 +31,9 @@ void evd_outcome_history_add(struct evd_outcome_history *history, const struct e
 void evd_outcome_history_release_sorted(struct evd_outcome_history *history, const struct evd_analysis_plan *plan,
                                         struct evd_arena *scratch);
 
+/** False if every name means the same, whenever it was written. */
+bool evd_outcome_history_reuses_names(const struct evd_outcome_history *history);
+
 struct evd_naming {
     const struct evd_outcome_history *history;
     evd_uuid form; /* nil: any */

@@ -72,7 +72,8 @@ struct evd_bias_row {
     enum evd_judgement risk;
     size_t number_bytes; /* of the " #2" that ends a repeated name */
     size_t element;      /* the index of the one that it judges */
-    int64_t judged_ms;   /* when its name or a judgement last changed. 0: the time of the study's gold serves */
+    size_t typed_unit;   /* the index of the element whose typed name starts `name`. 0: none */
+    int64_t typed_ms;    /* when that name last changed. 0: the time of the study's gold serves */
     bool is_complete;
 };
 
