@@ -232,6 +232,7 @@ test('a pick of the study that another row has found gets a caution', async () =
   };
   assert.deepEqual(await cautions([2014, 2015], `2=${studyId}`), [2]);
   assert.deepEqual(await cautions([2015, 2014], `3=${studyId}`), [3]);
+  assert.deepEqual(await cautions([2014, 2016], `2=${studyId},3=${studyId}`), [3]);
   assert.deepEqual(await cautions([2014, 2014], `2=${studyId},3=${studyId}`), []);
 });
 

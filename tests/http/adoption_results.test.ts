@@ -7,7 +7,7 @@ import { External, idle } from './support/adoption.js';
 import { fileOf } from './support/bulk.js';
 import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
-import { approve } from './support/gold.js';
+import { approve, taskPath } from './support/gold.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { complete, exported, outcomeTables } from './support/results.js';
 import { Review } from './support/review.js';
@@ -106,6 +106,26 @@ test('rows whose labels differ after the year are loaded as one study if the lea
   await external.adopt();
   await approve(review);
   assert.deepEqual(await columnsOf(review, 'effects.csv', 'subgroup', 'xi'), ['left 1', 'right 2']);
+});
+
+test('a reviewer with only one of a study’s suffixes gets its subgroup too', async () => {
+  const { review, ada, external } = await setUp({ target: 2 });
+  const ben = await review.member('reviewer');
+  const file = ['Study,Reviewer,Outcome,Cases,N', 'Lund 2020 left,Ada,Pain,1,20', 'Lund 2020 right,Ben,Pain,2,20'];
+  await external.load(file, `member=Ada=${ada.id}`, `member=Ben=${ben.id}`, ...ANSWERS, 'answer=suffixes=same');
+  await external.adopt();
+  const { answers }: { answers: Schemas['GoldAnswer'][] } = await body(
+    ben.get(`${taskPath(review, review.studies[0])}/session`),
+  );
+  assert.equal(answers.find(({ question }) => question === 'subgroup')?.value, 'right');
+});
+
+test('a table of questions adds a study for each whole label', async () => {
+  const { review, external } = await setUp({ studies: [] });
+  const file = ['Study,Outcome,Cases,N', 'Lund 2020 left,Pain,1,20', 'Lund 2020 right,Pain,2,20'];
+  const path = external.loadPath('importMissing=true', 'answer=layout=questions', 'answer=suffixes=same');
+  await review.admin.finish(path, fileOf(file.join('\n')));
+  assert.equal((await body(review.admin.get(`${review.path}/studies`))).items.length, 2);
 });
 
 test('an answer also counts for a table with a column for each question', async () => {

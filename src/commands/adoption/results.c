@@ -109,7 +109,7 @@ static bool may_be_results(const struct evd_load *load) {
 }
 
 /* The request's answers come first, and so win over what follows from its options and from the form. */
-static struct evd_review_file file_of(const struct evd_load *load) {
+static struct evd_review_file file_of(const struct evd_load *load, bool keeps_whole_labels) {
     struct evd_call *call = load->call;
     struct evd_buffer choices;
     const struct evd_argument answers = evd_call_argument(call, &evd_parameter_load_answer);
@@ -119,6 +119,7 @@ static struct evd_review_file file_of(const struct evd_load *load) {
     evd_buffer_init(&choices, call->arena, 0);
 #define ADD_CHOICE(...)                                                                                                \
     evd_buffer_add(&choices, &(struct evd_imported_choice){__VA_ARGS__}, sizeof(struct evd_imported_choice))
+    if (keeps_whole_labels) ADD_CHOICE(EVD_TEXT("suffixes"), EVD_TEXT("apart"));
     for (size_t i = 0; i < answers.count; i++)
         ADD_CHOICE(choice_of(answers.texts[i]).id, choice_of(answers.texts[i]).value);
     for (size_t i = 0; i < load->columns.count; i++)
@@ -288,7 +289,7 @@ static const struct evd_imported_review *read_review(struct evd_load *load, cons
 bool evd_load_results_open(struct evd_load *load) {
     struct evd_call *call = load->call;
     if (!may_be_results(load)) return false;
-    struct evd_review_file file = file_of(load);
+    struct evd_review_file file = file_of(load, false);
     struct evd_table_refusal refusal = {
         .code = EVD_ERROR_UNUSABLE_COLUMN,
         .message = EVD_TEXT("A table of results can have the work of 20 reviewers. Split it.")};
@@ -320,7 +321,8 @@ bool evd_load_results_open(struct evd_load *load) {
 
 bool evd_load_results_open_names(struct evd_load *load) {
     struct evd_table_refusal refusal; /* the reader of references has its own */
-    const struct evd_review_file file = file_of(load);
+    /* A load by columns looks for each label as it stands. */
+    const struct evd_review_file file = file_of(load, true);
     const struct evd_imported_review *review = read_review(load, &file, &refusal);
     if (review == NULL || review->study_count == 0) return false;
     add_studies(load, review, EVD_TEXT(""));

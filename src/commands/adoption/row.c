@@ -353,11 +353,11 @@ static void reject_candidates(const struct parser *parser, const struct evd_stud
 /* For a row that has its study. `name` is what it calls that. */
 static void check_shared_pick(const struct parser *parser, struct evd_text name) {
     const int64_t picked = evd_picks_note_row(&parser->load->picks, parser->row->study, name);
-    if (picked != 0)
-        evd_bulk_report_omission(
-            &parser->load->file.report,
-            "Picks of a study that a row of another title or name has too, so that both count as one study", picked,
-            parser->call->arena);
+    if (picked == 0) return;
+    const int64_t own = parser->source->number;
+    evd_bulk_report_omission(&parser->load->file.report,
+                             "Picks of a study that another row names differently, so that both count as one study",
+                             evd_picks_find(parser->load->picks, own) != NULL ? own : picked, parser->call->arena);
 }
 
 /* False if the text is no id. */

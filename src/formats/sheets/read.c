@@ -58,7 +58,6 @@ static void read_layouts(struct evd_sheet_reader *reader) {
             evd_sheet_describe(reader, sheet);
             evd_sheet_find_mark(reader, sheet);
             evd_sheet_remove_fillers(reader, sheet);
-            select_rows(reader, sheet);
             reader->sheets[kept++] = *sheet;
         }
     }
@@ -113,7 +112,6 @@ static void ask_about_lone_arm(struct evd_sheet_reader *reader, const struct evd
 /* Sheets of results say which studies there are. Other sheets may list excluded ones too. */
 static void read_sheets(struct evd_sheet_reader *reader) {
     bool has_data = false;
-    evd_sheet_find_suffixes(reader);
     for (size_t at = 0; at < reader->sheet_count; at++) {
         struct evd_result_sheet *sheet = &reader->sheets[at];
         if (sheet->block_count == 0 && !sheet->has_bias) continue;
@@ -217,6 +215,9 @@ static void read_file(struct evd_sheet_reader *reader) {
                          "Total, and rows of numbers below it.");
         return;
     }
+    evd_sheet_find_suffixes(reader); /* in all reviewers' rows, so that each gets the same studies */
+    for (size_t at = 0; at < reader->sheet_count; at++)
+        select_rows(reader, &reader->sheets[at]);
     read_sheets(reader);
     if (reader->source->failed) return;
     evd_sheet_finish_studies(reader);
