@@ -179,6 +179,32 @@ test('a control’s result leaves with the only dose that has one too', async ()
   assert.deepEqual(reasons(result), ['pooled', 'notReported']);
 });
 
+test('a control’s result on another scale leaves with the only dose that has that scale', async () => {
+  const form = [
+    ...questions().filter(({ id }) => id !== 'mean' && id !== 'sd'),
+    { id: 'reading', label: 'Readings', kind: 'unit', unit: 'arm' },
+    ask('outcome', 'text', 'reading'),
+    ask('scale', 'text', 'reading'),
+    ask('mean', 'decimal', 'reading'),
+    ask('sd', 'decimal', 'reading'),
+  ] as Schemas['QuestionInput'][];
+  const scales = [['seconds', 'counts'], ['seconds'], ['counts']];
+  const measured = arms([5, 40]).map(({ mean, sd, ...arm }, at) => ({
+    ...arm,
+    reading: { instances: scales[at]!.map((scale) => ({ reading: 'Swim', outcome: 'Immobility', scale, mean, sd })) },
+  })) as Tree[];
+  const review = await reviewOf(daemon, [paper({ m: measured })], form);
+  const id = await confirm(review, {
+    measure: 'MD',
+    better: 'lower',
+    unit: 'counts',
+    restrictions: [{ questionId: 'dose', to: '20' }],
+  });
+  const [study] = (await pooled(review, id)).studies;
+  assert.equal(study!.reason, 'otherUnit');
+  assert.doesNotMatch(JSON.stringify(study), /oneSide/);
+});
+
 test('of two controls that no arm names, the one of another species is left out', async () => {
   const arm = (name: string, species: string, mean: number) => ({
     arm: name,

@@ -108,17 +108,21 @@ const struct evd_study_arm *evd_deciding_arm(const struct evd_placements *placed
     return is_inverted ? result->comparator : result->arm;
 }
 
+static bool are_comparable(const struct evd_study_result *a, const struct evd_study_result *b) {
+    return a->type == b->type && a->score == b->score && a->comparator == b->comparator &&
+           evd_terms_equal(a->outcome, b->outcome) && evd_terms_equal(a->time, b->time) &&
+           evd_terms_equal(a->subgroup, b->subgroup) && evd_terms_equal(a->unit, b->unit);
+}
+
 /* Is this a control's result, and do only treated arms outside the restrictions have a matching one? */
 static bool serves_only_ineligible(const struct evd_placements *placed, const struct evd_study_result *result) {
     if (result->comparator != NULL || evd_placement_of(placed, result->arm)->side != EVD_SIDE_COMPARATOR) return false;
     bool serves_any = false;
     for (size_t i = 0; i < placed->study->result_count; i++) {
         const struct evd_study_result *other = &placed->study->results[i];
-        if (other->arm == NULL || other->is_blank || !evd_terms_equal(other->outcome, result->outcome) ||
-            !evd_terms_equal(other->time, result->time) || !evd_terms_equal(other->subgroup, result->subgroup))
-            continue;
+        if (other->arm == NULL || other->is_blank || !are_comparable(other, result)) continue;
         const struct evd_placement *placement = evd_placement_of(placed, other->arm);
-        if (placement->side != EVD_SIDE_INTERVENTION ||
+        if ((placement->side != EVD_SIDE_INTERVENTION && placement->side != EVD_SIDE_UNSORTED) ||
             !is_in_experiment_of(placed, (size_t)(placement - placed->arms), result->arm))
             continue;
         if (placement->eligibility != EVD_INELIGIBLE) return false;
