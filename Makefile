@@ -155,7 +155,8 @@ $(O)/gen/analysis_script.inc $(O)/gen/form_templates.inc $(O)/gen/appraisal_tool
 	@od -An -v -tu1 $< | sed 's/[0-9][0-9]*/&,/g' > $@
 $(O)/src/export/results/script.o $(patsubst %,$(LINT)/%/src/export/results/script.ok,tidy clang-analyzer): $(O)/gen/analysis_script.inc
 $(O)/src/commands/project/templates.o $(patsubst %,$(LINT)/%/src/commands/project/templates.ok,tidy clang-analyzer): $(O)/gen/form_templates.inc
-$(O)/src/domain/appraisal/catalogue.o $(patsubst %,$(LINT)/%/src/domain/appraisal/catalogue.ok,tidy clang-analyzer): $(O)/gen/appraisal_tools.inc
+$(O)/src/domain/appraisal/catalogue.o $(LINT)/analyzer/src/domain/appraisal/catalogue.o \
+    $(patsubst %,$(LINT)/%/src/domain/appraisal/catalogue.ok,tidy clang-analyzer): $(O)/gen/appraisal_tools.inc
 $(O)/src/formats/reader/page.o $(patsubst %,$(LINT)/%/src/formats/reader/page.ok,tidy clang-analyzer): $(O)/gen/reader_page_style.inc
 
 # Every target that compiles or analyses the sources $1, which are given without .c.

@@ -209,10 +209,15 @@ void *evd_arena_alloc_array(struct evd_arena *arena, size_t count, size_t size_b
     return evd_arena_alloc(arena, product);
 }
 
+#pragma GCC diagnostic push
+#ifndef __clang__ /* GCC's analyzer assumes that a copy of unknown size overwrites the link to its block. */
+#pragma GCC diagnostic ignored "-Wanalyzer-malloc-leak"
+#endif
 void *evd_arena_copy(struct evd_arena *arena, const void *from, size_t size_bytes) {
     void *copy = take(arena, size_bytes);
     return size_bytes == 0 ? copy : memcpy(copy, from, size_bytes);
 }
+#pragma GCC diagnostic pop
 
 bool evd_arena_extend(struct evd_arena *arena, const void *newest, size_t size_bytes, size_t wanted_bytes) {
     struct evd_arena_block *block = arena->blocks;

@@ -315,6 +315,7 @@ struct evd_cached_part *evd_cached_part_new(struct evd_call *call, struct evd_ar
     struct loan *loan = begin_loan(call, holder);
     struct evd_cached_part *part = loan->part = malloc(sizeof *part);
     if (part == NULL) evd_arena_exhausted(holder);
+    // cppcheck-suppress nullPointerRedundantCheck ; evd_arena_exhausted does not return
     *part = (struct evd_cached_part){
         .cache = call->runtime->results,
         .users = 1,

@@ -398,7 +398,8 @@ static void review_derive(struct evd_call *call) {
         .requested_by = call->caller,
         .message = request->message,
         .base_seq = evd_task_reviewer(state->read.study, call->ids.form, state->person)->version_seq};
-    const struct evd_text replaced_message = task->review == NULL ? (struct evd_text){0} : task->review->message;
+    struct evd_text replaced_message = {0};
+    if (task->review != NULL) replaced_message = task->review->message;
     task->review = EVD_CHANGE(call, requested_review, &review);
     if (review.base_seq > 0 && !evd_uuids_contain(task->questioned, state->person))
         EVD_LIST_PUT(evd_call_arena(call), task->questioned, NULL, &state->person);

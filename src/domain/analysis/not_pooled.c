@@ -196,32 +196,33 @@ struct listing {
 
 static struct entry *add_entry(struct listing *listing, const struct evd_final_study *study,
                                const struct evd_final_result *result, const struct evd_result_verdict *why) {
-    const struct evd_term outcome =
-        evd_sorted_name_find(&listing->names.outcomes, study->id, evd_term_of(result->outcome, listing->arena)).term;
+    const struct evd_sorted_name sorted =
+        evd_sorted_name_find(&listing->names.outcomes, study->id, evd_term_of(result->outcome, listing->arena));
     struct entry *entry = &listing->entries[listing->count++];
-    if (evd_uuid_map_get(&listing->outcomes, outcome.key) == NULL)
-        evd_uuid_map_put(&listing->outcomes, outcome.key, entry);
-    const struct entry *first = evd_uuid_map_get(&listing->outcomes, outcome.key);
+    if (evd_uuid_map_get(&listing->outcomes, sorted.term.key) == NULL)
+        evd_uuid_map_put(&listing->outcomes, sorted.term.key, entry);
+    const struct entry *first = evd_uuid_map_get(&listing->outcomes, sorted.term.key);
     const struct evd_follow_up follow_up = evd_follow_up_of(result->time.size_bytes > 0 ? result->time : EVD_TEXT(""));
-    *entry = (struct entry){.view = {.study = study->id,
-                                     .label = study->label,
-                                     .form = study->form,
-                                     .design = result->design,
-                                     .outcome = evd_term_is_empty(outcome) ? EVD_TEXT("Not named") : outcome.name,
-                                     .time = result->time,
-                                     .subgroup = result->subgroup,
-                                     .unit = result->unit,
-                                     .is_change = result->is_change,
-                                     .type = evd_text_from(evd_result_type_name(result->type)),
-                                     .numbers = result->numbers,
-                                     .participants = result->participants,
-                                     .adjusted_for = result->adjusted_for,
-                                     .reason = why->reason,
-                                     .explanation = why->explanation,
-                                     .analysis = why->analysis},
-                            .outcome = first == entry ? outcome.name : first->outcome,
-                            .study_rank = listing->study_count,
-                            .time_length = follow_up.kind == EVD_FOLLOW_UP_UNKNOWN ? INFINITY : follow_up.length};
+    *entry =
+        (struct entry){.view = {.study = study->id,
+                                .label = study->label,
+                                .form = study->form,
+                                .design = result->design,
+                                .outcome = evd_term_is_empty(sorted.term) ? EVD_TEXT("Not named") : sorted.term.name,
+                                .time = result->time,
+                                .subgroup = result->subgroup,
+                                .unit = result->unit,
+                                .is_change = result->is_change,
+                                .type = evd_text_from(evd_result_type_name(result->type)),
+                                .numbers = result->numbers,
+                                .participants = result->participants,
+                                .adjusted_for = result->adjusted_for,
+                                .reason = why->reason,
+                                .explanation = why->explanation,
+                                .analysis = why->analysis},
+                       .outcome = first == entry ? sorted.term.name : first->outcome,
+                       .study_rank = listing->study_count,
+                       .time_length = follow_up.kind == EVD_FOLLOW_UP_UNKNOWN ? INFINITY : follow_up.length};
     return entry;
 }
 

@@ -100,14 +100,21 @@ static struct evd_obstacle unknown_sign(const struct evd_candidate *candidate, s
     return obstacle;
 }
 
+/* Of a result that is known to be converted. */
+static const struct evd_meta_measure_info *source_of(const struct evd_study_result *result,
+                                                     const struct evd_analysis_rules *rules) {
+    const struct evd_meta_measure_info *source = evd_conversion_source(result, rules);
+    assert(source != NULL);
+    return source;
+}
+
 /*
  * The direction in the review's list does not count: responders may be entered under Pain, where lower is better. Nor
  * does a direction of benefit say what a correlation's sign means.
  */
 static bool has_answered_sign(const struct evd_study_result *result, const struct evd_analysis_rules *rules) {
     return result->states_better && result->better != 0 && evd_analysis_favoured_side(rules) != 0 &&
-           (conversions_between(evd_conversion_source(result, rules), rules->measure) & EVD_META_BY_POINT_BISERIAL) ==
-               0;
+           (conversions_between(source_of(result, rules), rules->measure) & EVD_META_BY_POINT_BISERIAL) == 0;
 }
 
 static bool needs_sign(const struct evd_study_result *result, const struct evd_analysis_rules *rules) {
@@ -120,7 +127,7 @@ static bool needs_sign(const struct evd_study_result *result, const struct evd_a
 static bool may_run_opposite(const struct evd_study_result *a, const struct evd_study_result *b,
                              const struct evd_analysis_rules *rules) {
     return !evd_terms_equal(a->outcome, b->outcome) || !evd_terms_equal(a->unit, b->unit) ||
-           evd_conversion_source(a, rules)->kind != evd_conversion_source(b, rules)->kind;
+           source_of(a, rules)->kind != source_of(b, rules)->kind;
 }
 
 /* The study's other outcomes and scales that this analysis would convert. */

@@ -52,7 +52,7 @@ static void add_choice(struct draft *draft, struct column *column, struct evd_uu
 static void order_ratings(struct column *column) {
     static const char *const ratings[] = {"excellent", "very good", "good", "fair", "moderate", "poor", "very poor"};
     enum { RATINGS = sizeof ratings / sizeof *ratings };
-    struct evd_question_option ordered[RATINGS];
+    struct evd_question_option ordered[RATINGS] = {0};
     size_t count = 0;
     for (size_t rank = 0; rank < RATINGS; rank++)
         for (size_t i = 0; i < column->option_count && count < RATINGS; i++)

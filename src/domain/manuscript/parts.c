@@ -110,8 +110,9 @@ static struct evd_manuscript_figure *take_figure(struct split *split, struct par
     const char *number =
         evd_text_print(split->arena, "%s%zu", part->is_supplement ? "S" : "", ++part->figure_count).bytes;
     figure->label = evd_text_print(split->arena, "Figure %s", number);
+    const size_t page_count = figure->pages.count;
     COPY_ITEMS(split, figure->pages);
-    for (size_t i = 0; i < figure->pages.count; i++)
+    for (size_t i = 0; i < page_count; i++)
         figure->pages.items[i].file = i == 0 ? evd_text_print(split->arena, "figure-%s.svg", number)
                                              : evd_text_print(split->arena, "figure-%s-%zu.svg", number, i + 1);
     add_target(split, (struct target){.part = part, .id = figure->id, .name = figure->label});

@@ -569,8 +569,10 @@ struct evd_protocol_change evd_plan_change(const struct evd_analysis_plan *befor
                                            const struct evd_analysis_plan *after, evd_uuid analysis,
                                            struct evd_arena *arena) {
     const struct evd_analysis *was = evd_analysis_find(before, analysis), *is = evd_analysis_find(after, analysis);
-    if (was == NULL ? is == NULL : is != NULL && is->version == was->version) return (struct evd_protocol_change){0};
-    const struct evd_analysis_definition *definition = was != NULL ? was->definition : is->definition;
+    const struct evd_analysis *either = was != NULL ? was : is;
+    if (either == NULL || (was != NULL && is != NULL && is->version == was->version))
+        return (struct evd_protocol_change){0};
+    const struct evd_analysis_definition *definition = either->definition;
     struct wording wording = wording_new(arena);
     if (was != NULL && is != NULL) {
         compare_analyses(&wording, was->definition, is->definition);

@@ -68,7 +68,8 @@ struct evd_text evd_title_key(struct evd_text title, struct evd_arena *arena) {
     struct key key = {.size_bytes = 0};
     while (title.size_bytes > 0) {
         if (is_letter(title.bytes[0])) { /* needs no Unicode table */
-            append(&key, (struct evd_text){&(char){evd_ascii_lower(title.bytes[0])}, 1});
+            const char letter = evd_ascii_lower(title.bytes[0]);
+            append(&key, (struct evd_text){&letter, 1});
             title = skip(title, 1);
             continue;
         }

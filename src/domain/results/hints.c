@@ -133,7 +133,7 @@ static bool is_in_scope(const struct evd_hint_row *other, const struct evd_hint_
 static struct peers peers_in(enum scope scope, struct position position, peer_value *value_of, size_t fewest) {
     const struct evd_hint_row *row = position.rows[position.at];
     double values[MOST_PEERS];
-    size_t studies[MOST_PEERS + 1] = {row->study}, count = 0, misses = 0, lowest = row->study, highest = row->study;
+    size_t studies[MOST_PEERS + 1] = {row->study}, count = 0, misses = 0, lowest = row->study, highest = lowest;
     for (size_t step = 2; step / 2 <= FURTHEST_PEER_ROWS && count < MOST_PEERS && misses < 2; step++) {
         size_t at = step % 2 == 0 ? position.at + step / 2 : position.at - step / 2, seen = 0; /* may wrap */
         misses = at < position.count && evd_uuid_equal(position.rows[at]->outcome, row->outcome) ? 0 : misses + 1;

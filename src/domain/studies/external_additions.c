@@ -34,6 +34,7 @@ const struct evd_answer *evd_loaded_change_find(struct evd_answer_set own, struc
         if (is_instance(answer) ? given == NULL && evd_uuid_map_get(&units, siblings_of(answer)) != NULL
                                 : given != NULL && !evd_uuid_equal(evd_external_digest(given->value),
                                                                    evd_external_digest(answer->value)))
+            // cppcheck-suppress returnDanglingLifetime ; items points outside the struct
             return answer;
     }
     return NULL;

@@ -57,16 +57,16 @@ static void compare_group(const struct evd_synthesis_group *before, const struct
     add_studies("Removed", is_missing, earlier, later, &out);
     add_studies("With other statements", has_other_statements, later, earlier, &out);
     const bool is_in_both = before != NULL && after != NULL;
-    const bool is_renamed = is_in_both && !evd_text_equal(before->name, after->name);
-    if (is_renamed && out.size_bytes == 0 && evd_text_equal(before->text, after->text) &&
-        evd_uuid_equal(before->figure, after->figure)) {
+    const bool is_renamed = is_in_both && !evd_text_equal(earlier->name, later->name);
+    if (is_renamed && out.size_bytes == 0 && evd_text_equal(earlier->text, later->text) &&
+        evd_uuid_equal(earlier->figure, later->figure)) {
         details->items[details->count++] = evd_text_print(arena, QUOTED " was called " QUOTED ".",
-                                                          EVD_TEXT_ARG(after->name), EVD_TEXT_ARG(before->name));
+                                                          EVD_TEXT_ARG(later->name), EVD_TEXT_ARG(earlier->name));
         return;
     }
-    if (is_renamed) evd_buffer_print(&out, " It was called " QUOTED ".", EVD_TEXT_ARG(before->name));
-    if (is_in_both && !evd_text_equal(before->text, after->text)) evd_buffer_print(&out, " Its text has changed.");
-    if (is_in_both && !evd_uuid_equal(before->figure, after->figure)) evd_buffer_print(&out, " It is another image.");
+    if (is_renamed) evd_buffer_print(&out, " It was called " QUOTED ".", EVD_TEXT_ARG(earlier->name));
+    if (is_in_both && !evd_text_equal(earlier->text, later->text)) evd_buffer_print(&out, " Its text has changed.");
+    if (is_in_both && !evd_uuid_equal(earlier->figure, later->figure)) evd_buffer_print(&out, " It is another image.");
     if (is_in_both && out.size_bytes == 0) return;
     const char *count = evd_count_studies(later->studies.count, arena), *state = " has changed";
     if (before == NULL)
@@ -109,6 +109,7 @@ static struct evd_texts details_of(const struct evd_synthesis_summary *before,
 
 static const struct evd_synthesis_summary *find(struct evd_synthesis_summaries summaries, evd_uuid id) {
     for (size_t i = 0; i < summaries.count; i++)
+        // cppcheck-suppress returnDanglingLifetime ; items points outside the struct
         if (evd_uuid_equal(summaries.items[i].id, id)) return &summaries.items[i];
     return NULL;
 }

@@ -170,7 +170,8 @@ bool evd_sheet_is_trial_design(struct evd_text text) {
 void evd_sheet_take_design(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                            const struct evd_sheet_column *column, struct evd_imported_study *study) {
     const struct evd_text text = evd_sheet_text(place->row, column);
-    const struct reading reading = equals(text, "other") ? (struct reading){.stated = BIT(OTHER)} : read_text(text);
+    const struct reading other = {.stated = BIT(OTHER)};
+    const struct reading reading = equals(text, "other") ? other : read_text(text);
     if ((reading.stated | reading.doubted) == 0)
         evd_sheet_reject(reader, place, column,
                          "is none of parallel, cluster, crossover, cohort, case-control, cross-sectional and other");

@@ -5,6 +5,7 @@
 
 static const struct evd_synthesis_result *find(struct evd_synthesis_results all, evd_uuid id) {
     for (size_t i = 0; i < all.count; i++)
+        // cppcheck-suppress returnDanglingLifetime ; items points outside the struct
         if (evd_uuid_equal(all.items[i].synthesis->id, id) && all.items[i].outside != NULL) return &all.items[i];
     return NULL;
 }

@@ -344,7 +344,7 @@ static int compare_shares(const void *left, const void *right) {
 /* The commonest first. Nothing if there are many. */
 static void add_designs(const struct evd_described_form *described, struct evd_builder *builder) {
     struct evd_text names[MOST_DESIGNS];
-    struct evd_share shares[MOST_DESIGNS];
+    struct evd_share shares[MOST_DESIGNS] = {0};
     size_t count = 0;
     for (const struct evd_described_study *study = described->studies; study != NULL; study = study->next) {
         const struct evd_text *design = design_of(described, study);
