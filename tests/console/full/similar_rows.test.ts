@@ -130,7 +130,11 @@ story('a doubt is asked before it is assumed, and the tool is not named as a dat
   await attach(
     page,
     'pain.csv',
-    'Study,Outcome,Better,Cases,N\nLund 2020,Falls,lower,1,20\nBerg 2019,Falls.,lower,2,20\n',
+    [
+      'Study,Outcome,Time,Better,Treatment events,Treatment total,Control events,Control total',
+      'Lund 2020,Falls,1 year,lower,1,20,3,20',
+      'Berg 2019,Falls.,1 year,lower,2,20,4,20',
+    ].join('\n'),
   );
   await page.getByLabel('Whose work is it?').selectOption(ada.id);
   await click(page, 'Check the file');
