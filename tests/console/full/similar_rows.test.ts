@@ -153,6 +153,22 @@ story('a doubt is asked before it is assumed, and the tool is not named as a dat
   assert.equal(await page.getByText('Assumed:').count(), 0);
 });
 
+story('results that the form does not take are left out if the lead says so', async () => {
+  const review = await Review.create(daemon),
+    ada = await review.member('reviewer');
+  await review.addForm({ target: 1 }, QUESTIONS);
+  await review.addStudies([{ title: 'Walking after hip surgery', authors: 'Lund, A', year: 2020 }]);
+  const { stage } = await External.ofForm(review);
+  const page = await open(review.admin, `/projects/${review.project}/move-in/${stage}`);
+  await attach(page, 'falls.csv', 'Study,Design,Outcome,Better,Cases,N\nLund 2020,parallel,Falls,lower,1,20\n');
+  await page.getByLabel('Whose work is it?').selectOption(ada.id);
+  await click(page, 'Check the file');
+  await page.getByLabel('that the form does not take?').selectOption('skip');
+  await click(page, 'Check the file');
+  await sees(page, 'left out, because the form does not take them: 1.');
+  await sees(page, 'Load the work on 1 study');
+});
+
 story('a sheet without titles lists its unread columns, and the totals warn of conflicting answers', async () => {
   const review = await Review.create(daemon),
     ada = await review.member('reviewer');

@@ -34,6 +34,13 @@ const UNREAD: Reading = { fields: new Map(), needsHelp: false, files: 0, questio
 export const questionsOf = (result: OperationResult): Question[] =>
   result.outcome === 'ValidationFailed' ? result.errors.flatMap(({ asks }) => asks ?? []) : [];
 
+/** A load refuses such rows instead of asking, but takes this answer. */
+const UNREADABLE: Question = {
+  id: 'unreadable',
+  text: 'What about the numbers and answers that the form does not take?',
+  options: [{ value: 'skip', label: 'Skip them, and load the rest' }],
+};
+
 /** Learns a file's columns from the responses to its checks. */
 export function useReading() {
   const [reading, setReading] = useState(UNREAD);
@@ -44,8 +51,10 @@ export function useReading() {
       ...((result.outcome === 'Done' && result.operation.report?.columns) || []),
     ];
     // A sheet of answers may be refused as a list of references. Then only its load names the columns.
-    const unread = ('operation' in result && result.operation?.result?.bulkUpdate?.ignoredColumns) || [];
+    const load = 'operation' in result ? result.operation?.result?.bulkUpdate : undefined;
+    const unread = load?.ignoredColumns ?? [];
     const asked = questionsOf(result);
+    if (load?.refusals?.some(({ code, column }) => code === 'unusableColumn' && !column)) asked.push(UNREADABLE);
     setReading((known) => ({
       questions: [...new Map([...known.questions, ...asked].map((question) => [question.id, question])).values()],
       files: known.files,
