@@ -99,6 +99,7 @@ static void compare_study(struct comparison *comparison, const struct evd_review
         const struct evd_appraised_result *earlier = &before->bias_rows[at];
         const struct evd_analysed_tool *tool =
             counterpart(comparison->forms.after, &comparison->forms.before->tools[earlier->tool]);
+        if (tool == NULL) continue;
         const struct evd_text name =
             evd_review_pair_outcome(pair, comparison->forms.before->id, earlier->name, comparison->scratch);
         for (size_t i = 0; i < after->bias_count; i++) {

@@ -85,6 +85,7 @@ static bool arrange(const struct evd_dataset *dataset, const struct evd_answers 
 }
 
 static bool lacks_answers(const struct reading *reading, size_t at) {
+    assert(!reading->needs_answers[at] || reading->studies[at].gold != NULL);
     return reading->needs_answers[at] && reading->answers[at].revisions == NULL;
 }
 

@@ -2,6 +2,8 @@
 #include "evidenced/records/keys.h"
 #include "export/syntheses/kind.h"
 
+#include <assert.h>
+
 const struct evd_synthesis_kind *const evd_synthesis_kinds[] = {
     &evd_synthesis_counts,
     &evd_synthesis_themes,
@@ -46,6 +48,7 @@ void evd_synthesis_check_edit(struct evd_call *call, const struct evd_synthesis_
     const struct evd_synthesis_kind *kind = evd_synthesis_kind_of(definition);
     evd_synthesis_check(definition, errors);
     if (errors->total > 0) return;
+    assert(kind != NULL);
     if (stored != NULL && evd_synthesis_kind_of(stored) != kind)
         evd_synthesis_error(errors, "/definition", "A synthesis keeps its kind. Create another instead.");
     else if (kind->check_references != NULL)

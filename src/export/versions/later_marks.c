@@ -92,7 +92,8 @@ static void read_marks(struct marking *marking) {
             EVD_WANT(call, STUDY, report_at(marking, first + i)->id, &records[i]);
         evd_reader_fetch(call);
         for (size_t i = 0; i < count; i++, first++) {
-            if (records[i] != NULL && first >= marking->listed_count) describe(marking, first, records[i]);
+            if (records[i] == NULL) continue;
+            if (first >= marking->listed_count) describe(marking, first, records[i]);
             mark(marking, records[i]);
         }
         evd_reader_scope_end(call, &scope);

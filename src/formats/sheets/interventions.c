@@ -3,6 +3,8 @@
 #include "evidenced/domain/results/control_name.h"
 #include "formats/sheets/sheets.h"
 
+#include <assert.h>
+
 enum { LISTED_NAMES = 200 };
 
 /* Arms of one name, whatever their dose. */
@@ -27,6 +29,7 @@ static size_t kind_of(struct evd_sheet_reader *reader, struct survey *survey, co
         *at = survey->count;
         *EVD_SHEET_APPEND(reader, survey->kinds, survey->count) = (struct kind){.name = name, .written = written};
     }
+    assert(*at < survey->count);
     if (!evd_text_equal_ignoring_case(survey->kinds[*at].written, written)) survey->kinds[*at].written = EVD_TEXT("");
     return *at;
 }

@@ -1,6 +1,8 @@
 /* Rows such as "Lund 2020 left knee" and "Lund 2020 right knee" would count as two studies, and may be one. */
 #include "formats/sheets/sheets.h"
 
+#include <assert.h>
+
 enum { YEAR_DIGITS = 4 };
 
 struct parts {
@@ -58,6 +60,7 @@ void evd_sheet_find_suffixes(struct evd_sheet_reader *reader) {
                 *first = count;
                 *EVD_SHEET_APPEND(reader, first_labels, count) = label;
             }
+            assert(*first < count);
             if (evd_text_equal_ignoring_case(split_label(first_labels[*first]).suffix, split_label(label).suffix))
                 continue;
             if (!ask_if_one_study(reader, first_labels[*first], label)) return;
