@@ -80,15 +80,18 @@ describe('each further model agrees with metafor on 1,000 sets of its own', { sk
     });
 });
 
-test('conversions and single means agree with metafor on 1,000 mixed reviews', { skip }, async (t) => {
+const META_RSCRIPT = metaRscript();
+const withMeta = { skip: META_RSCRIPT === undefined && 'needs the R package meta 8, or micromamba', concurrency: 3 };
+
+// conv.fivenum came with metafor 4.0, and Debian 12 has 3.8.
+test('conversions and single means agree with metafor on 1,000 mixed reviews', withMeta, async (t) => {
   const sources = ['quartiles', 'range', 'five', 'p', 't', 'borrowed', 'baseline', 'change', 'counts', 'scores'];
   const others = ['correlation', 'OR', 'RR', 'HR', 'SMD', 'estimates_with_p', 'skewed', 'mantel_haenszel'];
   const least = Object.fromEntries([...sources, ...others].map((kind) => [kind, 25]));
-  t.diagnostic(await agree(['conversions.R', ...SEEDS], { ...least, sets: 1000, totals_without: 800, scripts: 200 }));
+  t.diagnostic(
+    await agree(['conversions.R', ...SEEDS], { ...least, sets: 1000, totals_without: 800, scripts: 200 }, META_RSCRIPT),
+  );
 });
-
-const META_RSCRIPT = metaRscript();
-const withMeta = { skip: META_RSCRIPT === undefined && 'needs the R package meta 8, or micromamba', concurrency: 3 };
 
 describe('RevMan 5’s conventions agree with meta on 1,000 sets of each kind', withMeta, () => {
   const counts = { fits: 900, zero_cells: 100, full_cells: 100 };
