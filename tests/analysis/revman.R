@@ -38,11 +38,20 @@ with_plain_weights <- function(m) {
   m
 }
 
+# meta subtracts two values of lgamma, which leaves three digits of 1 - (df - 2) / (df J^2) with a million participants.
+with_precise_variances <- function(m) {
+  df <- m$n.e + m$n.c - 2
+  log_j <- log(2 * pi / df) / 2 - lbeta((df - 1) / 2, 1 / 2)
+  precise <- sqrt(1 / m$n.e + 1 / m$n.c - m$TE^2 * expm1(log1p(-2 / df) - 2 * log_j))
+  m$seTE <- ifelse(df > 10000, precise, m$seTE)
+  m
+}
+
 # meta's exact SMD has the unbiased variance, which weights the test.
 agree_asymmetry <- function(d, ours) {
   if (ours$egger[4] == 0) return()
   m <- with(d, metacont(n1, m1, s1, n2, m2, s2, sm = "SMD", exact.smd = TRUE, method.tau.ci = ""))
-  agree("asymmetry", ours$egger[-1], with(metabias(m, method.bias = "Pustejovsky"), c(statistic, pval, df)))
+  agree("asymmetry", ours$egger[-1], with(metabias(with_precise_variances(m), method.bias = "Pustejovsky"), c(statistic, pval, df)))
   count("corrected_tests")
 }
 
