@@ -340,7 +340,8 @@ static bool is_taken(const struct conversion *conversion, const struct evd_revma
 /* Lists the rows that are not, and returns the number of those that are. */
 static size_t count_taken(const struct conversion *conversion) {
     size_t count = 0;
-    for (const struct evd_revman_row *row = conversion->rows; row < conversion->rows + conversion->row_count; row++) {
+    for (size_t at = 0; at < conversion->row_count; at++) {
+        const struct evd_revman_row *row = &conversion->rows[at];
         count += is_taken(conversion, row);
         if (fault_of(conversion, row) != NULL)
             evd_revman_omit(conversion->builder, conversion->where, "The row of " EVD_TEXT_FMT " is left out. %s.",

@@ -36,7 +36,8 @@ static void free_chosen_columns(struct evd_result_sheet *sheet) {
     EACH_COLUMN(column, sheet) {
         if (!column->is_chosen || column->role < EVD_HOLDS_ARM || evd_holds_value(column->role)) continue;
         bool names_outcome = column->heading.rest.size_bytes == 0, names_score = false;
-        for (const struct evd_sheet_block *block = sheet->blocks; block < sheet->blocks + sheet->block_count; block++) {
+        for (size_t place = 0; place < sheet->block_count; place++) {
+            const struct evd_sheet_block *block = &sheet->blocks[place];
             names_outcome |= evd_text_equal_ignoring_case(outcome_of(column), block->outcome);
             names_score |= column->heading.score == block->score;
         }
@@ -207,7 +208,8 @@ static const struct evd_sheet_column *rival_of(const struct evd_result_sheet *sh
                                                const struct evd_sheet_column *column) {
     const struct evd_sheet_column *found = NULL;
     int best = UNFIT;
-    for (const struct evd_sheet_block *block = sheet->blocks; block < sheet->blocks + sheet->block_count; block++) {
+    for (size_t place = 0; place < sheet->block_count; place++) {
+        const struct evd_sheet_block *block = &sheet->blocks[place];
         const struct evd_sheet_column *used = block->columns[column->group][column->role];
         const int own = fit(column, block);
         if (used == NULL || own <= best) continue;
