@@ -267,9 +267,10 @@ bool step_release_member(struct chain *chain, struct target at) {
                after.incomplete[at.who] | after.discounted[at.who] | after.drafted[at.who], 0);
     expect_set(chain, "a leaving member's finished forms", after.completed[at.who] & ~after.discounted[at.who],
                before.completed[at.who] & ~before.discounted[at.who]);
+    /* A merged or removed record catches up with earlier rechecks whenever it is next written. */
     for (unsigned stage = 0; stage < PROFILES; stage++)
-        expect_set(chain, "the decided studies after a member left", after.stages[stage].done,
-                   before.stages[stage].done);
+        expect_set(chain, "the decided studies after a member left", after.stages[stage].done & after.present,
+                   before.stages[stage].done & before.present);
     return true;
 }
 
