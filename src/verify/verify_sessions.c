@@ -100,8 +100,11 @@ static const struct evd_form_summary *recompute(struct evd_call *call, const str
     entry->evaluated_under = stored->evaluated_under;
     entry->qualifying = stored->qualifying;
     entry->ready = stored->ready;
-    for (size_t i = 0; i < entry->members.count && i < stored->members.count; i++)
+    for (size_t i = 0; i < entry->members.count && i < stored->members.count; i++) {
         entry->members.items[i].standing = stored->members.items[i].standing;
+        entry->members.items[i].lacks_seq = stored->members.items[i].lacks_seq;
+        entry->members.items[i].is_excused = stored->members.items[i].is_excused;
+    }
     return entry;
 }
 
