@@ -179,6 +179,25 @@ test('a control’s result leaves with the only dose that has one too', async ()
   assert.deepEqual(reasons(result), ['pooled', 'notReported']);
 });
 
+test('a control’s mean leaves with the only dose that has a result, though that is a median', async () => {
+  const form = [
+    ...questions().filter(({ id }) => id !== 'mean' && id !== 'sd'),
+    ask('outcome', 'text', 'arm'),
+    ...['mean', 'sd', 'median'].map((id) => ask(id, 'decimal', 'arm')),
+  ] as Schemas['QuestionInput'][];
+  const measured = (doses: number[]): Tree[] => arms(doses).map((arm) => ({ ...arm, outcome: 'Immobility' }));
+  const [vehicle, ...doses] = measured([5, 40]);
+  const [low, high] = doses.map(({ mean: _mean, sd: _sd, ...silent }) => silent);
+  const papers = [paper({ m: measured([5]) }), paper({ m: [vehicle!, low!, { ...high, median: '12' }] })];
+  const review = await reviewOf(daemon, papers, form);
+  const id = await confirm(review, {
+    measure: 'MD',
+    better: 'lower',
+    restrictions: [{ questionId: 'dose', to: '20' }],
+  });
+  assert.deepEqual(reasons(await pooled(review, id)), ['pooled', 'notReported']);
+});
+
 test('a control’s result on another scale leaves with the only dose that has that scale', async () => {
   const form = [
     ...questions().filter(({ id }) => id !== 'mean' && id !== 'sd'),

@@ -161,15 +161,8 @@ static evd_uuid key_of(const struct evd_candidate *candidate) {
     const struct evd_study_result *result = candidate->first;
     const uintptr_t experiment[] = {candidate->spans_study ? SIZE_MAX : result->arm->list,
                                     (uintptr_t)candidate->stratum};
-    const uintptr_t kind[] = {result->type,
-                              (uintptr_t)result->score,
-                              (uintptr_t)result->estimate_type,
-                              (uintptr_t)result->estimate_flag,
-                              (uintptr_t)result->comparator,
-                              result->comparator == NULL ? 0 : (uintptr_t)result->arm};
-    const struct evd_text parts[] = {{(const char *)experiment, sizeof experiment}, {(const char *)kind, sizeof kind},
-                                     evd_uuid_part(&result->outcome.key),           evd_uuid_part(&result->time.key),
-                                     evd_uuid_part(&result->subgroup.key),          evd_uuid_part(&result->unit.key)};
+    const struct evd_result_kind kind = evd_result_kind_of(result);
+    const struct evd_text parts[] = {{(const char *)experiment, sizeof experiment}, {(const char *)&kind, sizeof kind}};
     return evd_uuid_derive("candidate", parts, isinf(candidate->rank) ? 1 : sizeof parts / sizeof *parts);
 }
 

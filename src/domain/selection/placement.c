@@ -65,13 +65,17 @@ static bool is_in_experiment_of(const struct evd_placements *placed, size_t arm,
            placed->arms[arm].stratum == evd_placement_of(placed, control)->stratum;
 }
 
+static bool may_be_treated(const struct evd_placement *placement) {
+    return placement->side == EVD_SIDE_INTERVENTION || placement->side == EVD_SIDE_UNSORTED;
+}
+
 /* Of the treated arms that are compared with `control`, or of all if that is NULL. Without any, the study's. */
 static enum evd_eligibility best_eligibility(const struct evd_placements *placed, const struct evd_study_arm *control) {
     enum evd_eligibility best = EVD_INELIGIBLE;
     bool has_any = false;
     for (size_t i = 0; i < placed->study->arm_count; i++) {
         const struct evd_placement *each = &placed->arms[i];
-        if (each->side != EVD_SIDE_INTERVENTION && each->side != EVD_SIDE_UNSORTED) continue;
+        if (!may_be_treated(each)) continue;
         if (control != NULL && !is_in_experiment_of(placed, i, control)) continue;
         has_any = true;
         if (each->eligibility < best) best = each->eligibility;
@@ -108,27 +112,41 @@ const struct evd_study_arm *evd_deciding_arm(const struct evd_placements *placed
     return is_inverted ? result->comparator : result->arm;
 }
 
-static bool are_comparable(const struct evd_study_result *a, const struct evd_study_result *b) {
-    return a->type == b->type && a->score == b->score && a->comparator == b->comparator &&
-           evd_terms_equal(a->outcome, b->outcome) && evd_terms_equal(a->time, b->time) &&
-           evd_terms_equal(a->subgroup, b->subgroup) && evd_terms_equal(a->unit, b->unit);
+struct evd_result_kind evd_result_kind_of(const struct evd_study_result *result) {
+    return (struct evd_result_kind){
+        .subject = {.outcome = result->outcome.key, .time = result->time.key, .subgroup = result->subgroup.key},
+        .unit = result->unit.key,
+        .type = result->type,
+        .score = (uintptr_t)result->score,
+        .estimate_type = (uintptr_t)result->estimate_type,
+        .estimate_flag = (uintptr_t)result->estimate_flag,
+        .comparator = (uintptr_t)result->comparator,
+        .compared_arm = result->comparator == NULL ? 0 : (uintptr_t)result->arm};
 }
 
-/* Is this a control's result, and do only treated arms outside the restrictions have a matching one? */
+enum likeness { UNRELATED, SAME_SUBJECT, SAME_KIND };
+
+static enum likeness likeness_of(struct evd_result_kind a, struct evd_result_kind b) {
+    if (memcmp(&a.subject, &b.subject, sizeof a.subject) != 0) return UNRELATED;
+    return memcmp(&a, &b, sizeof a) == 0 ? SAME_KIND : SAME_SUBJECT;
+}
+
+/* Is this a control's result, and are the results most like it only those of treated arms outside the restrictions? */
 static bool serves_only_ineligible(const struct evd_placements *placed, const struct evd_study_result *result) {
     if (result->comparator != NULL || evd_placement_of(placed, result->arm)->side != EVD_SIDE_COMPARATOR) return false;
-    bool serves_any = false;
-    for (size_t i = 0; i < placed->study->result_count; i++) {
+    const struct evd_result_kind kind = evd_result_kind_of(result);
+    enum likeness inside = UNRELATED, outside = UNRELATED;
+    for (size_t i = 0; i < placed->study->result_count && inside != SAME_KIND; i++) {
         const struct evd_study_result *other = &placed->study->results[i];
-        if (other->arm == NULL || other->is_blank || !are_comparable(other, result)) continue;
+        if (other->arm == NULL || other->is_blank) continue;
         const struct evd_placement *placement = evd_placement_of(placed, other->arm);
-        if ((placement->side != EVD_SIDE_INTERVENTION && placement->side != EVD_SIDE_UNSORTED) ||
-            !is_in_experiment_of(placed, (size_t)(placement - placed->arms), result->arm))
+        if (!may_be_treated(placement) || !is_in_experiment_of(placed, (size_t)(placement - placed->arms), result->arm))
             continue;
-        if (placement->eligibility != EVD_INELIGIBLE) return false;
-        serves_any = true;
+        const enum likeness likeness = likeness_of(kind, evd_result_kind_of(other));
+        enum likeness *best = placement->eligibility == EVD_INELIGIBLE ? &outside : &inside;
+        if (likeness > *best) *best = likeness;
     }
-    return serves_any;
+    return outside > inside;
 }
 
 enum evd_eligibility evd_result_eligibility(const struct evd_placements *placed,

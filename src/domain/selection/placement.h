@@ -35,6 +35,17 @@ bool evd_placements_are_opposite(const struct evd_placement *a, const struct evd
 const struct evd_study_arm *evd_deciding_arm(const struct evd_placements *placed,
                                              const struct evd_study_result *result);
 
+/* What the results of an experiment must share to give one effect. It has no padding, so its bytes can be compared. */
+struct evd_result_kind {
+    struct {
+        evd_uuid outcome, time, subgroup;
+    } subject;
+    evd_uuid unit;
+    uintptr_t type, score, estimate_type, estimate_flag, comparator, compared_arm;
+};
+
+struct evd_result_kind evd_result_kind_of(const struct evd_study_result *result);
+
 /** That of its deciding arm, or else of the study. A control's result leaves with the results that it serves. */
 enum evd_eligibility evd_result_eligibility(const struct evd_placements *placed, const struct evd_study_result *result);
 
