@@ -224,6 +224,17 @@ test('a removed study asks for nothing, until it is restored', async () => {
   await verified(review);
 });
 
+test('a study that was removed before the request is sound, and asks when it is restored', async () => {
+  const { review, ada } = await finished();
+  const study = `${review.path}/studies/${review.studies[0]}`;
+  await body(review.admin.post(`${study}/remove`, { reason: 'A mistake' }));
+  await ask(review);
+  await verified(review);
+  await body(review.admin.post(`${study}/restore`, { reason: 'No mistake' }));
+  assert.deepEqual(await owed(review, ada), [true]);
+  await verified(review);
+});
+
 test('if the reviewers have left, a reconciler answers the additions', async () => {
   const { review, ada, ben, estimate } = await finished();
   await leave(review, ada);
