@@ -33,7 +33,6 @@ const struct evd_analysis_plan *evd_analysis_plan_read(struct evd_call *call, ev
 static bool read_versions(struct evd_call *call, const struct evd_form *form, evd_stamp cut,
                           struct evd_outcome_history *history) {
     bool is_whole = true;
-    if (form->published_seq > BATCH_VERSIONS) evd_reader_begin_long(call);
     for (int64_t first = 1; is_whole && first <= form->published_seq; first += BATCH_VERSIONS) {
         const struct evd_reader_scope scope = evd_reader_scope_inherit(call);
         const struct evd_form_version *versions[BATCH_VERSIONS];
@@ -52,13 +51,28 @@ static bool read_versions(struct evd_call *call, const struct evd_form *form, ev
     return is_whole;
 }
 
+static struct evd_outcome_history empty_history(struct evd_call *call) {
+    struct evd_arena *arena = EVD_NEW(evd_call_arena(call), struct evd_arena); /* outlives the scopes of the versions */
+    evd_arena_init_child(arena, evd_call_arena(call), EVD_LIMIT_CALL_ARENA_BYTES);
+    struct evd_outcome_history history;
+    evd_outcome_history_init(&history, arena);
+    return history;
+}
+
+bool evd_outcome_history_read(struct evd_call *call, const struct evd_analysis_plan *plan, const struct evd_form *form,
+                              struct evd_outcome_history *ret_history) {
+    struct evd_outcome_history history = empty_history(call);
+    if (form->published_seq > 1 && !read_versions(call, form, INT64_MAX, &history)) return false;
+    evd_outcome_history_release_sorted(&history, plan, evd_call_arena(call));
+    *ret_history = history;
+    return true;
+}
+
 const struct evd_analysis_plan *evd_analysis_plan_read_named(struct evd_call *call, evd_stamp cut,
                                                              struct evd_uuids forms,
                                                              struct evd_outcome_history *ret_history) {
     const struct evd_analysis_plan *plan = evd_analysis_plan_read(call, cut);
     if (plan == NULL) return NULL;
-    struct evd_arena *arena = EVD_NEW(evd_call_arena(call), struct evd_arena); /* outlives the scopes of the versions */
-    evd_arena_init_child(arena, evd_call_arena(call), EVD_LIMIT_CALL_ARENA_BYTES);
     for (size_t i = 0; i < plan->analyses.count; i++) {
         const evd_uuid form = plan->analyses.items[i].definition->form;
         if (!evd_uuids_contain(forms, form)) EVD_LIST_PUT(evd_call_arena(call), forms, NULL, &form);
@@ -67,11 +81,12 @@ const struct evd_analysis_plan *evd_analysis_plan_read_named(struct evd_call *ca
     for (size_t i = 0; i < forms.count; i++)
         EVD_WANT(call, FORM, forms.items[i], &heads[i]);
     evd_reader_fetch(call);
-    struct evd_outcome_history history;
-    evd_outcome_history_init(&history, arena);
-    for (size_t i = 0; i < forms.count; i++)
-        if (heads[i] != NULL && heads[i]->published_seq > 1 && !read_versions(call, heads[i], cut, &history))
-            return NULL;
+    struct evd_outcome_history history = empty_history(call);
+    for (size_t i = 0; i < forms.count; i++) {
+        if (heads[i] == NULL || heads[i]->published_seq <= 1) continue;
+        if (heads[i]->published_seq > BATCH_VERSIONS) evd_reader_begin_long(call);
+        if (!read_versions(call, heads[i], cut, &history)) return NULL;
+    }
     evd_outcome_history_release_sorted(&history, plan, evd_call_arena(call));
     *ret_history = history;
     return evd_plan_renamed(plan, &history, EVD_TODAY, evd_call_arena(call));

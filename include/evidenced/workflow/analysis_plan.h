@@ -16,6 +16,10 @@ const struct evd_analysis_plan *evd_analysis_plan_at(struct evd_call *call, cons
 /** The same, after fetching the head. */
 const struct evd_analysis_plan *evd_analysis_plan_read(struct evd_call *call, evd_stamp cut);
 
+/** Reads every version of one form. False if the store has lost one. */
+bool evd_outcome_history_read(struct evd_call *call, const struct evd_analysis_plan *plan, const struct evd_form *form,
+                              struct evd_outcome_history *ret_history);
+
 /**
  * The plan at `cut`, with the names that its outcomes have then. It reads every version of the plan's forms and of
  * `forms`, so it is for views, and may begin a long read. NULL if the store has lost a record.

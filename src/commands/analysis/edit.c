@@ -26,6 +26,17 @@ struct edit {
     const struct evd_form *form, *bias_form;
 };
 
+/* The form's versions are read only where an event depends on them. */
+static void keep_omitted(struct evd_call *call, struct edit *edit, const struct evd_analysis *stored) {
+    struct evd_outcome_history history = {0};
+    const bool omits_event = stored->definition->event != NULL && edit->definition->event == NULL;
+    if (omits_event && edit->form != NULL && !evd_outcome_history_read(call, edit->plan, edit->form, &history))
+        edit->plan = NULL; /* refused as corrupt */
+    struct evd_arena *arena = evd_call_arena(call);
+    const bool keeps_outcomes = evd_analysis_keeps_outcomes(&history, stored, edit->definition, arena);
+    edit->definition = evd_analysis_with_kept_event(stored->definition, edit->definition, keeps_outcomes, arena);
+}
+
 static void edit_read(struct evd_call *call, struct edit request) {
     struct edit *edit = EVD_CALL_STATE(call, edit);
     *edit = request;
@@ -37,8 +48,7 @@ static void edit_read(struct evd_call *call, struct edit request) {
     evd_reader_fetch(call);
     edit->plan = evd_analysis_plan_at(call, edit->head, INT64_MAX);
     const struct evd_analysis *stored = edit->plan == NULL ? NULL : evd_analysis_find(edit->plan, call->ids.analysis);
-    if (stored != NULL && edit->definition != NULL && !edit->resets_omitted)
-        edit->definition = evd_analysis_with_kept_event(stored->definition, edit->definition, evd_call_arena(call));
+    if (stored != NULL && edit->definition != NULL && !edit->resets_omitted) keep_omitted(call, edit, stored);
 }
 
 static evd_uuid analysis_id(const struct evd_call *call, const struct edit *edit) {

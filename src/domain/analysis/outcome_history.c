@@ -162,6 +162,21 @@ struct evd_text evd_outcome_name(struct evd_naming naming, struct evd_text name,
     return span == first ? name : span->name.name;
 }
 
+bool evd_analysis_keeps_outcomes(const struct evd_outcome_history *history, const struct evd_analysis *stored,
+                                 const struct evd_analysis_definition *next, struct evd_arena *scratch) {
+    const struct evd_analysis_definition *was = stored->definition;
+    const struct evd_naming then = {
+        .history = history, .form = was->form, .written_ms = stored->at, .read_ms = EVD_TODAY};
+    const struct evd_naming now = {
+        .history = history, .form = next->form, .written_ms = EVD_TODAY, .read_ms = EVD_TODAY};
+    if (was->outcomes.count != next->outcomes.count) return false;
+    for (size_t i = 0; i < next->outcomes.count; i++)
+        if (!evd_text_equal(evd_outcome_name(then, was->outcomes.items[i], scratch),
+                            evd_outcome_name(now, next->outcomes.items[i], scratch)))
+            return false;
+    return true;
+}
+
 static bool ends_name(struct evd_text rest) {
     return rest.size_bytes == 0 || rest.bytes[0] == ',' || rest.bytes[0] == ':' ||
            evd_text_starts_with(rest, EVD_TEXT(" at "));

@@ -101,12 +101,10 @@ const struct evd_arm_assignment *evd_arm_assignment_find(const struct evd_uuid_m
 
 struct evd_analysis_definition *evd_analysis_with_kept_event(const struct evd_analysis_definition *stored,
                                                              const struct evd_analysis_definition *next,
-                                                             struct evd_arena *arena) {
+                                                             bool keeps_outcomes, struct evd_arena *arena) {
     struct evd_analysis_definition *copy = evd_arena_copy(arena, next, sizeof *next);
-    bool is_same = stored->outcomes.count == next->outcomes.count && stored->better.value == next->better.value;
-    for (size_t i = 0; is_same && i < next->outcomes.count; i++)
-        is_same = evd_text_equal(stored->outcomes.items[i], next->outcomes.items[i]);
-    if (is_same && next->event == NULL) copy->event = stored->event;
+    if (keeps_outcomes && stored->better.value == next->better.value && next->event == NULL)
+        copy->event = stored->event;
     if (next->role.value == 0) copy->role = stored->role;
     return copy;
 }

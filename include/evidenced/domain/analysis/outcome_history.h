@@ -46,6 +46,10 @@ struct evd_text evd_outcome_name(struct evd_naming naming, struct evd_text name,
 /** The same for a text that may begin with an outcome, such as "Pain at 6 weeks". In the arena. */
 struct evd_text evd_outcome_title(struct evd_naming naming, struct evd_text title, struct evd_arena *arena);
 
+/** Does `next`, written today, mean the outcomes that `stored` meant when it was written? */
+bool evd_analysis_keeps_outcomes(const struct evd_outcome_history *history, const struct evd_analysis *stored,
+                                 const struct evd_analysis_definition *next, struct evd_arena *scratch);
+
 /** The name under which the outcome was first listed, or `name` if it is not listed. */
 struct evd_term evd_outcome_first_name(const struct evd_outcome_history *history, struct evd_term name);
 

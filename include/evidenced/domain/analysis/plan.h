@@ -78,7 +78,7 @@ void evd_analysis_update_check(const struct evd_analysis_definition *stored, con
 /** A copy of `next`, with what a client of release 0.6.0 omits: the role, and the event if it counts the same thing. */
 struct evd_analysis_definition *evd_analysis_with_kept_event(const struct evd_analysis_definition *stored,
                                                              const struct evd_analysis_definition *next,
-                                                             struct evd_arena *arena);
+                                                             bool keeps_outcomes, struct evd_arena *arena);
 
 /** Notes under `/definition` what is wrong with it. */
 void evd_analysis_definition_check(const struct evd_analysis_definition *definition,

@@ -50,4 +50,21 @@ START_TEST(an_analysis_follows_the_corrections_of_its_unit_unless_it_may_mean_th
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: corrected units", an_analysis_follows_the_corrections_of_its_unit_unless_it_may_mean_the_old_one)
+START_TEST(an_update_keeps_a_renamed_outcome_under_either_name) {
+    struct evd_text names[] = {EVD_TEXT("Pain"), EVD_TEXT("Ache"), EVD_TEXT("Itch")};
+    struct evd_analysis_definition pain = {.outcomes = {&names[0], 1}};
+    const struct evd_analysis_definition ache = {.outcomes = {&names[1], 1}}, itch = {.outcomes = {&names[2], 1}};
+    const struct evd_analysis stored = {.definition = &pain, .at = 15};
+    evd_arena_init(&memory, EVD_MIB);
+    evd_outcome_history_init(&history, &memory);
+    publish(1, "Pain", "mm");
+    publish(2, "Ache", "mm");
+    ck_assert(evd_analysis_keeps_outcomes(&history, &stored, &pain, &memory));
+    ck_assert(evd_analysis_keeps_outcomes(&history, &stored, &ache, &memory));
+    ck_assert(!evd_analysis_keeps_outcomes(&history, &stored, &itch, &memory));
+    evd_arena_done(&memory);
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: corrected units", an_analysis_follows_the_corrections_of_its_unit_unless_it_may_mean_the_old_one,
+              an_update_keeps_a_renamed_outcome_under_either_name)
