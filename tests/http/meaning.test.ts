@@ -9,6 +9,7 @@ import { judgement, seen, summaryOf } from './support/grade.js';
 import { counts, hazardRatio, Meanings, questionsOf, sidesOf, type Listed, type Study } from './support/meaning.js';
 import { choice } from './support/outcome-form.js';
 import { republish } from './support/publishing.js';
+import { flatten } from './support/results.js';
 import { verified } from './support/upgrade.js';
 
 let daemon: Daemon;
@@ -85,6 +86,22 @@ test('the analysis holds the event of an outcome that is not listed, and a clien
   assert.equal((await pooled(made.review, id)).better, 'higher');
   await made.post(`analyses/${id}`, { baseVersion: 2, definition, resetsOmitted: true });
   assert.equal((await pooled(made.review, id)).unconfirmed, true);
+});
+
+test('an omitted event stays with its outcome when names are swapped', async () => {
+  const listed = (...labels: string[]): Listed[] =>
+    labels.map((label, at) => ({ id: `o${at}`, label, outcome: { type: 'estimate' } }));
+  const study = trial(hazardRatio({ listed: 'o0' }, 0.7), hazardRatio({ listed: 'o1' }, 1.5));
+  const made = await Meanings.of(daemon, listed('First', 'Second'), [study]);
+  await made.sortArms(['Drug'], ['Placebo']);
+  const kept = await made.analyse('First', 'HR', { event: DEATH });
+  const moved = await made.analyse('First', 'HR', { event: DEATH });
+  await made.list(listed('Second', 'First'));
+  const definition = { ...(await pooled(made.review, kept)).analysis.definition, event: undefined };
+  await made.post(`analyses/${kept}`, { baseVersion: 1, definition });
+  assert.equal((await pooled(made.review, kept)).better, 'lower');
+  await made.post(`analyses/${moved}`, { baseVersion: 1, definition: { ...definition, outcomes: ['First'] } });
+  assert.equal((await pooled(made.review, moved)).unconfirmed, true);
 });
 
 test('an update that would reverse the better side by omitting the event is refused', async () => {
@@ -279,6 +296,61 @@ test('a nested judgement keeps its outcome when it is approved after a swap, and
   assert.equal(await risk(), 'High');
   await made.correct(0, { assessed: { Death: 'Cure', Cure: 'Death' } });
   assert.equal(await risk(), 'High');
+});
+
+/** A trial of Death and Cure with these answers, and a way to read the risk of bias in each outcome's analysis. */
+async function judgedTrial(answers: object[], questions?: object[]) {
+  const both = trial(counts({ listed: 'a' }, 20, 40), counts({ listed: 'b' }, 60, 30));
+  const made = await Meanings.of(daemon, [death, cure], [both], questions);
+  await made.extend(0, answers);
+  await made.sortArms(['Drug'], ['Placebo']);
+  const ids = [await made.analyse('Death', 'RR'), await made.analyse('Cure', 'RR')];
+  const risks = () => Promise.all(ids.map(async (id) => (await pooled(made.review, id)).rows[0]!.riskOfBias));
+  return { made, risks };
+}
+
+const typed = (assessed: string, biasOverall: string) =>
+  flatten({ assessed: { instances: [{ assessed, biasOverall }] } });
+const SWAPPED = [named(death, 'Cure'), named(cure, 'Death')];
+
+test('after a swap, a judgement stays when its name gets a capital, and when the lead corrects it', async () => {
+  const { made, risks } = await judgedTrial([...typed('death', 'High'), ...typed('cure', 'Low')]);
+  await made.list(SWAPPED);
+  await made.correctFinal(0, 'assessed', { death: 'Death' });
+  assert.deepEqual(await risks(), ['High', 'Low']);
+  await made.correct(0, { assessed: { death: 'Death', cure: 'Cure' } });
+  assert.deepEqual(await risks(), ['High', 'Low']);
+  await made.correctFinal(0, 'assessed', { Death: 'Cure', Cure: 'Death' });
+  assert.deepEqual(await risks(), ['High', 'Low']);
+});
+
+test('two judgements of one name belong to the outcomes that had it in turn', async () => {
+  const { made, risks } = await judgedTrial(typed('Death', 'High'));
+  await made.list([named(death, 'Mortality'), named(cure, 'Death')]);
+  await made.extend(0, typed('Death', 'Low'));
+  assert.deepEqual(await risks(), ['High', 'Low']);
+});
+
+test('a judgement under a ticked option stays, whether or not the option follows a swap', async () => {
+  const questions = (...labels: string[]) => [
+    {
+      id: 'assessed',
+      label: 'Assessed',
+      kind: 'multichoice',
+      split: true,
+      options: labels.map((label, at) => ({ id: `o${at}`, label })),
+    },
+    { ...choice('biasOverall', undefined, 'Low', 'High'), parent: { questionId: 'assessed' } },
+  ];
+  const answers = ['High', 'Low'].flatMap((biasOverall, at) =>
+    flatten({ assessed: true, biasOverall }, [{ question: 'assessed', element: `o${at}` }]),
+  );
+  const { made, risks } = await judgedTrial(answers, questions('Death', 'Cure'));
+  await made.list(SWAPPED, questions('Cure', 'Death'));
+  assert.deepEqual(await risks(), ['High', 'Low']);
+  await made.list([death, cure], questions('Cure', 'Death'));
+  await made.correct(0, { events: { 20: 10 } });
+  assert.deepEqual(await risks(), ['High', 'Low']);
 });
 
 test('nothing moves when outcomes are renamed, even if they swap their names', async () => {

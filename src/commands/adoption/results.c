@@ -108,7 +108,7 @@ static bool may_be_results(const struct evd_load *load) {
     return takes_results(load->form) && (has_answers_about_results(load->call) || !has_placed_results(load));
 }
 
-/* The request's answers come first, and so win over what follows from its options and from the form. */
+/* An earlier choice wins. So the request's answers precede what follows from its options and from the form. */
 static struct evd_review_file file_of(const struct evd_load *load, bool keeps_whole_labels) {
     struct evd_call *call = load->call;
     struct evd_buffer choices;

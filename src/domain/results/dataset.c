@@ -104,6 +104,20 @@ static void add_options(struct evd_dataset *dataset, struct evd_dataset_question
     question->option_count = count;
 }
 
+static void date_labels(struct evd_dataset_question *question, const struct evd_question *from,
+                        const struct evd_form_version *version) {
+    for (size_t i = 0; i < from->options.count; i++) {
+        const uint32_t number = option_number(question, from->options.items[i].id);
+        assert(number < question->option_count);
+        struct evd_dataset_option *option = &question->options[number];
+        const bool is_unchanged = option->labelled_seq == version->seq + 1 &&
+                                  evd_text_equal_ignoring_case(option->label, from->options.items[i].label);
+        if (option->labelled_seq != 0 && !is_unchanged) continue;
+        option->labelled_seq = version->seq;
+        option->labelled_ms = version->published_at;
+    }
+}
+
 static bool number_columns(struct evd_dataset *dataset) {
     size_t column = 0;
     for (size_t i = 0; i < dataset->question_count; i++) {
@@ -121,6 +135,7 @@ bool evd_dataset_add(struct evd_dataset *dataset, const struct evd_form_version 
         struct evd_dataset_question *question = find(dataset, from->id);
         if (question == NULL) question = insert(dataset, from);
         add_options(dataset, question, from);
+        date_labels(question, from, version);
         dataset->measures |= EVD_MEASURE_BIT(question->measure);
         question->first_seq = version->seq;
         if (question->last_seq == 0) question->last_seq = version->seq;

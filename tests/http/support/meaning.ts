@@ -93,8 +93,8 @@ export class Meanings {
   }
 
   /** Finished extractions keep counting. */
-  async list(outcomes: Listed[]): Promise<void> {
-    await republish(this.review, questionsOf(outcomes, this.judged), { policy: { completed: 'keepCounted' } });
+  async list(outcomes: Listed[], judged = this.judged): Promise<void> {
+    await republish(this.review, questionsOf(outcomes, judged), { policy: { completed: 'keepCounted' } });
     this.formVersion++;
   }
 
@@ -128,17 +128,31 @@ export class Meanings {
         value: changes[question]?.[String(value)],
       }))
       .filter(({ value }) => value !== undefined);
+    await this.extend(study, answers);
+  }
+
+  /** The reviewer adds answers, and the lead takes them. */
+  async extend(study: number, answers: object[]): Promise<void> {
+    const task = taskPath(this.review, this.review.studies[study]);
+    const session = await body(this.reviewer.get(`${task}/session`));
     const bases = { stage: this.review.stage, formVersion: this.formVersion, baseVersion: session.versionId };
     await body(this.reviewer.post(`${task}/session/complete`, { ...bases, draft: null, answers }));
     await this.publish(study, () => []);
   }
 
-  /** The lead corrects the final answers. */
-  async renameFinalArm(study: number, from: string, to: string): Promise<void> {
+  renameFinalArm = (study: number, from: string, to: string) => this.correctFinal(study, 'arm', { [from]: to });
+
+  /** The lead replaces values of a question in the final answers. */
+  async correctFinal(study: number, id: string, changes: Record<string, string>): Promise<void> {
     await this.publish(study, (rows) =>
       rows
-        .filter(({ question, values }) => question === 'arm' && values[0]!.value === from)
-        .map(({ question, path }) => ({ question, path, value: to, baseRevision: null })),
+        .map(({ question, path, values }) => ({
+          question,
+          path,
+          value: changes[String(values[0]!.value)],
+          baseRevision: null,
+        }))
+        .filter(({ question, value }) => question === id && value !== undefined),
     );
   }
 

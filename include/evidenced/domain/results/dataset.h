@@ -16,19 +16,20 @@ struct evd_arena;
 
 struct evd_dataset_option {
     struct evd_text id, label;
-    bool is_outcome;                 /* one that the review lists */
-    struct evd_text unit, direction; /* of that outcome */
+    bool is_outcome;                   /* one that the review lists */
+    struct evd_text unit, direction;   /* of that outcome */
+    int64_t labelled_seq, labelled_ms; /* the publication since which it has had this label */
 };
 
 struct evd_dataset_question {
     struct evd_text id, label;
     enum evd_question_kind kind; /* as in the newest version that has it */
     bool split;
-    enum evd_measure measure;                 /* likewise */
-    enum evd_measure last_measure;            /* in the newest version in which it measured anything, */
-    int64_t last_measured_seq;                /* which is this one; 0: none */
-    int64_t first_seq, last_seq;              /* of the versions that have it */
-    const struct evd_dataset_option *options; /* of all versions, the newest's first */
+    enum evd_measure measure;           /* likewise */
+    enum evd_measure last_measure;      /* in the newest version in which it measured anything, */
+    int64_t last_measured_seq;          /* which is this one; 0: none */
+    int64_t first_seq, last_seq;        /* of the versions that have it */
+    struct evd_dataset_option *options; /* of all versions, the newest's first */
     size_t option_count;
     size_t column; /* a multichoice's options have the columns behind it */
 };
