@@ -68,11 +68,8 @@ bool evd_outcome_history_read(struct evd_call *call, const struct evd_analysis_p
     return true;
 }
 
-const struct evd_analysis_plan *evd_analysis_plan_read_named(struct evd_call *call, evd_stamp cut,
-                                                             struct evd_uuids forms,
-                                                             struct evd_outcome_history *ret_history) {
-    const struct evd_analysis_plan *plan = evd_analysis_plan_read(call, cut);
-    if (plan == NULL) return NULL;
+bool evd_outcome_history_read_all(struct evd_call *call, const struct evd_analysis_plan *plan, evd_stamp cut,
+                                  struct evd_uuids forms, struct evd_outcome_history *history) {
     for (size_t i = 0; i < plan->analyses.count; i++) {
         const evd_uuid form = plan->analyses.items[i].definition->form;
         if (!evd_uuids_contain(forms, form)) EVD_LIST_PUT(evd_call_arena(call), forms, NULL, &form);
@@ -81,13 +78,22 @@ const struct evd_analysis_plan *evd_analysis_plan_read_named(struct evd_call *ca
     for (size_t i = 0; i < forms.count; i++)
         EVD_WANT(call, FORM, forms.items[i], &heads[i]);
     evd_reader_fetch(call);
-    struct evd_outcome_history history = empty_history(call);
     for (size_t i = 0; i < forms.count; i++) {
         if (heads[i] == NULL || heads[i]->published_seq <= 1) continue;
         if (heads[i]->published_seq > BATCH_VERSIONS) evd_reader_begin_long(call);
-        if (!read_versions(call, heads[i], cut, &history)) return NULL;
+        if (!read_versions(call, heads[i], cut, history)) return false;
     }
-    evd_outcome_history_release_sorted(&history, plan, evd_call_arena(call));
+    evd_outcome_history_release_sorted(history, plan, evd_call_arena(call));
+    return true;
+}
+
+const struct evd_analysis_plan *evd_analysis_plan_read_named(struct evd_call *call, evd_stamp cut,
+                                                             struct evd_uuids forms,
+                                                             struct evd_outcome_history *ret_history) {
+    const struct evd_analysis_plan *plan = evd_analysis_plan_read(call, cut);
+    if (plan == NULL) return NULL;
+    struct evd_outcome_history history = empty_history(call);
+    if (!evd_outcome_history_read_all(call, plan, cut, forms, &history)) return NULL;
     *ret_history = history;
     return evd_plan_renamed(plan, &history, EVD_TODAY, evd_call_arena(call));
 }

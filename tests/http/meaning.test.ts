@@ -9,7 +9,7 @@ import { judgement, seen, summaryOf } from './support/grade.js';
 import { counts, hazardRatio, Meanings, questionsOf, sidesOf, type Listed, type Study } from './support/meaning.js';
 import { choice } from './support/outcome-form.js';
 import { republish } from './support/publishing.js';
-import { flatten } from './support/results.js';
+import { complete, flatten } from './support/results.js';
 import { verified } from './support/upgrade.js';
 
 let daemon: Daemon;
@@ -322,6 +322,50 @@ test('after a swap, a judgement stays when its name gets a capital, and when the
   assert.deepEqual(await risks(), ['High', 'Low']);
   await made.correctFinal(0, 'assessed', { Death: 'Cure', Cure: 'Death' });
   assert.deepEqual(await risks(), ['High', 'Low']);
+});
+
+test('a form of judgements follows a swap in its export, the manuscript and the changes', async () => {
+  const both = trial(counts({ listed: 'a' }, 20, 40), counts({ listed: 'b' }, 60, 30));
+  const made = await Meanings.of(daemon, [death, cure], [both], []);
+  const { review } = made;
+  const results = { form: review.form, stage: review.stage };
+  const judging = await review.addForm({ target: 1 }, questionsOf([death]).slice(-2));
+  Object.assign(review, judging);
+  const instances = [
+    { assessed: 'Death at 1 year', biasOverall: 'High' },
+    { assessed: 'Cure at 1 year', biasOverall: 'Low' },
+  ];
+  await complete(review, made.reviewer, review.studies[0]!, { assessed: { instances } });
+  await approve(review);
+  Object.assign(review, results);
+  const download = async (path: string) => (await review.admin.get(`${review.path}/${path}`)).text;
+  const printed = async () => /(\w+) at 1 year[^\n]*High/.exec(await download('exports/manuscript.md'))?.[1];
+  assert.equal(await printed(), 'Death');
+  const version = await made.post('versions', { name: 'First' });
+
+  await made.list(SWAPPED);
+  const table = await download(`forms/${judging.form}/exports/risk-of-bias.csv`);
+  assert.deepEqual(table.match(/\(.*/g), ['(Cure at 1 year),High', '(Death at 1 year),Low']);
+  assert.equal(await printed(), 'Cure');
+  assert.deepEqual((await made.get(`versions/${version.id}/changes`)).appraisals ?? [], []);
+});
+
+test('a version between two swaps has no changes, also when the other outcome is analysed later', async () => {
+  const both = trial(counts({ listed: 'a' }, 20, 40), counts({ listed: 'b' }, 60, 30));
+  const made = await Meanings.of(daemon, [death, cure], [both]);
+  await made.sortArms(['Drug'], ['Placebo']);
+  await made.analyse('Death', 'RR');
+  await made.list(SWAPPED);
+  const version = await made.post('versions', { name: 'First' });
+  const changes = async () => {
+    const { corrections, analyses }: Schemas['ReviewChanges'] = await made.get(`versions/${version.id}/changes`);
+    return [corrections, ...analyses.map(({ status }) => status)];
+  };
+  assert.deepEqual(await changes(), [[], 'unchanged']);
+  await made.list([death, cure]);
+  assert.deepEqual(await changes(), [[], 'unchanged']);
+  await made.analyse('Cure', 'RR');
+  assert.deepEqual(await changes(), [[], 'unchanged', 'added']);
 });
 
 test('two judgements of one name belong to the outcomes that had it in turn', async () => {

@@ -20,6 +20,10 @@ const struct evd_analysis_plan *evd_analysis_plan_read(struct evd_call *call, ev
 bool evd_outcome_history_read(struct evd_call *call, const struct evd_analysis_plan *plan, const struct evd_form *form,
                               struct evd_outcome_history *ret_history);
 
+/** Adds the plan's forms and `forms`, up to `cut`, to an empty history. May begin a long read. False as above. */
+bool evd_outcome_history_read_all(struct evd_call *call, const struct evd_analysis_plan *plan, evd_stamp cut,
+                                  struct evd_uuids forms, struct evd_outcome_history *history);
+
 /**
  * The plan at `cut`, with the names that its outcomes have then. It reads every version of the plan's forms and of
  * `forms`, so it is for views, and may begin a long read. NULL if the store has lost a record.

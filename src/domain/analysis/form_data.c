@@ -355,20 +355,19 @@ static void copy_results(const struct copying *copying, const struct evd_effect_
 static void copy_bias(const struct copying *copying, const struct evd_result_study *from,
                       const struct evd_bias_form *form) {
     struct evd_study_data *study = copying->study;
+    const struct evd_naming today = {.history = &copying->data->history, .written_ms = EVD_TODAY, .read_ms = EVD_TODAY};
     study->bias_rows = EVD_NEW_ARRAY(copying->arena, struct evd_appraised_result, from->bias_count);
     for (size_t i = 0; i < from->bias_count; i++) {
         const struct evd_bias_row *row = &from->bias_rows[i];
         const struct evd_bias_tool *tool = &form->tools[row->tool];
-        study->has_waiting_bias |= from->waiting != NULL && from->waiting->bias_rows[i];
+        study->has_waiting_bias |= row->is_waiting;
         if (!row->is_complete) continue;
-        struct evd_naming naming = {.history = &copying->data->history, .written_ms = EVD_TODAY, .read_ms = EVD_TODAY};
-        if (from->gold != NULL && row->typed_unit != 0)
-            naming.written_ms = row->typed_ms != 0 ? row->typed_ms : from->gold->published_at;
-        /* Every judgement of a repeated result applies. */
-        const struct evd_text name = {row->name.bytes, row->name.size_bytes - row->number_bytes};
+        /* Every judgement of a repeated result applies. A typed name is the present one already. */
+        struct evd_text name = evd_bias_row_title(row);
+        if (row->typed_unit == 0) name = evd_outcome_title(today, name, copying->scratch);
         struct evd_appraised_result *kept = &study->bias_rows[study->bias_count++];
         *kept = evd_appraised_result_of(tool, row, copying->data->keeps_sources, copying->arena);
-        kept->name = copy_name(copying, evd_outcome_title(naming, name, copying->scratch)).name;
+        kept->name = copy_name(copying, name).name;
     }
 }
 

@@ -162,6 +162,17 @@ struct evd_text evd_outcome_name(struct evd_naming naming, struct evd_text name,
     return span == first ? name : span->name.name;
 }
 
+struct evd_text evd_outcome_former_name(struct evd_naming naming, struct evd_text name, struct evd_arena *scratch) {
+    assert(naming.read_ms <= naming.written_ms);
+    if (!naming.history->has_renames) return name;
+    const int64_t earlier_ms = naming.read_ms;
+    naming.read_ms = naming.written_ms;
+    const struct evd_outcome_span *found = holder_of(naming, evd_term_of(name, scratch).key);
+    for (const struct evd_outcome_span *span = found; span != NULL && found->from_ms > earlier_ms; span = span->older)
+        if (span->next == found) found = span;
+    return found == NULL ? name : found->name.name;
+}
+
 bool evd_analysis_keeps_outcomes(const struct evd_outcome_history *history, const struct evd_analysis *stored,
                                  const struct evd_analysis_definition *next, struct evd_arena *scratch) {
     const struct evd_analysis_definition *was = stored->definition;
@@ -296,9 +307,10 @@ static struct evd_analysis_definition *definition_renamed(const struct evd_analy
     return to;
 }
 
-const struct evd_analysis_plan *evd_plan_renamed(const struct evd_analysis_plan *plan,
-                                                 const struct evd_outcome_history *history, int64_t read_ms,
-                                                 struct evd_arena *arena) {
+/* `written_ms` dates all its names. With 0, each part's own time does. */
+static const struct evd_analysis_plan *plan_renamed(const struct evd_analysis_plan *plan,
+                                                    const struct evd_outcome_history *history, int64_t written_ms,
+                                                    int64_t read_ms, struct evd_arena *arena) {
     if (!history->has_renames && !history->has_corrected_units) return plan;
     struct evd_analysis_plan *to = evd_arena_copy(arena, plan, sizeof *plan);
     struct evd_naming naming = {.history = history, .read_ms = read_ms};
@@ -306,19 +318,19 @@ const struct evd_analysis_plan *evd_plan_renamed(const struct evd_analysis_plan 
     for (size_t i = 0; i < to->analyses.count; i++) {
         struct evd_analysis *each = &to->analyses.items[i];
         naming.form = each->definition->form;
-        naming.written_ms = each->at;
+        naming.written_ms = written_ms != 0 ? written_ms : each->at;
         each->definition = definition_renamed(each->definition, naming, arena);
     }
     COPY_LIST(arena, to->doubts);
     for (size_t i = 0; i < to->doubts.count; i++) {
         struct evd_import_doubt *each = &to->doubts.items[i];
         naming.form = each->form;
-        naming.written_ms = each->raised_at;
+        naming.written_ms = written_ms != 0 ? written_ms : each->raised_at;
         if (each->outcome.size_bytes > 0) each->outcome = evd_outcome_name(naming, each->outcome, arena);
     }
     if (plan->outcome_sorting == NULL) return to;
     naming.form = evd_uuid_nil();
-    naming.written_ms = evd_outcomes_sorted_ms(plan);
+    naming.written_ms = written_ms != 0 ? written_ms : evd_outcomes_sorted_ms(plan);
     to->outcome_sorting = evd_arena_copy(arena, plan->outcome_sorting, sizeof *plan->outcome_sorting);
     COPY_LIST(arena, to->outcome_sorting->outcomes);
     for (size_t i = 0; i < to->outcome_sorting->outcomes.count; i++) {
@@ -327,6 +339,18 @@ const struct evd_analysis_plan *evd_plan_renamed(const struct evd_analysis_plan 
         each->sorted_as = evd_outcome_name(naming, each->sorted_as, arena);
     }
     return to;
+}
+
+const struct evd_analysis_plan *evd_plan_renamed(const struct evd_analysis_plan *plan,
+                                                 const struct evd_outcome_history *history, int64_t read_ms,
+                                                 struct evd_arena *arena) {
+    return plan_renamed(plan, history, 0, read_ms, arena);
+}
+
+const struct evd_analysis_plan *evd_plan_renamed_again(const struct evd_analysis_plan *plan,
+                                                       const struct evd_outcome_history *history, int64_t named_ms,
+                                                       struct evd_arena *arena) {
+    return plan_renamed(plan, history, named_ms + 1, EVD_TODAY, arena);
 }
 
 static bool is_valid_definition(const struct evd_analysis_definition *definition, const struct evd_arm_sorting *arms,

@@ -95,13 +95,15 @@ static void compare_result(struct comparison *comparison, struct evd_text study,
 static void compare_study(struct comparison *comparison, const struct evd_review_pair *pair,
                           const struct evd_study_data *before, const struct evd_study_data *after) {
     bool *is_paired = EVD_NEW_ARRAY(comparison->scratch, bool, after->bias_count);
+    /* A form of judgements alone names the outcomes of other forms. */
+    const struct evd_form_data *form = comparison->forms.after;
+    const struct evd_naming naming = evd_review_pair_naming(pair, form->has_results ? form->id : evd_uuid_nil());
     for (size_t at = 0; at < before->bias_count; at++) {
         const struct evd_appraised_result *earlier = &before->bias_rows[at];
         const struct evd_analysed_tool *tool =
             counterpart(comparison->forms.after, &comparison->forms.before->tools[earlier->tool]);
         if (tool == NULL) continue;
-        const struct evd_text name =
-            evd_review_pair_outcome(pair, comparison->forms.before->id, earlier->name, comparison->scratch);
+        const struct evd_text name = evd_outcome_title(naming, earlier->name, comparison->scratch);
         for (size_t i = 0; i < after->bias_count; i++) {
             const struct evd_appraised_result *later = &after->bias_rows[i];
             if (is_paired[i] || &comparison->forms.after->tools[later->tool] != tool ||

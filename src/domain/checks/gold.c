@@ -200,7 +200,7 @@ static struct evd_text what_waits(const struct evd_result_study *study, struct e
         last = name;
     }
     for (size_t i = 0; i < study->bias_count; i++)
-        has_bias |= study->waiting->bias_rows[i];
+        has_bias |= study->bias_rows[i].is_waiting;
     if (has_bias) evd_buffer_print(&names, "%srisk of bias", names.size_bytes > 0 ? "; " : "");
     if (names.size_bytes == 0) return EVD_TEXT("An extraction has changed, but none of the final results.");
     const struct evd_text list = shortened(evd_buffer_text(&names), arena);

@@ -103,6 +103,17 @@ static struct evd_text full_name(const struct evd_element *element, struct evd_a
     return name;
 }
 
+bool evd_bias_form_has_typed_names(const struct evd_bias_form *form) {
+    for (size_t i = 0; i < form->count; i++) {
+        const struct evd_question *frame[EVD_LIMIT_QUESTION_DEPTH];
+        if (form->tools[i].within != NULL &&
+            evd_definition_frame(form->definition, form->tools[i].columns[0], frame) > 0 &&
+            evd_question_measure(frame[0]) == EVD_NONE_OF_measure)
+            return true;
+    }
+    return false;
+}
+
 static size_t typed_unit_of(const struct evd_elements *elements, const struct evd_element *element) {
     if (element->parent == NULL) return 0;
     while (element->parent->parent != NULL)
@@ -123,14 +134,17 @@ static int64_t option_named_ms(const struct evd_element *element) {
 /* Rows of one name stay in the order of their elements. */
 static int compare_rows(const void *left, const void *right) {
     const struct evd_bias_row *a = left, *b = right;
+    if (a->tool != b->tool) return a->tool < b->tool ? -1 : 1;
     int order = evd_text_compare(a->name, b->name);
     return order != 0 ? order : (a->element > b->element) - (a->element < b->element);
 }
 
-static void sort_and_number(struct evd_bias_row *rows, size_t count, struct evd_arena *arena) {
+void evd_bias_rows_sort(struct evd_bias_row *rows, size_t count, struct evd_arena *arena) {
+    for (size_t i = 0; i < count; i++)
+        if (rows[i].number_bytes > 0) rows[i].name = evd_text_copy(arena, evd_bias_row_title(&rows[i]));
     qsort(rows, count, sizeof *rows, compare_rows);
     for (size_t first = 0, i = 0; i < count; i++) {
-        if (!evd_text_equal(rows[i].name, rows[first].name))
+        if (rows[i].tool != rows[first].tool || !evd_text_equal(rows[i].name, rows[first].name))
             first = i;
         else if (i > first)
             rows[i].name = evd_text_print(arena, EVD_TEXT_FMT " #%zu", EVD_TEXT_ARG(rows[i].name), i - first + 1);
@@ -170,7 +184,7 @@ static size_t add_rows(const struct evd_bias_form *form, size_t at, const struct
         judge(form, element, row);
     }
     if (!has_results && applies(form, tool, elements->items)) rows[count++] = empty_row(form, at, arena);
-    sort_and_number(rows, count, arena);
+    evd_bias_rows_sort(rows, count, arena);
     return count;
 }
 

@@ -20,8 +20,10 @@ void evd_result_study_tabulate(struct evd_result_study *study, const struct evd_
                                                   waiting == NULL ? NULL : waiting->results, arena);
     if (form->bias.count > 0)
         study->bias_count = evd_bias_rows(&form->bias, &study->elements, arena, &study->bias_rows);
-    for (size_t i = 0; waiting != NULL && i < study->bias_count; i++)
+    for (size_t i = 0; waiting != NULL && i < study->bias_count; i++) {
+        study->bias_rows[i].is_waiting = waiting->bias_rows[i];
         study->bias_rows[i].is_complete &= !waiting->bias_rows[i];
+    }
 }
 
 size_t evd_result_study_omissions(const struct evd_result_study *study, const struct evd_result_form *form,
@@ -40,7 +42,7 @@ size_t evd_result_study_omissions(const struct evd_result_study *study, const st
         const bool is_of_study = study->bias_rows[i].name.size_bytes == 0;
         if (study->bias_rows[i].is_complete || (is_of_study && is_study_listed)) continue;
         is_study_listed |= is_of_study;
-        bool waits = study->waiting != NULL && study->waiting->bias_rows[i];
+        bool waits = study->bias_rows[i].is_waiting;
         omissions[count++] = (struct evd_omission){.reason = waits ? EVD_OMITTED_OUTDATED : EVD_OMITTED_NO_JUDGEMENT,
                                                    .subject.outcome = study->bias_rows[i].name};
     }

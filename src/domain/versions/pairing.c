@@ -137,9 +137,9 @@ static struct evd_analysis_definition *carry_definition(const struct evd_form_pa
 struct evd_analysis_plan *evd_form_pairing_carry(const struct evd_form_pairing *pairing,
                                                  const struct evd_review_pair *pair, struct evd_analysis *analysis,
                                                  struct evd_arena *arena) {
-    const struct evd_analysis_plan *before = evd_plan_renamed(pair->before.plan, &pair->after.data->history, EVD_TODAY,
-                                                              arena),
-                                   *after = pair->after.plan;
+    const struct evd_analysis_plan *before =
+        evd_plan_renamed_again(pair->before.plan, &pair->after.data->history, pair->before_ms, arena);
+    const struct evd_analysis_plan *after = pair->after.plan;
     const struct evd_outcome_sorting *earlier = evd_outcome_sorting_of(before), *later = evd_outcome_sorting_of(after);
     const struct evd_analysis *successor = evd_analysis_find(after, analysis->id);
     struct evd_analysis_plan *plan = evd_arena_copy(arena, before, sizeof *before);
@@ -161,21 +161,29 @@ struct evd_analysis_plan *evd_form_pairing_carry(const struct evd_form_pairing *
     return plan;
 }
 
-struct evd_text evd_review_pair_outcome(const struct evd_review_pair *pair, evd_uuid form, struct evd_text name,
-                                        struct evd_arena *scratch) {
-    const struct evd_naming naming = {
+struct evd_naming evd_review_pair_naming(const struct evd_review_pair *pair, evd_uuid form) {
+    return (struct evd_naming){
         .history = &pair->after.data->history, .form = form, .written_ms = pair->before_ms + 1, .read_ms = EVD_TODAY};
-    return name.size_bytes == 0 ? name : evd_outcome_name(naming, name, scratch);
 }
 
-void evd_review_data_widen(struct evd_review_data *data, const struct evd_analysis_plan *plan) {
+struct evd_text evd_review_pair_outcome(const struct evd_review_pair *pair, evd_uuid form, struct evd_text name,
+                                        struct evd_arena *scratch) {
+    return name.size_bytes == 0 ? name : evd_outcome_name(evd_review_pair_naming(pair, form), name, scratch);
+}
+
+void evd_review_data_widen(struct evd_review_data *data, const struct evd_analysis_plan *plan,
+                           struct evd_naming naming) {
     struct evd_arena *arena = data->outcomes.arena;
     assert(data->forms == NULL && arena != NULL);
-    plan = evd_plan_renamed(plan, &data->history, EVD_TODAY, arena);
     const struct evd_sorted_names sorted = evd_sorted_names_of(plan, arena);
     for (size_t i = 0; i < plan->analyses.count; i++) {
         const struct evd_texts names = evd_analysis_outcome_names(&sorted, plan->analyses.items[i].definition, arena);
-        for (size_t at = 0; at < names.count; at++)
-            evd_uuid_map_put(&data->outcomes, evd_term_of(names.items[at], arena).key, data);
+        naming.form = plan->analyses.items[i].definition->form;
+        for (size_t at = 0; at < names.count; at++) {
+            const struct evd_text name = naming.read_ms < naming.written_ms
+                                             ? evd_outcome_former_name(naming, names.items[at], arena)
+                                             : evd_outcome_name(naming, names.items[at], arena);
+            evd_uuid_map_put(&data->outcomes, evd_term_of(name, arena).key, data);
+        }
     }
 }

@@ -10,7 +10,7 @@
 
 enum { EXPECTED_GOLD = 4096 };
 
-static struct evd_uuids forms_in_stages(const struct evd_workflow *workflow, struct evd_arena *arena) {
+struct evd_uuids evd_forms_in_stages(const struct evd_workflow *workflow, struct evd_arena *arena) {
     struct evd_uuids ids = {.items = EVD_NEW_ARRAY(arena, evd_uuid, workflow->count)};
     for (size_t i = 0; i < workflow->count; i++) {
         evd_uuid id = workflow->stages[i].settings->form;
@@ -72,7 +72,8 @@ static struct evd_outcome read_form(struct evd_call *call, const struct evd_repo
 struct evd_outcome evd_report_forms_read(struct evd_call *call, struct evd_report *report) {
     const struct evd_report_request *request = &report->request;
     bool are_named = request->forms.count > 0;
-    const struct evd_uuids ids = are_named ? request->forms : forms_in_stages(report->workflow, evd_call_arena(call));
+    const struct evd_uuids ids =
+        are_named ? request->forms : evd_forms_in_stages(report->workflow, evd_call_arena(call));
     report->forms = EVD_NEW_ARRAY(request->arena, struct evd_report_form, ids.count);
     for (size_t i = 0; i < ids.count; i++) {
         struct evd_report_form *form = &report->forms[report->form_count];

@@ -210,7 +210,9 @@ struct evd_gold_batch evd_gold_batch_read_for(struct evd_call *call, const struc
     cursor.next += reading.count;
     cursor.most_answers = answers_that_fit(&reading);
     *ret_summaries = reading.summaries;
-    return (struct evd_gold_batch){.studies = reading.studies, .count = reading.count, .after = cursor};
+    const struct evd_gold_batch batch = {.studies = reading.studies, .count = reading.count, .after = cursor};
+    evd_gold_batch_rename_judged(call, reading.form, &batch);
+    return batch;
 }
 
 struct evd_gold_batch evd_gold_batch_read(struct evd_call *call, const struct evd_report *report,

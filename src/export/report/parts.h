@@ -38,8 +38,12 @@ void evd_gold_batch_add_history(struct evd_call *call, const struct evd_result_f
 /** Only their `answered_seq`. Fetches. */
 void evd_gold_batch_add_answered_versions(struct evd_call *call, const struct evd_gold_batch *batch);
 
-/** The `typed_ms` of their rows of bias, which matters only once a name has had two meanings. Fetches. */
-void evd_gold_batch_add_judgement_times(struct evd_call *call, const struct evd_gold_batch *batch);
+/** Sets its forms' `renames`. StoreCorrupt. */
+struct evd_outcome evd_report_renames_read(struct evd_call *call, struct evd_report *report);
+
+/** Gives the rows of bias their outcomes' present names. Fetches only once a name has had two meanings. */
+void evd_gold_batch_rename_judged(struct evd_call *call, const struct evd_report_form *form,
+                                  const struct evd_gold_batch *batch);
 
 void evd_report_lists_begin(struct evd_report *report);
 void evd_report_lists_add(struct evd_report *report, struct evd_cut_studies studies);

@@ -191,6 +191,8 @@ static struct evd_outcome read_records(struct evd_call *call, struct evd_report 
     if (outcome.code == EVD_OK && report->analyses != NULL) outcome = evd_report_mark_new_studies(call, report);
     if (outcome.code == EVD_OK && has_any(report, EVD_REPORT_SYNTHESES | EVD_REPORT_CHECKS))
         outcome = evd_report_syntheses_read(call, report);
+    if (outcome.code == EVD_OK && has_any(report, EVD_REPORT_STUDIES) && !has_any(report, EVD_REPORT_NO_TABLES))
+        outcome = evd_report_renames_read(call, report);
     if (outcome.code == EVD_OK) outcome = begin_labels(&walk);
     if (outcome.code != EVD_OK) return outcome;
     if (report->form_count > 0) evd_report_gold_heads_read(call, report);
@@ -253,8 +255,6 @@ static struct evd_gold_batch visit_batch(struct visit *visit, struct evd_gold_cu
     const bool is_analysed = evd_report_analyses_need(report, form),
                is_synthesised = evd_report_syntheses_need(report, form->id);
     if (is_analysed) evd_gold_batch_add_history(call, form, &batch);
-    if (is_analysed && evd_outcome_history_reuses_names(&report->analyses->data.history))
-        evd_gold_batch_add_judgement_times(call, &batch);
     if (is_analysed || is_synthesised)
         evd_result_studies_mark_retracted(call, report, &visit->former_links, batch.studies, batch.count);
     if (is_synthesised) evd_gold_batch_add_answered_versions(call, &batch);

@@ -58,9 +58,10 @@ struct evd_report_gold {
 
 struct evd_report_form {
     struct evd_result_form results;
-    evd_uuid digest;                 /* of its versions up to the cut */
-    struct evd_study_labels studies; /* in their order; a tag is an enum evd_omission_reason */
-    struct evd_uuid_map gold;        /* struct evd_report_gold by study */
+    evd_uuid digest;                           /* of its versions up to the cut, and of `renames` */
+    const struct evd_outcome_history *renames; /* NULL unless its typed names may mean a renamed outcome */
+    struct evd_study_labels studies;           /* in their order; a tag is an enum evd_omission_reason */
+    struct evd_uuid_map gold;                  /* struct evd_report_gold by study */
 };
 
 /* Reports in the order of their labels. Exclusions that were made elsewhere follow, and have no study. */
@@ -94,6 +95,9 @@ struct evd_report {
     struct evd_report_analyses *analyses;
     struct evd_report_syntheses *syntheses;
 };
+
+/** By id, in the arena. */
+struct evd_uuids evd_forms_in_stages(const struct evd_workflow *workflow, struct evd_arena *arena);
 
 /**
  * Read all but the forms' gold. Resets call->parts.arenas[0]. Malformed as for the flow; NotFound for a form that had

@@ -77,6 +77,14 @@ static struct evd_outcome add_conclusions(const struct comparison *comparison, c
     return outcome;
 }
 
+static struct evd_naming naming_towards(const struct comparison *comparison, const struct side *side) {
+    const int64_t before_ms = evd_stamp_ms(comparison->before.stamp);
+    const bool is_earlier = side == &comparison->before;
+    return (struct evd_naming){.history = &comparison->after.history,
+                               .written_ms = is_earlier ? EVD_TODAY : before_ms + 1,
+                               .read_ms = is_earlier ? before_ms : EVD_TODAY};
+}
+
 static struct evd_outcome read_side(const struct comparison *comparison, struct side *side, const struct side *other) {
     struct evd_call *call = comparison->call;
     const struct evd_version_file *stored =
@@ -90,6 +98,7 @@ static struct evd_outcome read_side(const struct comparison *comparison, struct 
     /* Conclusions are derived from the summary of findings, whose rows may show outside results. */
     const struct evd_analysed_request request = {.stamp = side->stamp,
                                                  .also = other->state.plan,
+                                                 .also_naming = naming_towards(comparison, side),
                                                  .arena = comparison->arena,
                                                  .keeps_sources = true,
                                                  .keeps_appraisals = true,
@@ -188,7 +197,8 @@ static struct evd_outcome read_sides(struct comparison *comparison) {
     struct evd_call *call = comparison->call;
     struct side *before = &comparison->before, *after = &comparison->after;
     before->state.plan = evd_analysis_plan_read_named(call, before->stamp, (struct evd_uuids){0}, &before->history);
-    after->state.plan = evd_analysis_plan_read_named(call, after->stamp, (struct evd_uuids){0}, &after->history);
+    const struct evd_uuids forms = evd_forms_in_stages(evd_workflow_at(call, after->stamp), evd_call_arena(call));
+    after->state.plan = evd_analysis_plan_read_named(call, after->stamp, forms, &after->history);
     if (before->state.plan == NULL || after->state.plan == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     comparison->has_rules = evd_flow_rules_read(call, after->stamp, &comparison->rules);
     if (comparison->has_rules.code != EVD_OK)

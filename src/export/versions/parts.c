@@ -53,7 +53,7 @@ struct evd_outcome evd_analysed_report_read(struct evd_call *call, struct evd_an
     if (outcome.code != EVD_OK) return outcome;
     struct evd_review_data *data = &report->analyses->data;
     if (request.arena != NULL) data->arena = request.arena;
-    if (request.also != NULL) evd_review_data_widen(data, request.also);
+    if (request.also != NULL) evd_review_data_widen(data, request.also, request.also_naming);
     data->keeps_sources = request.keeps_sources;
     data->keeps_appraisals = request.keeps_appraisals;
     outcome = visit_forms(call, report, request.also);

@@ -43,7 +43,10 @@ struct evd_naming {
 /** What the outcome of this name is called when it is read. Any other name is returned as it is. */
 struct evd_text evd_outcome_name(struct evd_naming naming, struct evd_text name, struct evd_arena *scratch);
 
-/** The same for a text that may begin with an outcome, such as "Pain at 6 weeks". In the arena. */
+/** The same where it is read before it was written. */
+struct evd_text evd_outcome_former_name(struct evd_naming naming, struct evd_text name, struct evd_arena *scratch);
+
+/** evd_outcome_name for a text that may begin with an outcome, such as "Pain at 6 weeks". In the arena. */
 struct evd_text evd_outcome_title(struct evd_naming naming, struct evd_text title, struct evd_arena *arena);
 
 /** Does `next`, written today, mean the outcomes that `stored` meant when it was written? */
@@ -59,10 +62,15 @@ int64_t evd_outcome_asked_since(const struct evd_outcome_history *history, evd_u
 /** When the names in the plan's sorting of outcomes were written. */
 int64_t evd_outcomes_sorted_ms(const struct evd_analysis_plan *plan);
 
-/** The plan with the names and units that its outcomes have at `read_ms`. Borrows from both. */
+/** A stored plan with the names and units that its outcomes have at `read_ms`. Borrows from both. */
 const struct evd_analysis_plan *evd_plan_renamed(const struct evd_analysis_plan *plan,
                                                  const struct evd_outcome_history *history, int64_t read_ms,
                                                  struct evd_arena *arena);
+
+/** A plan that was given the names of `named_ms`, with today's. Its own times no longer date its names. */
+const struct evd_analysis_plan *evd_plan_renamed_again(const struct evd_analysis_plan *plan,
+                                                       const struct evd_outcome_history *history, int64_t named_ms,
+                                                       struct evd_arena *arena);
 
 /**
  * Renames the outcomes in the plan's analyses and sorting, for release 0.6.0, which finds results by name alone.

@@ -29,6 +29,9 @@ struct evd_bias_form evd_bias_form_of(const struct evd_definition *newest, struc
 /** Does one of its tools rate bias, rather than quality or applicability? */
 bool evd_bias_form_rates_bias(const struct evd_bias_form *form);
 
+/** Can one of its rows have a `typed_unit`? */
+bool evd_bias_form_has_typed_names(const struct evd_bias_form *form);
+
 /** What the tool judges: "study", "outcome" or "result". Static. */
 const char *evd_bias_subject(const struct evd_bias_tool *tool);
 
@@ -75,7 +78,13 @@ struct evd_bias_row {
     size_t typed_unit;   /* the index of the element whose typed name starts `name`. 0: none */
     int64_t typed_ms;    /* when that name last changed. 0: the time of the study's gold serves */
     bool is_complete;
+    bool is_waiting; /* for a new comparison; then it is not complete */
 };
+
+/** Its name without the number of a repeat. */
+static inline struct evd_text evd_bias_row_title(const struct evd_bias_row *row) {
+    return (struct evd_text){row->name.bytes, row->name.size_bytes - row->number_bytes};
+}
 
 /**
  * One study's rows by tool and name, in the arena. Returns their number, which is at least one. A tool has no row where
@@ -83,6 +92,9 @@ struct evd_bias_row {
  */
 size_t evd_bias_rows(const struct evd_bias_form *form, const struct evd_elements *elements, struct evd_arena *arena,
                      struct evd_bias_row **ret_rows);
+
+/** Sorts and numbers one study's rows again, after some were given a new `name` without a number. */
+void evd_bias_rows_sort(struct evd_bias_row *rows, size_t count, struct evd_arena *arena);
 
 /** A copy in the arena, with `name` as it is given. */
 struct evd_bias_row evd_bias_row_copy(const struct evd_bias_tool *tool, const struct evd_bias_row *row,

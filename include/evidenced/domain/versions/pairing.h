@@ -23,6 +23,9 @@ struct evd_review_pair {
     int64_t before_ms;
 };
 
+/** From the names of the earlier time to those of the later. */
+struct evd_naming evd_review_pair_naming(const struct evd_review_pair *pair, evd_uuid form);
+
 /** The later name of the form's outcome that had this one at the earlier time. */
 struct evd_text evd_review_pair_outcome(const struct evd_review_pair *pair, evd_uuid form, struct evd_text name,
                                         struct evd_arena *scratch);
@@ -49,7 +52,12 @@ struct evd_analysis_plan *evd_form_pairing_carry(const struct evd_form_pairing *
                                                  const struct evd_review_pair *pair, struct evd_analysis *analysis,
                                                  struct evd_arena *arena);
 
-/** Also keep the results of this plan's outcomes. Call it after evd_review_data_restrict. */
-void evd_review_data_widen(struct evd_review_data *data, const struct evd_analysis_plan *plan);
+/**
+ * Also keep the results of this plan's outcomes. Call it after evd_review_data_restrict.
+ *
+ * naming    from the time of the plan's names to that of the data, which may be the earlier one
+ */
+void evd_review_data_widen(struct evd_review_data *data, const struct evd_analysis_plan *plan,
+                           struct evd_naming naming);
 
 #endif

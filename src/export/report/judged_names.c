@@ -1,8 +1,12 @@
 /*
- * When a judged result was named. The name means the outcome that had it then. Gold lines its instances up by name, so
- * two exchanged names look like two changed judgements there. Only the reviewers' own answers tell these apart.
+ * A judged result's typed name means the outcome that had it then. Gold lines its instances up by name, so two
+ * exchanged names look like two changed judgements there. Only the reviewers' own answers tell when a name was typed.
  */
+#include "evidenced/domain/analysis/study_summary.h"
+#include "evidenced/domain/appraisal/names.h"
 #include "evidenced/domain/reconciliation/name_sources.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/workflow/analysis_plan.h"
 #include "evidenced/workflow/revisions.h"
 #include "export/report/parts.h"
 
@@ -64,12 +68,43 @@ static void add_times(struct evd_call *call, const struct evd_result_study *stud
     }
 }
 
-void evd_gold_batch_add_judgement_times(struct evd_call *call, const struct evd_gold_batch *batch) {
+void evd_gold_batch_rename_judged(struct evd_call *call, const struct evd_report_form *form,
+                                  const struct evd_gold_batch *batch) {
+    if (form->renames == NULL) return;
+    const bool needs_times = evd_outcome_history_reuses_names(form->renames);
     for (size_t i = 0; i < batch->count; i++) {
         const struct evd_result_study *study = &batch->studies[i];
-        if (study->elements.count == 0) continue;
-        const struct evd_reader_scope scope = evd_reader_scope_inherit(call);
-        add_times(call, study);
-        evd_reader_scope_end(call, &scope);
+        if (study->bias_count == 0) continue;
+        if (needs_times) {
+            const struct evd_reader_scope scope = evd_reader_scope_inherit(call);
+            add_times(call, study);
+            evd_reader_scope_end(call, &scope);
+        }
+        evd_bias_rows_rename(study->bias_rows, study->bias_count, form->renames, study->gold->published_at,
+                             evd_call_arena(call));
     }
+}
+
+/* NULL if the store has lost a record. */
+static const struct evd_outcome_history *read_history(struct evd_call *call, const struct evd_report *report) {
+    const evd_stamp cut = report->request.stamp;
+    const struct evd_analysis_plan *plan = evd_analysis_plan_read(call, cut);
+    const struct evd_uuids forms = evd_forms_in_stages(report->workflow, evd_call_arena(call));
+    struct evd_outcome_history *history = EVD_NEW(report->request.arena, struct evd_outcome_history);
+    evd_outcome_history_init(history, report->request.arena);
+    return plan != NULL && evd_outcome_history_read_all(call, plan, cut, forms, history) ? history : NULL;
+}
+
+struct evd_outcome evd_report_renames_read(struct evd_call *call, struct evd_report *report) {
+    const struct evd_outcome_history *history = NULL;
+    for (size_t i = 0; i < report->form_count; i++) {
+        struct evd_report_form *form = &report->forms[i];
+        if (!evd_bias_form_has_typed_names(&form->results.bias)) continue;
+        if (history == NULL) history = read_history(call, report);
+        if (history == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+        if (!history->has_renames) break;
+        form->renames = history;
+        form->digest = evd_made_id("renames", form->digest, evd_outcome_history_digest(history), 0);
+    }
+    return evd_ok();
 }
