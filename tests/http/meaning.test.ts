@@ -331,6 +331,7 @@ test('a form of judgements follows a swap in its export, the manuscript and the 
   const results = { form: review.form, stage: review.stage };
   const judging = await review.addForm({ target: 1 }, questionsOf([death]).slice(-2));
   Object.assign(review, judging);
+  assert.match((await made.findings('noGold')).join(), /concerns the appraisal in “Form .*”, not the results/);
   const instances = [
     { assessed: 'Death at 1 year', biasOverall: 'High' },
     { assessed: 'Cure at 1 year', biasOverall: 'Low' },

@@ -153,6 +153,17 @@ static void note_result(const struct evd_form_checks *results, const struct evd_
                                      .detail = evd_buffer_text(&detail)});
 }
 
+/* The kind's own sentence would suggest that the study is not pooled. */
+static void note_unjudged(const struct evd_form_checks *results, const struct evd_result_study *study,
+                          const char *sentence) {
+    const struct evd_text shown =
+        evd_text_print(results->checks->scratch,
+                       "%s This concerns the appraisal in “" EVD_TEXT_FMT "”, not the results in other forms.",
+                       sentence, EVD_TEXT_ARG(results->form->name));
+    note(results, study,
+         (struct evd_checklist_case){.kind = EVD_CHECKLIST_NO_GOLD, .detail = evd_text_from(sentence), .shown = shown});
+}
+
 static void note_omission(const struct evd_form_checks *results, const struct evd_result_study *study,
                           const struct evd_omission *omission) {
     enum evd_omission_reason reason = omission->reason;
@@ -168,6 +179,10 @@ static void note_omission(const struct evd_form_checks *results, const struct ev
              (struct evd_checklist_case){.kind = EVD_CHECKLIST_IMPORTED_UNJUDGED,
                                          .facts = study->gold->base.id,
                                          .detail = EVD_TEXT("At least one domain is not judged.")});
+        return;
+    }
+    if (lacks_gold && !results->form->effects.has_results && results->form->bias.count > 0) {
+        note_unjudged(results, study, evd_omission_sentence(reason));
         return;
     }
     /* An analysis says what is compared, and has its own finding for what it lacks. */
