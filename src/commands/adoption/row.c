@@ -472,7 +472,8 @@ static bool read_results(const struct parser *parser, const struct evd_loaded_st
         reject(parser, SIZE_MAX, EVD_ERROR_UNUSABLE_COLUMN)->message = evd_text_cut(
             evd_text_print(parser->arena,
                            EVD_TEXT_FMT ": " EVD_TEXT_FMT
-                                        " To leave out what it does not take, answer unreadable=skip.",
+                                        " To leave out what it does not take, answer unreadable=skip. A result that is "
+                                        "left out counts as not reported.",
                            EVD_TEXT_ARG(answers.omissions->where), EVD_TEXT_ARG(answers.omissions->reason)),
             EVD_PROBLEM_BYTES);
     if (answers.count > EVD_LIMIT_PINS) (void)reject(parser, SIZE_MAX, EVD_ERROR_TOO_MANY_VALUES);
