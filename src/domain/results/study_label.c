@@ -164,12 +164,17 @@ static struct evd_text shortened(struct evd_text name) {
     return evd_text_trim(evd_text_cut(name, end > 0 ? end : NAME_BYTES));
 }
 
-/* Authors that were taken from a name such as "Garcia Lopez 2020" are surnames already. */
-static bool has_authors_from_name(const struct evd_study *study) {
+/* What the file called a study that was moved in. Otherwise empty. */
+static struct evd_text given_name(const struct evd_study *study) {
     for (size_t i = 0; i < study->labels.count; i++)
         if (evd_text_equal(study->labels.items[i].name, EVD_TEXT(EVD_LABEL_STUDY_NAME)))
-            return evd_text_starts_with(study->labels.items[i].value, study->authors);
-    return false;
+            return study->labels.items[i].value;
+    return EVD_TEXT("");
+}
+
+/* Authors that were taken from a name such as "Garcia Lopez 2020" are surnames already. */
+static bool has_authors_from_name(const struct evd_study *study) {
+    return evd_text_starts_with(given_name(study), study->authors);
 }
 
 struct evd_text evd_study_short_name(const struct evd_study *study) {
@@ -192,8 +197,26 @@ static size_t year_position(struct evd_text name, int64_t year) {
     return (year == 0 ? found >= FIRST_YEAR && found <= LAST_YEAR : found == year) ? end - YEAR_DIGITS : 0;
 }
 
+/* As in "Lund 2020 left knee", from which no author is read. */
+static bool has_words_after_year(struct evd_text name, int64_t year) {
+    for (size_t end = 1; end < name.size_bytes; end++)
+        if (strchr(" ,:_-", name.bytes[end]) != NULL && year_position((struct evd_text){name.bytes, end}, year) > 0)
+            return true;
+    return false;
+}
+
+char evd_study_own_letter(const struct evd_study *study, struct evd_text label) {
+    const struct evd_text name = given_name(study);
+    const size_t year = year_position(name, study->year), at = year + YEAR_DIGITS;
+    if (year == 0 || at == name.size_bytes || name.bytes[at] == ')') return 0;
+    if (year_position(label, study->year) + YEAR_DIGITS != label.size_bytes) return 0;
+    return name.bytes[at];
+}
+
 struct evd_text evd_study_label(const struct evd_study *study, struct evd_arena *arena) {
     if (study->origin != NULL) return evd_text_copy(arena, study->origin->label);
+    if (study->authors.size_bytes == 0 && has_words_after_year(given_name(study), study->year))
+        return evd_text_copy(arena, shortened(given_name(study)));
     struct evd_text name = evd_study_short_name(study);
     size_t at = year_position(name, study->year);
     if (at > 0) {
@@ -330,6 +353,23 @@ static struct evd_namesakes *namesakes_of(struct evd_label_register *labels, evd
     return namesakes;
 }
 
+/* NULL if another study has it. The list is copied, because studies point into it. */
+static const struct evd_taken_letter *take_own_letter(struct evd_namesakes *namesakes,
+                                                      const struct evd_labelled_study *study, struct evd_arena *arena) {
+    const uint32_t number = number_of((struct evd_text){&study->own_letter, 1});
+    size_t at = 0;
+    while (at < namesakes->taken_count && namesakes->taken[at].number < number)
+        at++;
+    if (at < namesakes->taken_count && namesakes->taken[at].number == number) return NULL;
+    struct evd_taken_letter *taken = EVD_NEW_ARRAY(arena, struct evd_taken_letter, namesakes->taken_count + 1);
+    for (size_t i = 0; i < namesakes->taken_count; i++)
+        taken[i < at ? i : i + 1] = namesakes->taken[i];
+    taken[at] = (struct evd_taken_letter){.study = study->id, .number = number, .is_lettered = true};
+    namesakes->taken = taken;
+    namesakes->taken_count++;
+    return &taken[at];
+}
+
 void evd_study_label_count(struct evd_label_register *labels, struct evd_labelled_study *study,
                            struct evd_arena *scratch) {
     struct evd_namesakes *namesakes = namesakes_of(labels, key_of(study->label, scratch));
@@ -337,6 +377,8 @@ void evd_study_label_count(struct evd_label_register *labels, struct evd_labelle
     study->kept = NULL;
     for (size_t i = 0; i < namesakes->taken_count && study->kept == NULL; i++)
         if (evd_uuid_equal(namesakes->taken[i].study, study->id)) study->kept = &namesakes->taken[i];
+    if (study->kept == NULL && study->own_letter != 0 && study->rank != EVD_LABEL_GONE)
+        study->kept = take_own_letter(namesakes, study, labels->namesakes.arena);
     study->order = study->kept == NULL ? namesakes->counts[study->rank]++ : 0;
 }
 

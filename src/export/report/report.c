@@ -83,6 +83,7 @@ static struct evd_cut_study read_study(struct walk *walk, const struct evd_study
     study.labelled = (struct evd_labelled_study){.id = stored->base.id,
                                                  .label = evd_study_label(stored, arena),
                                                  .rank = rank_of(report->workflow, &study.facts, arena)};
+    study.labelled.own_letter = evd_study_own_letter(stored, study.labelled.label);
     evd_study_label_count(&walk->labels, &study.labelled, arena);
     if (!has_any(report, EVD_REPORT_LISTS | EVD_REPORT_METHODS | EVD_REPORT_CHECKS)) return study;
     study.screened = evd_screened_study_at(walk->call, report->workflow, stored, stamp);

@@ -16,6 +16,9 @@
  */
 struct evd_text evd_study_label(const struct evd_study *study, struct evd_arena *arena);
 
+/** The letter of a study that was moved in as "Lund 2020b", unless `label` ends in one already. Otherwise 0. */
+char evd_study_own_letter(const struct evd_study *study, struct evd_text label);
+
 /** The part of that label before the year. Borrows from the study. */
 struct evd_text evd_study_short_name(const struct evd_study *study);
 
@@ -31,7 +34,8 @@ struct evd_labelled_study {
     enum evd_label_rank rank;
     uint32_t order; /* among its namesakes of that rank that keep no printed label */
     const struct evd_namesakes *namesakes;
-    const struct evd_taken_letter *kept; /* NULL unless a saved version printed this label for it */
+    const struct evd_taken_letter *kept; /* NULL unless a version printed this label, or it has its own letter */
+    char own_letter;                     /* which it keeps if that is free; 0: none */
     uint8_t tag;                         /* the caller's */
 };
 

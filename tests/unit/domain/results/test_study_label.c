@@ -129,6 +129,37 @@ START_TEST(a_printed_label_stays_with_its_study_and_passes_to_no_other) {
 }
 END_TEST
 
+START_TEST(a_study_that_was_moved_in_keeps_its_letter_and_its_words) {
+    static const struct {
+        const char *name, *authors, *expected;
+    } cases[] = {{"Li 2020", "Li", "Li 2020c"},
+                 {"Li et al. (2020b)", "Li", "Li 2020b"},
+                 {"Li 2020a", "Li", "Li 2020a"},
+                 {"Li 2020a", "Li", "Li 2020d"},
+                 {"Ek 2020b", "Ek 2020b", "Ek 2020b"},
+                 {"Moe (2020)", "Moe", "Moe 2020"},
+                 {"Lund 2020 left knee", "", "Lund 2020 left knee"}};
+    enum { CASES = sizeof cases / sizeof *cases };
+    struct evd_labelled_study studies[CASES];
+    struct evd_label_register labels;
+    begin();
+    evd_label_register_init(&labels, &(struct evd_printed_labels){0}, CASES, &arena);
+    for (size_t i = 0; i < CASES; i++) {
+        struct evd_study_label name = {.name = EVD_TEXT("Study ID"), .value = evd_text_from(cases[i].name)};
+        const struct evd_study study = {.authors = evd_text_from(cases[i].authors), .year = 2020, .labels = {&name, 1}};
+        studies[i] = (struct evd_labelled_study){
+            .id.bytes = {(uint8_t)(i + 1)}, .label = evd_study_label(&study, &arena), .tag = (uint8_t)i};
+        studies[i].own_letter = evd_study_own_letter(&study, studies[i].label);
+        evd_study_label_count(&labels, &studies[i], &arena);
+    }
+    evd_study_labels_make_unique(studies, CASES, &arena);
+    for (size_t i = 0; i < CASES; i++)
+        ck_assert_str_eq(studies[i].label.bytes, cases[studies[i].tag].expected);
+    end();
+}
+END_TEST
+
 EVD_TEST_MAIN("domain: study labels", a_label_is_the_first_surname_and_the_year,
               namesakes_are_lettered_and_studies_that_are_not_included_come_last,
-              a_printed_label_stays_with_its_study_and_passes_to_no_other)
+              a_printed_label_stays_with_its_study_and_passes_to_no_other,
+              a_study_that_was_moved_in_keeps_its_letter_and_its_words)
