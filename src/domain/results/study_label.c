@@ -205,12 +205,21 @@ static bool has_words_after_year(struct evd_text name, int64_t year) {
     return false;
 }
 
+static bool ends_in_year(struct evd_text name, int64_t year) {
+    const size_t at = year_position(name, year);
+    return at > 0 && at + YEAR_DIGITS == name.size_bytes;
+}
+
 char evd_study_own_letter(const struct evd_study *study, struct evd_text label) {
-    const struct evd_text name = given_name(study);
-    const size_t year = year_position(name, study->year), at = year + YEAR_DIGITS;
-    if (year == 0 || at == name.size_bytes || name.bytes[at] == ')') return 0;
-    if (year_position(label, study->year) + YEAR_DIGITS != label.size_bytes) return 0;
-    return name.bytes[at];
+    struct evd_text name = given_name(study);
+    while (name.size_bytes > 0 && strchr("0123456789[](),. -", name.bytes[name.size_bytes - 1]) != NULL)
+        name.size_bytes--; /* a citation's numbers */
+    if (name.size_bytes == 0) return 0;
+    const char letter = evd_ascii_lower(name.bytes[--name.size_bytes]);
+    if (letter < 'a' || letter > 'z' || !ends_in_year(evd_text_trim(name), study->year) ||
+        !ends_in_year(label, study->year))
+        return 0;
+    return letter;
 }
 
 struct evd_text evd_study_label(const struct evd_study *study, struct evd_arena *arena) {

@@ -138,6 +138,8 @@ START_TEST(a_study_that_was_moved_in_keeps_its_letter_and_its_words) {
                  {"Li 2020a", "Li", "Li 2020d"},
                  {"Ek 2020b", "Ek 2020b", "Ek 2020b"},
                  {"Moe (2020)", "Moe", "Moe 2020"},
+                 {"Vik 2020b [12]", "Vik", "Vik 2020b"},
+                 {"Vik 2020 A", "Vik", "Vik 2020a"},
                  {"Lund 2020 left knee", "", "Lund 2020 left knee"}};
     enum { CASES = sizeof cases / sizeof *cases };
     struct evd_labelled_study studies[CASES];
