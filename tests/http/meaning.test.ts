@@ -159,7 +159,7 @@ test('a rating of a subgroup by outcome survives the renaming of that outcome', 
   const made = await Meanings.of(daemon, [death, stroke], [both]);
   await made.sortArms(['Drug'], ['Placebo']);
   const analysisId = await made.analyse('Death', 'RR', { outcomes: ['Death', 'Stroke'], subgroupsWithin: 'outcome' });
-  const rows = [{ id: 'r', outcome: 'Deaths', analysisId, subgroup: 'Death' }];
+  const rows = [{ id: 'r', outcome: 'Events: Death', analysisId, subgroup: 'Death' }];
   const { id } = await made.post('grade-tables', { definition: { interventionId: 'i0', comparatorId: 'i1', rows } });
   const table = async () => (await summaryOf(made.review)).tables[0]!;
   const rate = async () =>
@@ -171,6 +171,7 @@ test('a rating of a subgroup by outcome survives the renaming of that outcome', 
   const swapped = await table();
   assert.deepEqual([swapped.rows[0]!.state, swapped.rows[0]!.result], ['current', result]);
   assert.equal(swapped.definition.rows[0]!.subgroup, 'Stroke');
+  assert.equal(swapped.definition.rows[0]!.outcome, 'Events: Stroke');
   assert.deepEqual((await made.get('grade-tables')).items[0].definition, swapped.definition);
   await rate();
   await made.post(`grade-tables/${id}`, { baseVersion: swapped.version, definition: swapped.definition });
@@ -331,7 +332,10 @@ test('a form of judgements follows a swap in its export, the manuscript and the 
   const results = { form: review.form, stage: review.stage };
   const judging = await review.addForm({ target: 1 }, questionsOf([death]).slice(-2));
   Object.assign(review, judging);
-  assert.match((await made.findings('noGold')).join(), /concerns the appraisal in “Form .*”, not the results/);
+  assert.match(
+    (await made.findings('noGold')).join(),
+    /concerns the appraisal in “Form .*”, not the extracted numbers/,
+  );
   const instances = [
     { assessed: 'Death at 1 year', biasOverall: 'High' },
     { assessed: 'Cure at 1 year', biasOverall: 'Low' },
@@ -367,6 +371,34 @@ test('a version between two swaps has no changes, also when the other outcome is
   assert.deepEqual(await changes(), [[], 'unchanged']);
   await made.analyse('Cure', 'RR');
   assert.deepEqual(await changes(), [[], 'unchanged', 'added']);
+});
+
+test('equal judgements stay when the lead gives them their outcomes’ new names', async () => {
+  const { made, risks } = await judgedTrial([...typed('Death', 'Low'), ...typed('Cure', 'Low')]);
+  await made.list([named(death, 'Mortality'), named(cure, 'Death')]);
+  await made.correctFinal(0, 'assessed', { Death: 'Mortality', Cure: 'Death' });
+  assert.deepEqual(await risks(), ['Low', 'Low']);
+});
+
+test('a rename in another form leaves a judgement alone', async () => {
+  const { made, risks } = await judgedTrial([...typed('Death', 'High'), ...typed('Cure', 'Low')]);
+  Object.assign(made.review, await made.review.addForm({ target: 1 }, questionsOf([death, cure])));
+  await made.list(SWAPPED);
+  assert.deepEqual(await risks(), ['High', 'Low']);
+});
+
+test('a result that names its outcome without picking it stays when another takes that name', async () => {
+  const made = await Meanings.of(daemon, [death, cure], [trial(counts({ outcome: 'Death' }, 20, 40))]);
+  await made.sortArms(['Drug'], ['Placebo']);
+  const ids = [await made.analyse('Death', 'RR'), await made.analyse('Cure', 'RR')];
+  await made.list([named(death, 'Mortality'), named(cure, 'Death')]);
+  await made.add([trial(counts({ outcome: 'Death' }, 60, 30))]);
+  await made.correct(0, { events: { 20: 10 } });
+  const results = await Promise.all(ids.map((id) => pooled(made.review, id)));
+  assert.deepEqual(
+    results.map(({ rows }) => rows.map(({ estimate }) => Number(estimate))),
+    [[0.25], [2]],
+  );
 });
 
 test('two judgements of one name belong to the outcomes that had it in turn', async () => {

@@ -3,6 +3,7 @@
 #include "domain/results/arm_results.h"
 #include "domain/results/reported.h"
 #include "evidenced/domain/analysis/study_summary.h"
+#include "evidenced/domain/appraisal/names.h"
 #include "evidenced/domain/results/printed_result.h"
 #include "evidenced/records/keys.h"
 
@@ -77,13 +78,12 @@ const struct evd_final_study *evd_final_study_of(const struct evd_outcome_histor
                                      .label = keep(arena, study->labelled->label),
                                      .results = EVD_NEW_ARRAY(arena, struct evd_final_result, count),
                                      .result_count = count};
-    const struct evd_naming naming = {
-        .history = history, .form = form->id, .written_ms = EVD_TODAY, .read_ms = EVD_TODAY};
     struct evd_uuid_map repeats;
     evd_uuid_map_init(&repeats, scratch, count);
     for (size_t i = 0; i < count; i++) {
         if (found[i].result.value.size_bytes == 0 || (study->waiting != NULL && study->waiting->results[i])) continue;
-        found[i].result.subject.outcome = evd_outcome_name(naming, found[i].result.subject.outcome, scratch);
+        found[i].result.subject.outcome =
+            evd_result_outcome_name(history, form->id, &study->elements, &found[i].result, scratch);
         copy->results[i] = copy_result(arena, &found[i].result, scratch);
         copy->results[i].is_of_control = is_control(found[i].arm);
         copy->results[i].group = group_of(&found[i], &repeats, scratch);

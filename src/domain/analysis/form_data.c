@@ -8,6 +8,7 @@
 #include "evidenced/base/uuid_map_digest.h"
 #include "evidenced/domain/analysis/sorted_names.h"
 #include "evidenced/domain/analysis/study_summary.h"
+#include "evidenced/domain/appraisal/names.h"
 #include "evidenced/domain/results/effect_measure.h"
 #include "evidenced/domain/results/printed_result.h"
 #include "evidenced/domain/studies/chart.h"
@@ -322,14 +323,13 @@ static void copy_results(const struct copying *copying, const struct evd_effect_
     struct evd_found_result *found;
     size_t count = evd_arm_results_find(form, copying->elements, copying->scratch, &found);
     struct evd_term *typed = EVD_NEW_ARRAY(copying->scratch, struct evd_term, count);
-    /* For a name that a reviewer typed before the list's outcome of that name was renamed. */
-    const struct evd_naming naming = {
-        .history = &copying->data->history, .form = copying->form->id, .written_ms = EVD_TODAY, .read_ms = EVD_TODAY};
+    const struct evd_outcome_history *history = &copying->data->history;
     struct evd_uuid_map seen;
     evd_uuid_map_init(&seen, copying->scratch, count + 1);
     for (size_t i = 0; i < count; i++) {
         struct evd_result *result = &found[i].result;
-        result->subject.outcome = evd_outcome_name(naming, result->subject.outcome, copying->scratch);
+        result->subject.outcome =
+            evd_result_outcome_name(history, copying->form->id, copying->elements, result, copying->scratch);
         const struct evd_term outcome = evd_term_of(result->subject.outcome, copying->scratch);
         bool is_typed = result->value.size_bytes > 0 && !evd_term_is_empty(outcome) &&
                         evd_uuid_map_get(&copying->form->offered_outcomes, outcome.key) == NULL;
@@ -339,7 +339,7 @@ static void copy_results(const struct copying *copying, const struct evd_effect_
         }
         if (outcomes->arena == NULL || evd_uuid_map_get(outcomes, outcome.key) != NULL ||
             (!study->is_imported &&
-             evd_uuid_map_get(outcomes, evd_namesake_key(naming.history, outcome, copying->scratch)) != NULL))
+             evd_uuid_map_get(outcomes, evd_namesake_key(history, outcome, copying->scratch)) != NULL))
             found[study->result_count++] = found[i];
     }
     if (study->typed_outcome_count > 0)
@@ -355,7 +355,7 @@ static void copy_results(const struct copying *copying, const struct evd_effect_
 static void copy_bias(const struct copying *copying, const struct evd_result_study *from,
                       const struct evd_bias_form *form) {
     struct evd_study_data *study = copying->study;
-    const struct evd_naming today = {.history = &copying->data->history, .written_ms = EVD_TODAY, .read_ms = EVD_TODAY};
+    const evd_uuid named = copying->form->has_results ? copying->form->id : evd_uuid_nil();
     study->bias_rows = EVD_NEW_ARRAY(copying->arena, struct evd_appraised_result, from->bias_count);
     for (size_t i = 0; i < from->bias_count; i++) {
         const struct evd_bias_row *row = &from->bias_rows[i];
@@ -364,7 +364,11 @@ static void copy_bias(const struct copying *copying, const struct evd_result_stu
         if (!row->is_complete) continue;
         /* Every judgement of a repeated result applies. A typed name is the present one already. */
         struct evd_text name = evd_bias_row_title(row);
-        if (row->typed_unit == 0) name = evd_outcome_title(today, name, copying->scratch);
+        if (row->typed_unit == 0 && name.size_bytes > 0) {
+            const struct evd_element *judged = &from->elements.items[row->element];
+            name = evd_outcome_title(evd_naming_in(&copying->data->history, named, judged, copying->scratch), name,
+                                     copying->scratch);
+        }
         struct evd_appraised_result *kept = &study->bias_rows[study->bias_count++];
         *kept = evd_appraised_result_of(tool, row, copying->data->keeps_sources, copying->arena);
         kept->name = copy_name(copying, name).name;
@@ -393,6 +397,12 @@ struct evd_form_data *evd_review_data_form(const struct evd_review_data *data, e
     return each;
 }
 
+void evd_review_data_keep(struct evd_review_data *data, struct evd_text outcome) {
+    const struct evd_term name = evd_term_of(outcome, data->outcomes.arena);
+    evd_uuid_map_put(&data->outcomes, name.key, data);
+    evd_uuid_map_put(&data->outcomes, evd_namesake_key(&data->history, name, data->outcomes.arena), data);
+}
+
 void evd_review_data_restrict(struct evd_review_data *data, const struct evd_analysis_plan *plan,
                               const struct evd_analysis *analyses, size_t count) {
     assert(data->forms == NULL);
@@ -400,11 +410,8 @@ void evd_review_data_restrict(struct evd_review_data *data, const struct evd_ana
     const struct evd_sorted_names sorted = evd_sorted_names_of(plan, data->arena);
     for (size_t i = 0; i < count; i++) {
         const struct evd_texts names = evd_analysis_outcome_names(&sorted, analyses[i].definition, data->arena);
-        for (size_t at = 0; at < names.count; at++) {
-            const struct evd_term name = evd_term_of(names.items[at], data->arena);
-            evd_uuid_map_put(&data->outcomes, name.key, data);
-            evd_uuid_map_put(&data->outcomes, evd_namesake_key(&data->history, name, data->arena), data);
-        }
+        for (size_t at = 0; at < names.count; at++)
+            evd_review_data_keep(data, names.items[at]);
     }
 }
 

@@ -173,6 +173,14 @@ struct evd_text evd_outcome_former_name(struct evd_naming naming, struct evd_tex
     return found == NULL ? name : found->name.name;
 }
 
+bool evd_outcome_name_is_released(struct evd_naming naming, struct evd_text name, struct evd_arena *scratch) {
+    if (!naming.history->has_renames) return false;
+    const evd_uuid key = evd_term_of(name, scratch).key;
+    const struct evd_outcome_span *meant = holder_of(naming, key);
+    naming.written_ms = EVD_TODAY;
+    return meant != NULL && meant->is_released && holder_of(naming, key) == NULL;
+}
+
 bool evd_analysis_keeps_outcomes(const struct evd_outcome_history *history, const struct evd_analysis *stored,
                                  const struct evd_analysis_definition *next, struct evd_arena *scratch) {
     const struct evd_analysis_definition *was = stored->definition;

@@ -1,6 +1,7 @@
 #include "evidenced/domain/appraisal/changes.h"
 
 #include "evidenced/base/buffer.h"
+#include "evidenced/domain/appraisal/names.h"
 
 struct comparison {
     struct evd_form_pairing forms;
@@ -95,9 +96,9 @@ static void compare_result(struct comparison *comparison, struct evd_text study,
 static void compare_study(struct comparison *comparison, const struct evd_review_pair *pair,
                           const struct evd_study_data *before, const struct evd_study_data *after) {
     bool *is_paired = EVD_NEW_ARRAY(comparison->scratch, bool, after->bias_count);
-    /* A form of judgements alone names the outcomes of other forms. */
     const struct evd_form_data *form = comparison->forms.after;
-    const struct evd_naming naming = evd_review_pair_naming(pair, form->has_results ? form->id : evd_uuid_nil());
+    const struct evd_naming naming =
+        evd_review_pair_naming(pair, evd_judged_form(pair->after.plan, form->id, form->has_results));
     for (size_t at = 0; at < before->bias_count; at++) {
         const struct evd_appraised_result *earlier = &before->bias_rows[at];
         const struct evd_analysed_tool *tool =

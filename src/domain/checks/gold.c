@@ -156,10 +156,9 @@ static void note_result(const struct evd_form_checks *results, const struct evd_
 /* The kind's own sentence would suggest that the study is not pooled. */
 static void note_unjudged(const struct evd_form_checks *results, const struct evd_result_study *study,
                           const char *sentence) {
-    const struct evd_text shown =
-        evd_text_print(results->checks->scratch,
-                       "%s This concerns the appraisal in “" EVD_TEXT_FMT "”, not the results in other forms.",
-                       sentence, EVD_TEXT_ARG(results->form->name));
+    const struct evd_text shown = evd_text_print(
+        results->checks->scratch, "%s This concerns the appraisal in “" EVD_TEXT_FMT "”, not the extracted numbers.",
+        sentence, EVD_TEXT_ARG(results->form->name));
     note(results, study,
          (struct evd_checklist_case){.kind = EVD_CHECKLIST_NO_GOLD, .detail = evd_text_from(sentence), .shown = shown});
 }

@@ -11,6 +11,13 @@ static struct evd_text option_label(const struct evd_dataset_question *question,
     return id;
 }
 
+/* A label is in the terms that its publication brought, so it dates from just after that. */
+static int64_t option_named_ms(const struct evd_dataset_question *question, struct evd_text id) {
+    for (size_t i = 0; i < question->option_count; i++)
+        if (evd_text_equal(question->options[i].id, id)) return question->options[i].labelled_ms + 1;
+    return 0;
+}
+
 static int compare_ids(const void *left, const void *right) {
     const struct evd_element *const *a = left, *const *b = right;
     return evd_text_compare((*a)->id, (*b)->id);
@@ -43,6 +50,7 @@ struct evd_elements evd_elements_of(const struct evd_dataset *dataset, const str
                                                     .question = question,
                                                     .id = row->path[depth].element,
                                                     .name = option_label(question, row->path[depth].element),
+                                                    .named_ms = option_named_ms(question, row->path[depth].element),
                                                     .depth = depth + 1};
         }
         open[depth]->name = row->name;

@@ -243,6 +243,17 @@ void evd_grade_claims_check(const struct evd_grade_definition *definition, const
     }
 }
 
+/* Also where it ends the row's title, as in "Adverse events: Nausea". */
+static void rename_subgroup(struct evd_grade_row *row, struct evd_naming naming, struct evd_arena *arena) {
+    if (row->subgroup.size_bytes == 0) return;
+    const struct evd_text ending = evd_text_print(arena, ": " EVD_TEXT_FMT, EVD_TEXT_ARG(row->subgroup));
+    row->subgroup = evd_outcome_name(naming, row->subgroup, arena);
+    if (row->outcome.size_bytes <= ending.size_bytes) return;
+    const struct evd_text start = {row->outcome.bytes, row->outcome.size_bytes - ending.size_bytes};
+    if (evd_text_equal((struct evd_text){start.bytes + start.size_bytes, ending.size_bytes}, ending))
+        row->outcome = evd_names_join(start, ": ", row->subgroup, arena);
+}
+
 const struct evd_grade_table *evd_grade_table_renamed(const struct evd_grade_table *stored,
                                                       const struct evd_analysis_plan *plan,
                                                       const struct evd_outcome_history *history,
@@ -257,9 +268,9 @@ const struct evd_grade_table *evd_grade_table_renamed(const struct evd_grade_tab
         if (analysis == NULL) continue;
         const struct evd_naming naming = {
             .history = history, .form = analysis->definition->form, .written_ms = stored->at, .read_ms = EVD_TODAY};
-        row->outcome = evd_text_cut(evd_outcome_title(naming, row->outcome, arena), EVD_LIMIT_NAME_BYTES);
-        if (analysis->definition->subgroups_within.value == EVD_WITHIN_OUTCOME)
-            row->subgroup = evd_outcome_name(naming, row->subgroup, arena);
+        row->outcome = evd_outcome_title(naming, row->outcome, arena);
+        if (analysis->definition->subgroups_within.value == EVD_WITHIN_OUTCOME) rename_subgroup(row, naming, arena);
+        row->outcome = evd_text_cut(row->outcome, EVD_LIMIT_NAME_BYTES);
     }
     return table;
 }

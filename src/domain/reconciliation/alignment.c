@@ -158,8 +158,17 @@ static void set_id(struct instance *instance, evd_uuid id) {
     evd_uuid_format(id, instance->text);
 }
 
-static evd_uuid made_id(const struct aligner *aligner, evd_uuid key, uint64_t ordinal) {
-    return evd_made_id("goldInstance", aligner->comparison->task, key, ordinal);
+static evd_uuid made_id(evd_uuid task, evd_uuid key, uint64_t ordinal) {
+    return evd_made_id("goldInstance", task, key, ordinal);
+}
+
+static evd_uuid name_key(evd_uuid frame, struct evd_text folded_name) {
+    const struct evd_text parts[] = {evd_uuid_part(&frame), folded_name};
+    return evd_uuid_derive("instanceName", parts, 2);
+}
+
+evd_uuid evd_outermost_instance_id(evd_uuid task, struct evd_text question, struct evd_text folded_name) {
+    return made_id(task, name_key(evd_answer_context(question, NULL, 0), folded_name), 0);
 }
 
 static size_t count_below(const struct instance *instance) {
@@ -193,11 +202,10 @@ static const struct instance *find_arm(const struct aligner *aligner, const stru
 static void identify_by_name(const struct aligner *aligner, struct instance *instance) {
     struct evd_answer answer = renamed(instance->side, instance->answer, aligner->arena);
     instance->frame = evd_answer_context(answer.question, answer.path, answer.path_count - 1);
-    const struct evd_text parts[] = {evd_uuid_part(&instance->frame), instance->folded_name};
-    instance->key = evd_uuid_derive("instanceName", parts, 2);
+    instance->key = name_key(instance->frame, instance->folded_name);
     const struct instance *arm = find_arm(aligner, instance);
     if (arm != NULL) instance->key = evd_made_id("instanceArm", instance->key, arm->id, 0);
-    set_id(instance, made_id(aligner, instance->key, 0));
+    set_id(instance, made_id(aligner->comparison->task, instance->key, 0));
 }
 
 /* Give the instance its final id: the matched one, unless the reconciler decided otherwise. */
@@ -335,7 +343,7 @@ static evd_uuid *model_ids(const struct aligner *aligner, struct group model) {
         const struct evd_text parts[] = {evd_uuid_part(&instance->key), evd_uuid_part(&references),
                                          evd_uuid_part(&instance->answers.sum)};
         copies = i > 0 && by_content(&model.items[i - 1], &model.items[i]) == 0 ? copies + 1 : 0;
-        ids[i] = made_id(aligner, evd_uuid_derive("namesake", parts, is_tied ? 3 : 2), copies);
+        ids[i] = made_id(aligner->comparison->task, evd_uuid_derive("namesake", parts, is_tied ? 3 : 2), copies);
     }
     return ids;
 }
@@ -411,7 +419,7 @@ static void place_namesakes(struct aligner *aligner, struct group group) {
 static void place_in_order(struct aligner *aligner, struct group group) {
     for (size_t i = 0, ordinal = 0; i < group.count; i++) {
         ordinal = i > 0 && group.items[i - 1]->side == group.items[i]->side ? ordinal + 1 : 0;
-        place(aligner, group.items[i], made_id(aligner, group.items[i]->key, ordinal));
+        place(aligner, group.items[i], made_id(aligner->comparison->task, group.items[i]->key, ordinal));
     }
 }
 

@@ -13,6 +13,9 @@
 /** The name in NFC and case-folded, in the arena. */
 struct evd_text evd_name_folded(struct evd_text name, struct evd_arena *arena);
 
+/** The shared id of an outermost instance that no candidate has twice, and that the reconciler leaves in its place. */
+evd_uuid evd_outermost_instance_id(evd_uuid task, struct evd_text question, struct evd_text folded_name);
+
 /** Order of answers: an instance sorts before everything below it. */
 int evd_answer_outermost_first(const void *a, const void *b);
 

@@ -8,8 +8,8 @@
 struct instance {
     const struct evd_element *element;
     const struct evd_annotation_revision *name;
-    struct evd_text folded_name;
-    evd_uuid *answers; /* a key for each answer in or below it, but for its name */
+    evd_uuid aligned_id; /* that its name gives it in a comparison */
+    evd_uuid *answers;   /* a key for each answer in or below it, but for its name */
     size_t answer_count;
     bool is_taken;
 };
@@ -41,7 +41,8 @@ static void add_answers(struct instance *instance, const struct evd_element *ele
     }
 }
 
-static struct instances outermost_instances(const struct evd_elements *elements, struct evd_arena *arena) {
+static struct instances outermost_instances(evd_uuid task, const struct evd_elements *elements,
+                                            struct evd_arena *arena) {
     struct instances found = {.items = EVD_NEW_ARRAY(arena, struct instance, elements->count)};
     for (size_t first = 1, end; first < elements->count; first = end) {
         const struct evd_element *element = &elements->items[first];
@@ -49,9 +50,10 @@ static struct instances outermost_instances(const struct evd_elements *elements,
         size_t answer_count = element->answer_count;
         for (end = first + 1; end < elements->count && elements->items[end].depth > 1; end++)
             answer_count += elements->items[end].answer_count;
-        struct instance instance = {.element = element,
-                                    .folded_name = folded(element->name, arena),
-                                    .answers = EVD_NEW_ARRAY(arena, evd_uuid, answer_count)};
+        struct instance instance = {
+            .element = element,
+            .aligned_id = evd_outermost_instance_id(task, element->question->id, folded(element->name, arena)),
+            .answers = EVD_NEW_ARRAY(arena, evd_uuid, answer_count)};
         for (size_t i = first; i < end; i++)
             add_answers(&instance, &elements->items[i], arena);
         if (instance.name != NULL) found.items[found.count++] = instance; /* a ticked option has none */
@@ -59,27 +61,31 @@ static struct instances outermost_instances(const struct evd_elements *elements,
     return found;
 }
 
-struct match {
-    struct instance *instance;
-    size_t shared;
-    bool is_namesake;
-};
-
-static bool is_closer(struct match a, struct match b) {
-    return a.shared != b.shared ? a.shared > b.shared : a.is_namesake && !b.is_namesake;
+/* Its id then stems from another name than it has. */
+static bool was_renamed(const struct instance *final, const struct instances *inputs, size_t count) {
+    evd_uuid id;
+    if (!evd_uuid_parse(final->element->id, &id) || evd_uuid_equal(id, final->aligned_id)) return false;
+    for (size_t i = 0; i < count; i++)
+        for (size_t at = 0; at < inputs[i].count; at++)
+            if (evd_uuid_equal(id, inputs[i].items[at].aligned_id)) return true;
+    return false;
 }
+
+struct match {
+    struct instance *instance; /* NULL: none */
+    size_t shared;
+};
 
 static struct match closest_of(struct instances input, const struct instance *final,
                                const struct evd_uuid_map *answers) {
     struct match closest = {0};
     for (size_t at = 0; at < input.count; at++) {
         struct instance *each = &input.items[at];
-        if (each->is_taken || each->element->question != final->element->question) continue;
-        struct match match = {.instance = each, .is_namesake = evd_text_equal(each->folded_name, final->folded_name)};
-        if (!match.is_namesake && final->name->origin.value != EVD_ORIGIN_RECONCILED) continue;
+        if (each->is_taken || !evd_uuid_equal(each->aligned_id, final->aligned_id)) continue;
+        struct match match = {.instance = each};
         for (size_t i = 0; i < each->answer_count; i++)
             match.shared += evd_uuid_map_get(answers, each->answers[i]) != NULL;
-        if (is_closer(match, closest)) closest = match;
+        if (closest.instance == NULL || match.shared > closest.shared) closest = match;
     }
     return closest;
 }
@@ -88,17 +94,18 @@ static struct evd_name_sources take_sources(const struct instance *final, const 
                                             struct evd_arena *arena) {
     struct evd_name_sources sources = {.items =
                                            EVD_NEW_ARRAY(arena, const struct evd_annotation_revision *, count + 1)};
-    struct match *matches = EVD_NEW_ARRAY(arena, struct match, count), closest = {0};
+    struct match *matches = EVD_NEW_ARRAY(arena, struct match, count);
+    size_t most = 0;
     struct evd_uuid_map answers;
     evd_uuid_map_init(&answers, arena, final->answer_count + 1);
     for (size_t i = 0; i < final->answer_count; i++)
         evd_uuid_map_put(&answers, final->answers[i], &final->answers[i]);
     for (size_t i = 0; i < count; i++) {
         matches[i] = closest_of(inputs[i], final, &answers);
-        if (is_closer(matches[i], closest)) closest = matches[i];
+        if (matches[i].shared > most) most = matches[i].shared;
     }
     for (size_t i = 0; i < count; i++) {
-        if (!matches[i].is_namesake || is_closer(closest, matches[i])) continue;
+        if (matches[i].instance == NULL || matches[i].shared < most) continue;
         matches[i].instance->is_taken = true;
         sources.items[sources.count++] = matches[i].instance->name;
     }
@@ -106,14 +113,17 @@ static struct evd_name_sources take_sources(const struct instance *final, const 
     return sources;
 }
 
-struct evd_name_sources *evd_name_sources_find(const struct evd_elements *gold, const struct evd_elements *inputs,
-                                               size_t input_count, struct evd_arena *arena) {
+struct evd_name_sources *evd_name_sources_find(evd_uuid task, const struct evd_elements *gold,
+                                               const struct evd_elements *inputs, size_t input_count,
+                                               struct evd_arena *arena) {
     struct evd_name_sources *sources = EVD_NEW_ARRAY(arena, struct evd_name_sources, gold->count);
     struct instances *given = EVD_NEW_ARRAY(arena, struct instances, input_count);
     for (size_t i = 0; i < input_count; i++)
-        given[i] = outermost_instances(&inputs[i], arena);
-    const struct instances final = outermost_instances(gold, arena);
-    for (size_t i = 0; i < final.count; i++)
-        sources[final.items[i].element - gold->items] = take_sources(&final.items[i], given, input_count, arena);
+        given[i] = outermost_instances(task, &inputs[i], arena);
+    const struct instances final = outermost_instances(task, gold, arena);
+    for (size_t i = 0; i < final.count; i++) {
+        const size_t searched = was_renamed(&final.items[i], given, input_count) ? 0 : input_count;
+        sources[final.items[i].element - gold->items] = take_sources(&final.items[i], given, searched, arena);
+    }
     return sources;
 }

@@ -123,14 +123,6 @@ static size_t typed_unit_of(const struct evd_elements *elements, const struct ev
     return is_typed ? (size_t)(element - elements->items) : 0;
 }
 
-/* A ticked option was named by the form, in the terms that its publication brought. 0 for any other element. */
-static int64_t option_named_ms(const struct evd_element *element) {
-    for (size_t i = 0; element->question != NULL && i < element->question->option_count; i++)
-        if (evd_text_equal(element->question->options[i].id, element->id))
-            return element->question->options[i].labelled_ms + 1;
-    return 0;
-}
-
 /* Rows of one name stay in the order of their elements. */
 static int compare_rows(const void *left, const void *right) {
     const struct evd_bias_row *a = left, *b = right;
@@ -179,7 +171,6 @@ static size_t add_rows(const struct evd_bias_form *form, size_t at, const struct
         row->element = (size_t)(element - elements->items);
         row->name = full_name(element, arena);
         row->typed_unit = typed_unit_of(elements, element);
-        row->typed_ms = option_named_ms(&elements->items[row->typed_unit]);
         if (element->parent != NULL && !evd_text_equal(name_of(element), element->name)) row->own_name = element->name;
         judge(form, element, row);
     }

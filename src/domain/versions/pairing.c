@@ -107,7 +107,8 @@ struct reported_names {
     struct evd_uuid_map arms, outcomes, times;
 };
 
-static struct reported_names reported_names_of(const struct evd_form_data *form, struct evd_arena *arena) {
+static struct reported_names reported_names_of(const struct evd_review_pair *pair, const struct evd_form_data *form,
+                                               struct evd_arena *arena) {
     struct reported_names names;
     evd_uuid_map_init(&names.arms, arena, EXPECTED_NAMES);
     evd_uuid_map_init(&names.outcomes, arena, EXPECTED_NAMES);
@@ -116,7 +117,10 @@ static struct reported_names reported_names_of(const struct evd_form_data *form,
         for (size_t i = 0; i < study->arm_count; i++)
             evd_uuid_map_put(&names.arms, study->arms[i].name.key, study);
         for (size_t i = 0; i < study->result_count; i++) {
-            evd_uuid_map_put(&names.outcomes, study->results[i].outcome.key, study);
+            const struct evd_term outcome = study->results[i].outcome;
+            const struct evd_text later = evd_review_pair_outcome(pair, form->id, outcome.name, arena);
+            evd_uuid_map_put(&names.outcomes,
+                             evd_text_equal(later, outcome.name) ? outcome.key : evd_term_of(later, arena).key, study);
             evd_uuid_map_put(&names.times, study->results[i].time.key, study);
         }
     }
@@ -143,7 +147,7 @@ struct evd_analysis_plan *evd_form_pairing_carry(const struct evd_form_pairing *
     const struct evd_outcome_sorting *earlier = evd_outcome_sorting_of(before), *later = evd_outcome_sorting_of(after);
     const struct evd_analysis *successor = evd_analysis_find(after, analysis->id);
     struct evd_analysis_plan *plan = evd_arena_copy(arena, before, sizeof *before);
-    struct reported_names names = reported_names_of(pairing->before, arena);
+    struct reported_names names = reported_names_of(pair, pairing->before, arena);
     assert(successor != NULL);
     analysis->definition =
         carry_definition(pairing, evd_analysis_find(before, analysis->id)->definition, successor->definition, arena);
@@ -183,7 +187,7 @@ void evd_review_data_widen(struct evd_review_data *data, const struct evd_analys
             const struct evd_text name = naming.read_ms < naming.written_ms
                                              ? evd_outcome_former_name(naming, names.items[at], arena)
                                              : evd_outcome_name(naming, names.items[at], arena);
-            evd_uuid_map_put(&data->outcomes, evd_term_of(name, arena).key, data);
+            evd_review_data_keep(data, name);
         }
     }
 }

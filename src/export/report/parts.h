@@ -41,7 +41,11 @@ void evd_gold_batch_add_answered_versions(struct evd_call *call, const struct ev
 /** Sets its forms' `renames`. StoreCorrupt. */
 struct evd_outcome evd_report_renames_read(struct evd_call *call, struct evd_report *report);
 
-/** Gives the rows of bias their outcomes' present names. Fetches only once a name has had two meanings. */
+/** Sets `named_ms` where an instance names an outcome. That matters only once a name has had two meanings. Fetches. */
+void evd_gold_batch_date_names(struct evd_call *call, const struct evd_outcome_history *history,
+                               const struct evd_gold_batch *batch);
+
+/** Gives the rows of bias their outcomes' present names. Fetches. */
 void evd_gold_batch_rename_judged(struct evd_call *call, const struct evd_report_form *form,
                                   const struct evd_gold_batch *batch);
 

@@ -168,6 +168,9 @@ struct evd_review_data {
 void evd_review_data_restrict(struct evd_review_data *data, const struct evd_analysis_plan *plan,
                               const struct evd_analysis *analyses, size_t count);
 
+/** After that, keep those of one more outcome. */
+void evd_review_data_keep(struct evd_review_data *data, struct evd_text outcome);
+
 /** Copies the study's summary to the data's arena, if it is included. */
 void evd_review_data_add(struct evd_review_data *data, const struct evd_result_form *form,
                          const struct evd_result_study *study, struct evd_arena *scratch);

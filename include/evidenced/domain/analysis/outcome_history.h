@@ -49,6 +49,9 @@ struct evd_text evd_outcome_former_name(struct evd_naming naming, struct evd_tex
 /** evd_outcome_name for a text that may begin with an outcome, such as "Pain at 6 weeks". In the arena. */
 struct evd_text evd_outcome_title(struct evd_naming naming, struct evd_text title, struct evd_arena *arena);
 
+/** Has the plan sorted this name since the outcome that it meant gave it up, and has no other outcome taken it? */
+bool evd_outcome_name_is_released(struct evd_naming naming, struct evd_text name, struct evd_arena *scratch);
+
 /** Does `next`, written today, mean the outcomes that `stored` meant when it was written? */
 bool evd_analysis_keeps_outcomes(const struct evd_outcome_history *history, const struct evd_analysis *stored,
                                  const struct evd_analysis_definition *next, struct evd_arena *scratch);

@@ -1,12 +1,27 @@
-/* The outcomes that a study's judgements name. Pure. */
+/* The outcomes that the names in a study's answers mean today. Pure. */
 #ifndef EVIDENCED_DOMAIN_APPRAISAL_NAMES_H
 #define EVIDENCED_DOMAIN_APPRAISAL_NAMES_H
 
 #include "evidenced/domain/analysis/outcome_history.h"
-#include "evidenced/domain/results/bias_table.h"
+#include "evidenced/domain/results/form_study.h"
 
-/** Gives each typed name the present name of the outcome that had it then, and sorts the rows again. Call it once. */
-void evd_bias_rows_rename(struct evd_bias_row *rows, size_t count, const struct evd_outcome_history *history,
-                          int64_t gold_ms, struct evd_arena *arena);
+/** The form whose outcomes `form` judges: that of the analyses which use it, or else itself. Nil: any. */
+evd_uuid evd_judged_form(const struct evd_analysis_plan *plan, evd_uuid form, bool has_results);
+
+/** Is it an outermost instance of an outcome that was not picked from the list? */
+bool evd_element_is_typed_outcome(const struct evd_element *element);
+
+/** For the outcome's name of what is in `element`, which may be NULL. A name that the plan sorts apart stays apart. */
+struct evd_naming evd_naming_in(const struct evd_outcome_history *history, evd_uuid form,
+                                const struct evd_element *element, struct evd_arena *scratch);
+
+/** The present name of the outcome of a result that was found in `elements`. */
+struct evd_text evd_result_outcome_name(const struct evd_outcome_history *history, evd_uuid form,
+                                        const struct evd_elements *elements, const struct evd_result *result,
+                                        struct evd_arena *scratch);
+
+/** Gives each row with a `typed_unit` its outcome's present name, and sorts the rows again. Call it once. */
+void evd_bias_rows_rename(const struct evd_result_study *study, const struct evd_outcome_history *history,
+                          evd_uuid judged_form, struct evd_arena *arena);
 
 #endif

@@ -12,6 +12,7 @@ struct evd_element {
     struct evd_text id, name;
     const struct evd_dataset_answer *answers;
     size_t answer_count, depth;
+    int64_t named_ms; /* when its name last changed. Of an instance: 0 unless the caller sets it */
     bool has_children;
 };
 

@@ -16,12 +16,12 @@ struct evd_name_sources {
  * For each element of `gold`, the answers that named it, in the arena. Only outermost instances have any.
  *
  * They are those of the reviewers' namesakes that share the most answers with it. Each serves one final instance.
- * Gold's own answer stands in if there is none, or if the reconciler chose the name and an instance of another name
- * shares more.
+ * Gold's own answer stands in if there is none, or if the reconciler renamed the instance.
  *
  * inputs    the reviewers' answers, arranged by the dataset of `gold`; one may be empty
  */
-struct evd_name_sources *evd_name_sources_find(const struct evd_elements *gold, const struct evd_elements *inputs,
-                                               size_t input_count, struct evd_arena *arena);
+struct evd_name_sources *evd_name_sources_find(evd_uuid task, const struct evd_elements *gold,
+                                               const struct evd_elements *inputs, size_t input_count,
+                                               struct evd_arena *arena);
 
 #endif

@@ -76,7 +76,6 @@ struct evd_bias_row {
     size_t number_bytes; /* of the " #2" that ends a repeated name */
     size_t element;      /* the index of the one that it judges */
     size_t typed_unit;   /* the index of the element whose typed name starts `name`. 0: none */
-    int64_t typed_ms;    /* when that name last changed. 0: the time of the study's gold serves */
     bool is_complete;
     bool is_waiting; /* for a new comparison; then it is not complete */
 };

@@ -1,10 +1,11 @@
 #include "../forms.h"
+#include "domain/reconciliation/alignment.h"
 #include "evidenced/domain/reconciliation/name_sources.h"
 
 static struct evd_dataset dataset;
 
 /* An answer's note says whose it is, and where. */
-static struct evd_elements answered(const char *person, const char *answers, enum evd_gold_origin origin) {
+static struct evd_elements answered(const char *person, const char *answers) {
     json_t *object = quoted(answers), *value;
     const char *key;
     const struct evd_annotation_revision **revisions =
@@ -15,8 +16,7 @@ static struct evd_elements answered(const char *person, const char *answers, enu
         const struct evd_annotation_revision revision = {.question = place.question,
                                                          .path = {place.path, place.path_count},
                                                          .value = *value_of(value),
-                                                         .notes = evd_text_print(&arena, "%s:%s", person, key),
-                                                         .origin = evd_name_of(origin)};
+                                                         .notes = evd_text_print(&arena, "%s:%s", person, key)};
         revisions[count++] = evd_arena_copy(&arena, &revision, sizeof revision);
     }
     json_decref(object);
@@ -31,21 +31,20 @@ static struct evd_elements answered(const char *person, const char *answers, enu
 START_TEST(a_name_comes_from_the_namesakes_that_share_the_most_answers) {
     static const struct {
         const char *ada, *ben, *gold, *expected;
-        bool is_reconciled;
+        const char *former_name; /* of the first final instance */
     } cases[] = {
         {.ada = BOTH, .ben = BOTH, .gold = BOTH, .expected = "Ada:o=1 Ben:o=1 |Ada:o=2 Ben:o=2 |"},
         {.ada = BOTH,
          .ben = "{" JUDGED(3, " ödem", "high") "}",
          .gold = BOTH,
-         .is_reconciled = true,
          .expected = "Ada:o=1 Ben:o=3 |Ada:o=2 |"},
         {.ada = BOTH, .ben = "{" JUDGED(3, "Ödem", "low") "}", .gold = BOTH, .expected = "Ada:o=1 |Ada:o=2 |"},
         /* The reconciler overruled a judgement, or gave it another name. */
         {.ada = BOTH, .ben = "{}", .gold = "{" JUDGED(5, "Cure", "high") "}", .expected = "Ada:o=2 |"},
         {.ada = BOTH,
          .ben = "{}",
-         .gold = "{" JUDGED(5, "Cure", "high") "}",
-         .is_reconciled = true,
+         .gold = "{" JUDGED(5, "Cure", "low") "}",
+         .former_name = "ödem",
          .expected = "gold:o=5 |"},
         /* One name twice. */
         {.ada = "{" JUDGED(1, "Death", "high") "," JUDGED(2, "Death", "low") "}",
@@ -62,12 +61,15 @@ START_TEST(a_name_comes_from_the_namesakes_that_share_the_most_answers) {
     ck_assert(evd_dataset_add(&dataset, evd_definition_version(definition_of(
                                             "[{'id':'o','kind':'unit'},{'id':'risk','unit':'o','kind':'text'}]"))));
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        const struct evd_elements inputs[] = {answered("Ada", cases[i].ada, EVD_NONE_OF_gold_origin),
-                                              answered("Ben", cases[i].ben, EVD_NONE_OF_gold_origin),
-                                              {0}};
-        const struct evd_elements gold =
-            answered("gold", cases[i].gold, cases[i].is_reconciled ? EVD_ORIGIN_RECONCILED : EVD_ORIGIN_UNANIMOUS);
-        const struct evd_name_sources *sources = evd_name_sources_find(&gold, inputs, 3, &arena);
+        const struct evd_elements inputs[] = {answered("Ada", cases[i].ada), answered("Ben", cases[i].ben), {0}};
+        const struct evd_elements gold = answered("gold", cases[i].gold);
+        char id[EVD_UUID_TEXT_BYTES + 1];
+        if (cases[i].former_name != NULL) {
+            evd_uuid_format(
+                evd_outermost_instance_id(evd_uuid_nil(), EVD_TEXT("o"), evd_text_from(cases[i].former_name)), id);
+            gold.items[1].id = evd_text_from(id);
+        }
+        const struct evd_name_sources *sources = evd_name_sources_find(evd_uuid_nil(), &gold, inputs, 3, &arena);
         struct evd_text found = EVD_TEXT("");
         for (size_t at = 1; at < gold.count; at++) {
             for (size_t each = 0; each < sources[at].count; each++)
