@@ -212,8 +212,12 @@ static bool ends_in_year(struct evd_text name, int64_t year) {
 
 char evd_study_own_letter(const struct evd_study *study, struct evd_text label) {
     struct evd_text name = given_name(study);
-    while (name.size_bytes > 0 && strchr("0123456789[](),. -", name.bytes[name.size_bytes - 1]) != NULL)
-        name.size_bytes--; /* a citation's numbers */
+    size_t end = name.size_bytes;
+    while (end > 0 && strchr("0123456789[](),. -", name.bytes[end - 1]) != NULL)
+        end--;
+    const struct evd_text rest = evd_text_trim(after(name, end));
+    if (rest.size_bytes > 0 && strchr("[()", rest.bytes[0]) == NULL) return 0; /* "S1", unlike a citation's "[12]" */
+    name.size_bytes = end;
     if (name.size_bytes == 0) return 0;
     const char letter = evd_ascii_lower(name.bytes[--name.size_bytes]);
     if (letter < 'a' || letter > 'z' || !ends_in_year(evd_text_trim(name), study->year) ||

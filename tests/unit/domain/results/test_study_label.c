@@ -132,15 +132,11 @@ END_TEST
 START_TEST(a_study_that_was_moved_in_keeps_its_letter_and_its_words) {
     static const struct {
         const char *name, *authors, *expected;
-    } cases[] = {{"Li 2020", "Li", "Li 2020c"},
-                 {"Li et al. (2020b)", "Li", "Li 2020b"},
-                 {"Li 2020a", "Li", "Li 2020a"},
-                 {"Li 2020a", "Li", "Li 2020d"},
-                 {"Ek 2020b", "Ek 2020b", "Ek 2020b"},
-                 {"Moe (2020)", "Moe", "Moe 2020"},
-                 {"Vik 2020b [12]", "Vik", "Vik 2020b"},
-                 {"Vik 2020 A", "Vik", "Vik 2020a"},
-                 {"Lund 2020 left knee", "", "Lund 2020 left knee"}};
+    } cases[] = {{"Li 2020", "Li", "Li 2020c"},          {"Li et al. (2020b)", "Li", "Li 2020b"},
+                 {"Li 2020a", "Li", "Li 2020a"},         {"Li 2020a", "Li", "Li 2020d"},
+                 {"Ek 2020b", "Ek 2020b", "Ek 2020b"},   {"Moe (2020)", "Moe", "Moe 2020"},
+                 {"Vik 2020b [12]", "Vik", "Vik 2020b"}, {"Vik 2020 A", "Vik", "Vik 2020a"},
+                 {"Berg 2020 S1", "Berg", "Berg 2020"},  {"Lund 2020 left knee", "", "Lund 2020 left knee"}};
     enum { CASES = sizeof cases / sizeof *cases };
     struct evd_labelled_study studies[CASES];
     struct evd_label_register labels;
