@@ -387,6 +387,26 @@ test('a rename in another form leaves a judgement alone', async () => {
   assert.deepEqual(await risks(), ['High', 'Low']);
 });
 
+test('a judgement inside another form’s typed outcome follows the analysed form’s rename', async () => {
+  const made = await Meanings.of(daemon, [death], [trial(counts({ listed: 'a' }, 20, 40))], []);
+  const { review } = made;
+  const results = { form: review.form, stage: review.stage };
+  const judging = await review.addForm(
+    { target: 1 },
+    questionsOf([cure], [choice('biasOverall', 'outcome', 'Low', 'High')]),
+  );
+  Object.assign(review, judging);
+  await complete(review, made.reviewer, review.studies[0]!, {
+    outcome: { instances: [{ outcome: 'Death', biasOverall: 'High' }] },
+  });
+  await approve(review);
+  Object.assign(review, results);
+  await made.sortArms(['Drug'], ['Placebo']);
+  const id = await made.analyse('Death', 'RR', { biasFormId: judging.form });
+  await made.list([named(death, 'Mortality')]);
+  assert.equal((await pooled(review, id)).rows[0]!.riskOfBias, 'High');
+});
+
 test('a result that names its outcome without picking it stays when another takes that name', async () => {
   const made = await Meanings.of(daemon, [death, cure], [trial(counts({ outcome: 'Death' }, 20, 40))]);
   await made.sortArms(['Drug'], ['Placebo']);

@@ -353,21 +353,21 @@ static void copy_results(const struct copying *copying, const struct evd_effect_
 /* Studies and forms. */
 
 static void copy_bias(const struct copying *copying, const struct evd_result_study *from,
-                      const struct evd_bias_form *form) {
+                      const struct evd_result_form *form) {
     struct evd_study_data *study = copying->study;
-    const evd_uuid named = copying->form->has_results ? copying->form->id : evd_uuid_nil();
     study->bias_rows = EVD_NEW_ARRAY(copying->arena, struct evd_appraised_result, from->bias_count);
     for (size_t i = 0; i < from->bias_count; i++) {
         const struct evd_bias_row *row = &from->bias_rows[i];
-        const struct evd_bias_tool *tool = &form->tools[row->tool];
+        const struct evd_bias_tool *tool = &form->bias.tools[row->tool];
         study->has_waiting_bias |= row->is_waiting;
         if (!row->is_complete) continue;
         /* Every judgement of a repeated result applies. A typed name is the present one already. */
         struct evd_text name = evd_bias_row_title(row);
         if (row->typed_unit == 0 && name.size_bytes > 0) {
             const struct evd_element *judged = &from->elements.items[row->element];
-            name = evd_outcome_title(evd_naming_in(&copying->data->history, named, judged, copying->scratch), name,
-                                     copying->scratch);
+            name =
+                evd_outcome_title(evd_naming_in(&copying->data->history, form->judged_form, judged, copying->scratch),
+                                  name, copying->scratch);
         }
         struct evd_appraised_result *kept = &study->bias_rows[study->bias_count++];
         *kept = evd_appraised_result_of(tool, row, copying->data->keeps_sources, copying->arena);
@@ -464,7 +464,7 @@ const struct evd_study_data *evd_study_data_of(struct evd_review_data *data, con
     copy->is_imported = study->study != NULL && study->study->origin != NULL && study->study->origin->has_answers;
     if (study->study != NULL) copy->year = (int)study->study->year;
     if (copy->reason == EVD_NOT_OMITTED) {
-        copy_bias(&copying, study, &form->bias);
+        copy_bias(&copying, study, form);
         if (evd_reported_is_superseded(form->definition, &study->elements)) copy->reason = EVD_OMITTED_FORM_CHANGED;
     }
     if (copy->reason == EVD_NOT_OMITTED && copying.form->has_results) {

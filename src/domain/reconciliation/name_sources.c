@@ -61,14 +61,27 @@ static struct instances outermost_instances(evd_uuid task, const struct evd_elem
     return found;
 }
 
-/* Its id then stems from another name than it has. */
+static size_t count_named(struct instances input, evd_uuid aligned_id) {
+    size_t count = 0;
+    for (size_t i = 0; i < input.count; i++)
+        count += evd_uuid_equal(input.items[i].aligned_id, aligned_id);
+    return count;
+}
+
+/* Its id then does not stem from its name. Nor does that of a repeated name, or of one paired with another spelling. */
 static bool was_renamed(const struct instance *final, const struct instances *inputs, size_t count) {
     evd_uuid id;
-    if (!evd_uuid_parse(final->element->id, &id) || evd_uuid_equal(id, final->aligned_id)) return false;
-    for (size_t i = 0; i < count; i++)
-        for (size_t at = 0; at < inputs[i].count; at++)
-            if (evd_uuid_equal(id, inputs[i].items[at].aligned_id)) return true;
-    return false;
+    if (final->name->origin.value != EVD_ORIGIN_RECONCILED || !evd_uuid_parse(final->element->id, &id) ||
+        evd_uuid_equal(id, final->aligned_id))
+        return false;
+    bool is_repeated = false, has_other_name = false, has_own_name_alone = false;
+    for (size_t i = 0; i < count; i++) {
+        const size_t own = count_named(inputs[i], final->aligned_id), other = count_named(inputs[i], id);
+        is_repeated |= own > 1;
+        has_other_name |= other > 0;
+        has_own_name_alone |= own > 0 && other == 0;
+    }
+    return has_other_name ? !has_own_name_alone : !is_repeated;
 }
 
 struct match {

@@ -38,7 +38,7 @@ void evd_gold_batch_add_history(struct evd_call *call, const struct evd_result_f
 /** Only their `answered_seq`. Fetches. */
 void evd_gold_batch_add_answered_versions(struct evd_call *call, const struct evd_gold_batch *batch);
 
-/** Sets its forms' `renames`. StoreCorrupt. */
+/** Sets its forms' `renames` and `judged_form`. StoreCorrupt. */
 struct evd_outcome evd_report_renames_read(struct evd_call *call, struct evd_report *report);
 
 /** Sets `named_ms` where an instance names an outcome. That matters only once a name has had two meanings. Fetches. */

@@ -58,9 +58,8 @@ struct evd_report_gold {
 
 struct evd_report_form {
     struct evd_result_form results;
-    evd_uuid digest;                           /* of its versions up to the cut, and of `renames` */
+    evd_uuid digest;                           /* of its versions up to the cut, and of what translates its names */
     const struct evd_outcome_history *renames; /* NULL unless its typed names may mean a renamed outcome */
-    evd_uuid judged_form;                      /* with `renames`: the form of those outcomes; nil: any */
     struct evd_study_labels studies;           /* in their order; a tag is an enum evd_omission_reason */
     struct evd_uuid_map gold;                  /* struct evd_report_gold by study */
 };

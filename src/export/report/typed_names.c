@@ -9,6 +9,7 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/analysis_plan.h"
 #include "evidenced/workflow/revisions.h"
+#include "export/analyses/analyses.h"
 #include "export/report/parts.h"
 
 enum { MOST_REVISIONS = 20 }; /* of one answer that are searched */
@@ -90,13 +91,22 @@ void evd_gold_batch_rename_judged(struct evd_call *call, const struct evd_report
     evd_gold_batch_date_names(call, form->renames, batch);
     for (size_t i = 0; i < batch->count; i++)
         if (batch->studies[i].bias_count > 0)
-            evd_bias_rows_rename(&batch->studies[i], form->renames, form->judged_form, evd_call_arena(call));
+            evd_bias_rows_rename(&batch->studies[i], form->renames, form->results.judged_form, evd_call_arena(call));
+}
+
+static void set_judged_form(struct evd_report_form *form, const struct evd_analysis_plan *plan) {
+    form->results.judged_form = evd_judged_form(plan, form->results.id, form->results.effects.has_results);
+    form->digest = evd_made_id("judgedForm", form->digest, form->results.judged_form, 0);
 }
 
 struct evd_outcome evd_report_renames_read(struct evd_call *call, struct evd_report *report) {
     bool is_needed = false;
-    for (size_t i = 0; i < report->form_count; i++)
-        is_needed |= evd_bias_form_has_typed_names(&report->forms[i].results.bias);
+    for (size_t i = 0; i < report->form_count; i++) {
+        if (evd_bias_form_has_typed_names(&report->forms[i].results.bias))
+            is_needed = true;
+        else if (report->analyses != NULL && report->analyses->data.history.has_renames)
+            set_judged_form(&report->forms[i], report->analyses->plan);
+    }
     if (!is_needed) return evd_ok();
     const evd_stamp cut = report->request.stamp;
     const struct evd_analysis_plan *plan = evd_analysis_plan_read(call, cut);
@@ -110,9 +120,8 @@ struct evd_outcome evd_report_renames_read(struct evd_call *call, struct evd_rep
         struct evd_report_form *form = &report->forms[i];
         if (!evd_bias_form_has_typed_names(&form->results.bias)) continue;
         form->renames = history;
-        form->judged_form = evd_judged_form(plan, form->results.id, form->results.effects.has_results);
+        set_judged_form(form, plan);
         form->digest = evd_made_id("renames", form->digest, evd_outcome_history_digest(history), 0);
-        form->digest = evd_made_id("judgedForm", form->digest, form->judged_form, 0);
     }
     return evd_ok();
 }

@@ -12,7 +12,8 @@ struct evd_result_form {
     struct evd_dataset dataset;
     struct evd_effect_form effects;
     struct evd_bias_form bias;
-    bool has_figures; /* the gold of an included study has a number from a figure */
+    evd_uuid judged_form; /* whose outcomes its judgements name, where one was renamed; nil: any */
+    bool has_figures;     /* the gold of an included study has a number from a figure */
 };
 
 /* A study in a stage of the form, or one that a reader might miss there. */

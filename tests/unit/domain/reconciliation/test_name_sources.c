@@ -5,7 +5,7 @@
 static struct evd_dataset dataset;
 
 /* An answer's note says whose it is, and where. */
-static struct evd_elements answered(const char *person, const char *answers) {
+static struct evd_elements answered(const char *person, const char *answers, bool is_reconciled) {
     json_t *object = quoted(answers), *value;
     const char *key;
     const struct evd_annotation_revision **revisions =
@@ -13,10 +13,12 @@ static struct evd_elements answered(const char *person, const char *answers) {
     size_t count = 0;
     json_object_foreach(object, key, value) {
         struct place place = place_of(key);
-        const struct evd_annotation_revision revision = {.question = place.question,
-                                                         .path = {place.path, place.path_count},
-                                                         .value = *value_of(value),
-                                                         .notes = evd_text_print(&arena, "%s:%s", person, key)};
+        const struct evd_annotation_revision revision = {
+            .question = place.question,
+            .path = {place.path, place.path_count},
+            .value = *value_of(value),
+            .notes = evd_text_print(&arena, "%s:%s", person, key),
+            .origin = evd_name_of(is_reconciled ? EVD_ORIGIN_RECONCILED : EVD_ORIGIN_UNANIMOUS)};
         revisions[count++] = evd_arena_copy(&arena, &revision, sizeof revision);
     }
     json_decref(object);
@@ -46,6 +48,17 @@ START_TEST(a_name_comes_from_the_namesakes_that_share_the_most_answers) {
          .gold = "{" JUDGED(5, "Cure", "low") "}",
          .former_name = "ödem",
          .expected = "gold:o=5 |"},
+        /* She paired two spellings, or renamed one of two namesakes. */
+        {.ada = BOTH,
+         .ben = "{" JUDGED(3, "Cures", "low") "}",
+         .gold = "{" JUDGED(5, "Cure", "low") "}",
+         .former_name = "cures",
+         .expected = "Ada:o=2 |"},
+        {.ada = BOTH,
+         .ben = "{}",
+         .gold = "{" JUDGED(5, "Cure", "high") "}",
+         .former_name = "a namesake",
+         .expected = "gold:o=5 |"},
         /* One name twice. */
         {.ada = "{" JUDGED(1, "Death", "high") "," JUDGED(2, "Death", "low") "}",
          .ben = "{}",
@@ -61,8 +74,9 @@ START_TEST(a_name_comes_from_the_namesakes_that_share_the_most_answers) {
     ck_assert(evd_dataset_add(&dataset, evd_definition_version(definition_of(
                                             "[{'id':'o','kind':'unit'},{'id':'risk','unit':'o','kind':'text'}]"))));
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        const struct evd_elements inputs[] = {answered("Ada", cases[i].ada), answered("Ben", cases[i].ben), {0}};
-        const struct evd_elements gold = answered("gold", cases[i].gold);
+        const struct evd_elements inputs[] = {
+            answered("Ada", cases[i].ada, false), answered("Ben", cases[i].ben, false), {0}};
+        const struct evd_elements gold = answered("gold", cases[i].gold, cases[i].former_name != NULL);
         char id[EVD_UUID_TEXT_BYTES + 1];
         if (cases[i].former_name != NULL) {
             evd_uuid_format(
