@@ -93,12 +93,9 @@ static void compare_result(struct comparison *comparison, struct evd_text study,
 }
 
 /* Results of one name are paired in their order. */
-static void compare_study(struct comparison *comparison, const struct evd_review_pair *pair,
-                          const struct evd_study_data *before, const struct evd_study_data *after) {
+static void compare_study(struct comparison *comparison, struct evd_naming naming, const struct evd_study_data *before,
+                          const struct evd_study_data *after) {
     bool *is_paired = EVD_NEW_ARRAY(comparison->scratch, bool, after->bias_count);
-    const struct evd_form_data *form = comparison->forms.after;
-    const struct evd_naming naming =
-        evd_review_pair_naming(pair, evd_judged_form(pair->after.plan, form->id, form->has_results));
     for (size_t at = 0; at < before->bias_count; at++) {
         const struct evd_appraised_result *earlier = &before->bias_rows[at];
         const struct evd_analysed_tool *tool =
@@ -121,10 +118,12 @@ static void compare_form(struct comparison *comparison, const struct evd_review_
     evd_arena_reset(comparison->scratch);
     comparison->forms = evd_form_pairing_of(pair, form, comparison->scratch);
     compare_tools(comparison);
+    const evd_uuid judged = evd_judged_form(pair->after.plan, form, comparison->forms.after->has_results);
+    const struct evd_naming naming = evd_review_pair_naming(pair, judged);
     for (const struct evd_study_data *study = comparison->forms.before->studies; study != NULL; study = study->next) {
         const struct evd_study_data *later = evd_uuid_map_get(&comparison->forms.successors, study->id);
         const struct evd_arena_mark mark = evd_arena_mark(comparison->scratch);
-        if (later != NULL) compare_study(comparison, pair, study, later);
+        if (later != NULL) compare_study(comparison, naming, study, later);
         evd_arena_rewind(comparison->scratch, mark);
     }
 }

@@ -153,7 +153,7 @@ static void note_result(const struct evd_form_checks *results, const struct evd_
                                      .detail = evd_buffer_text(&detail)});
 }
 
-/* The kind's own sentence would suggest that the study is not pooled. */
+/* Names the form only in what is shown, so that the finding keeps its id and its acceptance. */
 static void note_unjudged(const struct evd_form_checks *results, const struct evd_result_study *study,
                           const char *sentence) {
     const struct evd_text shown = evd_text_print(

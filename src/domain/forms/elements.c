@@ -5,17 +5,21 @@
 
 #include <assert.h>
 
-static struct evd_text option_label(const struct evd_dataset_question *question, struct evd_text id) {
+static const struct evd_dataset_option *find_option(const struct evd_dataset_question *question, struct evd_text id) {
     for (size_t i = 0; i < question->option_count; i++)
-        if (evd_text_equal(question->options[i].id, id)) return question->options[i].label;
-    return id;
+        if (evd_text_equal(question->options[i].id, id)) return &question->options[i];
+    return NULL;
+}
+
+static struct evd_text option_label(const struct evd_dataset_question *question, struct evd_text id) {
+    const struct evd_dataset_option *option = find_option(question, id);
+    return option == NULL ? id : option->label;
 }
 
 /* A label is in the terms that its publication brought, so it dates from just after that. */
 static int64_t option_named_ms(const struct evd_dataset_question *question, struct evd_text id) {
-    for (size_t i = 0; i < question->option_count; i++)
-        if (evd_text_equal(question->options[i].id, id)) return question->options[i].labelled_ms + 1;
-    return 0;
+    const struct evd_dataset_option *option = find_option(question, id);
+    return option == NULL ? 0 : option->labelled_ms + 1;
 }
 
 static int compare_ids(const void *left, const void *right) {
