@@ -3,7 +3,7 @@
 openapi: 3.1.0
 info:
   title: evidenced
-  version: 0.7.0
+  version: 0.8.0
   summary: The command service behind a collaborative systematic review.
   description: |-
     Reviewers extract data from studies into forms; administrators set up the project, its forms, stages and studies.

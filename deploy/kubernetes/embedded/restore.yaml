@@ -23,7 +23,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: restore
-          image: evidenced:0.7.0
+          image: evidenced:0.8.0
           envFrom:
             - configMapRef:
                 name: evidenced
