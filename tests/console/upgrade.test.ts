@@ -1,4 +1,4 @@
-// The console before an activation, and beside a daemon of the last release.
+// The console before an activation, and beside a daemon of release 0.6.0.
 import assert from 'node:assert/strict';
 import type { Route } from 'playwright-core';
 import { Daemon } from '../http/support/daemon.js';

@@ -12,15 +12,20 @@ import type { Review } from './review.js';
 export const onMongoDB = process.env['EVIDENCED_TEST_STORE'] === 'mongodb';
 
 /** mk/upgrade.mk builds these. */
-export const releases = ['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0'] as const;
+export const releases = ['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.7.0'] as const;
 export type Release = (typeof releases)[number];
 export const since = (first: Release) => releases.slice(releases.indexOf(first));
+export const before = (end: Release) => releases.slice(0, releases.indexOf(end));
 
 /** The level of this build, once it is activated. */
 export const level = 7;
 
-/** These have the level at which this build writes before its activation. They run beside it, and one can go back to them. */
-export const compatible = since('0.6.0');
+/** These have the level at which this build writes before its activation, which shuts them out. */
+export const previousLevel: readonly Release[] = ['0.6.0'];
+/** These have this build's level, so no activation shuts them out. */
+export const sameLevel = since('0.7.0');
+/** These run beside this build, and one can go back to them. */
+export const compatible = [...previousLevel, ...sameLevel];
 export const incompatible = releases.filter((release) => !compatible.includes(release));
 
 /** No other test has used this database, so it has none of this build's indexes. */
@@ -34,21 +39,40 @@ export function unusedDatabase(): { database: string; store: string } {
 
 /** `daemon` runs `release` on an empty store; on MongoDB that is `database`. */
 type Start = { daemon: Daemon; release: Release; database: string; context: TestContext };
-type Options = { from?: readonly Release[]; skip?: boolean; timeout?: number };
+type Options = {
+  from?: readonly Release[];
+  /** The test begins before the activation, so a release of `sameLevel` starts with a hold. */
+  pending?: boolean;
+  skip?: boolean;
+  timeout?: number;
+};
+
+/**
+ * UPGRADE_ONLY omits what a run from the newest release covers. `unique` keeps the tests that do not run from it.
+ * `level` also keeps the pending ones, because only a release of `previousLevel` fails on what is written too early.
+ */
+function isSelected(from: readonly Release[], pending: boolean): boolean {
+  const only = process.env['UPGRADE_ONLY'];
+  if (!only) return true;
+  assert.ok(only === 'unique' || only === 'level', 'UPGRADE_ONLY must be unique or level');
+  return !from.includes(releases.at(-1)!) || (only === 'level' && pending);
+}
 
 /** Defines one test for each release in `from`, by default all. UPGRADE_FROM narrows them for a run. */
 export function testUpgrade(
   name: string,
-  { from = releases, skip = false, ...options }: Options,
+  { from = releases, pending = false, skip = false, ...options }: Options,
   run: (start: Start) => Promise<void>,
 ): void {
+  if (!isSelected(from, pending)) return;
   const chosen: readonly string[] = process.env['UPGRADE_FROM']?.split(' ') ?? releases;
   for (const release of from.filter((one) => chosen.includes(one))) {
     const directory = join(process.env['RELEASES_DIR'] ?? 'build/released', release);
     const missing = !existsSync(join(directory, 'evidenced')) && `release ${release} is not built`;
     test(`${name} (from ${release})`, { ...options, skip: skip || missing }, async (context) => {
       const { database, store } = unusedDatabase();
-      const daemon = await Daemon.start({ store }, {}, directory);
+      const isHeld = pending && sameLevel.includes(release);
+      const daemon = await Daemon.start({ store, ...(isHeld && { activation: 'hold' }) }, {}, directory);
       context.after(() => daemon.done());
       await run({ daemon, release, database, context });
     });
@@ -77,10 +101,31 @@ export async function upgrade(daemon: Daemon): Promise<void> {
   await daemon.restart();
 }
 
+/** Stops the daemon and starts a release on its data, or this build for null. */
+export async function replace(
+  daemon: Daemon,
+  released: string | null,
+  options: Record<string, string> = {},
+): Promise<void> {
+  await stop(daemon);
+  daemon.released = released;
+  await daemon.restart({}, options);
+}
+
 export async function upgradeOf(daemon: Daemon): Promise<Schemas['UpgradeView']> {
   const { status, text, json } = await asOperator(daemon, 'GET', '/v1/server/upgrade');
   assert.equal(status, 200, text);
   return json;
+}
+
+/** Objects may have gained members. Everything else must be equal. */
+export function assertContains(actual: any, expected: any, where: string): void {
+  if (expected === null || typeof expected !== 'object')
+    return assert.equal(actual, expected, `${where}: ${actual}, was ${expected}`);
+  if (Array.isArray(expected)) assert.equal(actual?.length, expected.length, `${where}.length`);
+  for (const name of Object.keys(expected)) {
+    if (name !== 'leaseExpiresAt') assertContains(actual?.[name], expected[name], `${where}.${name}`); // depends on the time
+  }
 }
 
 /** Asserts that verification has no findings, and returns its counts. */

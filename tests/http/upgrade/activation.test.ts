@@ -1,4 +1,4 @@
-// Going back to the last release until the activation, with one daemon at a time.
+// Going back to a release, with one daemon at a time. The activation ends that for a release of a lower level.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
@@ -9,9 +9,13 @@ import { checked, confirmAccess, ctl, dataOf } from '../support/integrity.js';
 import { Review } from '../support/review.js';
 import { body } from '../support/screening.js';
 import {
+  before,
   compatible,
   level,
   onMongoDB,
+  previousLevel,
+  replace,
+  sameLevel,
   stop,
   testUpgrade,
   unusedDatabase,
@@ -19,12 +23,6 @@ import {
   upgradeOf,
   verified,
 } from '../support/upgrade.js';
-
-async function replace(daemon: Daemon, released: string | null, options: Record<string, string> = {}): Promise<void> {
-  await stop(daemon);
-  daemon.released = released;
-  await daemon.restart({}, options);
-}
 
 async function assertShutOut(daemon: Daemon, released: string): Promise<void> {
   await stop(daemon);
@@ -41,28 +39,35 @@ async function save(review: Review): Promise<void> {
 const run = (released: string, ...flags: string[]) =>
   execFileSync(join(released, 'evidenced'), flags, { encoding: 'utf8', env: {}, stdio: 'pipe' });
 
-testUpgrade('a held store goes back and forth, until it is activated', { from: compatible }, async ({ daemon }) => {
-  const released = daemon.released!;
-  const review = await Review.ready(daemon, 20);
-  await upgrade(daemon);
-  assert.equal((await upgradeOf(daemon)).storeLevel, level - 1);
-  ctl(['upgrade', 'hold', '--control', daemon.control]);
-  const held = await upgradeOf(daemon);
-  await save(review);
+testUpgrade(
+  'a held store goes back and forth, until it is activated',
+  { from: compatible, pending: true },
+  async ({ daemon, release }) => {
+    const released = daemon.released!;
+    const review = await Review.ready(daemon, 20);
+    await upgrade(daemon);
+    assert.equal((await upgradeOf(daemon)).storeLevel, level - 1);
+    ctl(['upgrade', 'hold', '--control', daemon.control]);
+    const held = await upgradeOf(daemon);
+    await save(review);
 
-  await replace(daemon, released);
-  await review.addStudies([{ title: 'Added after going back' }]);
-  assert.equal((await verified(review))['studies'], 21);
+    await replace(daemon, released);
+    await review.addStudies([{ title: 'Added after going back' }]);
+    assert.equal((await verified(review))['studies'], 21);
 
-  await replace(daemon, null, { 'activation-delay-seconds': '0' });
-  assert.deepEqual(await upgradeOf(daemon), held);
-  assert.equal((await verified(review))['versions'], 1);
-  ctl(['upgrade', 'activate', '--control', daemon.control]);
-  assert.equal((await verified(review))['studies'], 21);
-  await assertShutOut(daemon, released);
-});
+    await replace(daemon, null, { activation: 'automatic', 'activation-delay-seconds': '0' });
+    assert.deepEqual(await upgradeOf(daemon), held);
+    assert.equal((await verified(review))['versions'], 1);
+    ctl(['upgrade', 'activate', '--control', daemon.control]);
+    assert.equal((await verified(review))['studies'], 21);
+    if (previousLevel.includes(release)) return assertShutOut(daemon, released);
+    await replace(daemon, released);
+    assert.equal((await upgradeOf(daemon)).storeLevel, level);
+    assert.equal((await verified(review))['studies'], 21);
+  },
+);
 
-testUpgrade('without a hold, the store is activated after the delay', {}, async ({ daemon }) => {
+testUpgrade('without a hold, the store is activated after the delay', { from: before('0.7.0') }, async ({ daemon }) => {
   const released = daemon.released!;
   const review = await Review.ready(daemon, 3);
   await upgrade(daemon);
@@ -75,7 +80,7 @@ testUpgrade('without a hold, the store is activated after the delay', {}, async 
 
 testUpgrade(
   'the release loads a dump that was made before the activation',
-  { from: compatible },
+  { from: compatible, pending: true },
   async ({ daemon }) => {
     const released = daemon.released!;
     const review = await Review.ready(daemon, 3);
@@ -91,7 +96,7 @@ testUpgrade(
 
 testUpgrade(
   'the release restores a backup that was made before the activation, and no later one',
-  { from: compatible, skip: onMongoDB },
+  { from: previousLevel, skip: onMongoDB },
   async ({ daemon }) => {
     const released = daemon.released!;
     const data = dataOf(daemon);
@@ -114,10 +119,33 @@ testUpgrade(
   },
 );
 
+testUpgrade(
+  'an activated store needs no activation, and the release restores its backup',
+  { from: sameLevel, skip: onMongoDB },
+  async ({ daemon }) => {
+    const released = daemon.released!;
+    const data = dataOf(daemon);
+    const review = await Review.ready(daemon, 3);
+    await replace(daemon, null, { activation: 'hold' });
+    const { activated, storeLevel, heldAt } = await upgradeOf(daemon);
+    assert.deepEqual([activated, storeLevel, heldAt], [true, level, null]);
+    await save(review);
+    ctl(['backup', `${data}/active`, '--control', daemon.control]);
+    await stop(daemon);
+    rmSync(`${data}/store`, { recursive: true });
+
+    assert.equal(run(released, '--check-backup', `${data}/active`), 'The backup is whole.\n');
+    run(released, '--restore', `${data}/active`, '--data', data);
+    daemon.released = released;
+    await daemon.restart();
+    assert.equal((await verified(review))['versions'], 1);
+  },
+);
+
 // It refuses a store with any collection that it does not know.
 testUpgrade(
   'the release moves an embedded store that was not activated',
-  { from: compatible, skip: !onMongoDB },
+  { from: compatible, pending: true, skip: !onMongoDB },
   async ({ daemon }) => {
     const released = daemon.released!;
     const { store } = unusedDatabase();

@@ -6,17 +6,16 @@ import { dirname, join } from 'node:path';
 import { asOperator, newKey } from '../support/caller.js';
 import { Review } from '../support/review.js';
 import { body } from '../support/screening.js';
-import { incompatible, onMongoDB, compatible, stop, testUpgrade, upgrade, verified } from '../support/upgrade.js';
-
-/** Objects may have gained members. Everything else must be equal. */
-function assertContains(actual: any, expected: any, where: string): void {
-  if (expected === null || typeof expected !== 'object')
-    return assert.equal(actual, expected, `${where}: ${actual}, was ${expected}`);
-  if (Array.isArray(expected)) assert.equal(actual?.length, expected.length, `${where}.length`);
-  for (const name of Object.keys(expected)) {
-    if (name !== 'leaseExpiresAt') assertContains(actual?.[name], expected[name], `${where}.${name}`); // depends on the time
-  }
-}
+import {
+  assertContains,
+  incompatible,
+  onMongoDB,
+  compatible,
+  stop,
+  testUpgrade,
+  upgrade,
+  verified,
+} from '../support/upgrade.js';
 
 testUpgrade('reads, exports, receipts and unfinished work survive the upgrade', {}, async ({ daemon }) => {
   const review = await Review.ready(daemon, 200);

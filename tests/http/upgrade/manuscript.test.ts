@@ -56,7 +56,7 @@ testUpgrade(
 testUpgrade(
   'a version of a release keeps its bytes, and its appendices are its supplement',
   { from: since('0.6.0'), timeout: 120_000 },
-  async ({ daemon }) => {
+  async ({ daemon, release }) => {
     const { review } = await Extraction.done(daemon, 3);
     await approve(review);
     const { id } = await body(review.admin.post(`${review.path}/versions`, { name: 'Published' }));
@@ -65,7 +65,8 @@ testUpgrade(
     await upgrade(daemon);
     const { paper, supplement } = JSON.parse(await file('manuscript-parts.json'));
     assert.match(textOf(paper, 'characteristics'), /\n0 n\.d\. \[1\] \| 100 \|/);
-    assert.equal(supplement.sections[0].title, 'Appendix 1: Search strategies');
+    const first = release === '0.6.0' ? 'Search strategies' : 'Data collection process';
+    assert.equal(supplement.sections[0].title, `Appendix 1: ${first}`);
     assert.match(await file('manuscript.md?part=supplement'), /Table S1/);
     assert.deepEqual([await file('content'), await file('manuscript.md')], saved);
   },

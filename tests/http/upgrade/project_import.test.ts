@@ -1,12 +1,12 @@
-// A RevMan review that a release imported has an outcome for each analysis.
+// A RevMan review that release 0.6.0 imported has an outcome for each analysis.
 import assert from 'node:assert/strict';
 import { Review } from '../support/review.js';
 import { estimatesOf, importFile, revManFile } from '../support/revman.js';
-import { since, testUpgrade, upgrade } from '../support/upgrade.js';
+import { testUpgrade, upgrade } from '../support/upgrade.js';
 
 testUpgrade(
   'a new trial under the name of another comparison’s outcome is a finding',
-  { from: since('0.6.0') },
+  { from: ['0.6.0'] },
   async ({ daemon }) => {
     const file = revManFile([
       { drug: 'Aspirin', rows: { Aas: [10, 20] } },

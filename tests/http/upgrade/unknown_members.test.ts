@@ -1,26 +1,19 @@
-// What the last release would drop or misread waits for the activation, or survives its edits.
+// What release 0.6.0 would drop or misread waits for the activation, or survives its edits.
 import assert from 'node:assert/strict';
 import { activate } from '../support/activation.js';
 import { pooled } from '../support/analyses.js';
-import type { Daemon } from '../support/daemon.js';
 import { summaryOf } from '../support/grade.js';
 import { counts, Meanings, type Listed } from '../support/meaning.js';
 import { settled } from '../support/publishing.js';
 import { Review } from '../support/review.js';
 import { body } from '../support/screening.js';
-import { compatible, stop, testUpgrade, upgrade, verified } from '../support/upgrade.js';
-
-async function goBack(daemon: Daemon, released: string | null): Promise<void> {
-  await stop(daemon);
-  daemon.released = released;
-  await daemon.restart();
-}
+import { compatible, previousLevel, replace, testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
 const statusOf = async ({ admin, path }: Review) => (await admin.get(path)).headers.get('upgrade-status');
 
 testUpgrade(
   'events, ranks and settings wait for the activation, but a rename, which the release accepts, does not',
-  { from: compatible, timeout: 120_000 },
+  { from: previousLevel, timeout: 120_000 },
   async ({ daemon }) => {
     const released = daemon.released;
     await upgrade(daemon);
@@ -59,7 +52,7 @@ testUpgrade(
     await settled(review);
     assert.equal(await statusOf(review), 'pending');
 
-    await goBack(daemon, released);
+    await replace(daemon, released);
     assert.equal(await statusOf(review), null);
     assert.equal(Number((await pooled(review, id)).pooled!.estimate), 0.5);
 
@@ -77,7 +70,7 @@ testUpgrade(
       await settled(review);
       assert.deepEqual(await summary(), [[label], 1, 0.5]);
       assert.doesNotMatch(JSON.stringify(await meanings.get('protocol')), /The analysis “[^”]*” was changed/);
-      await goBack(daemon, released);
+      await replace(daemon, released);
       assert.deepEqual(await summary(), [[label], 1, 0.5]);
       await upgrade(daemon);
     }
@@ -90,28 +83,33 @@ testUpgrade(
   },
 );
 
-testUpgrade('the kind of question survives edits through the release', { from: compatible }, async ({ daemon }) => {
-  const released = daemon.released;
-  await upgrade(daemon);
-  const review = await Review.ready(daemon, 1);
-  const path = `${review.path}/protocol`;
-  const state = (baseVersion: number, statements: object) => body(review.admin.post(path, { baseVersion, statements }));
-  const scope = { kind: 'association', subjects: 'animals' };
-  await state(0, scope);
-  const reviewer = await review.member('reviewer');
-  await body(reviewer.post(`${review.session()}/save`, review.body({ participants: 1 })));
+testUpgrade(
+  'the kind of question survives edits through the release',
+  { from: compatible, pending: true },
+  async ({ daemon }) => {
+    const released = daemon.released;
+    await upgrade(daemon);
+    const review = await Review.ready(daemon, 1);
+    const path = `${review.path}/protocol`;
+    const state = (baseVersion: number, statements: object) =>
+      body(review.admin.post(path, { baseVersion, statements }));
+    const scope = { kind: 'association', subjects: 'animals' };
+    await state(0, scope);
+    const reviewer = await review.member('reviewer');
+    await body(reviewer.post(`${review.session()}/save`, review.body({ participants: 1 })));
 
-  await goBack(daemon, released);
-  await state(1, { funding: 'None' });
-  await state(2, { funding: 'A grant' });
+    await replace(daemon, released);
+    await state(1, { funding: 'None' });
+    await state(2, { funding: 'A grant' });
 
-  await upgrade(daemon);
-  assert.deepEqual((await body(review.admin.get(path))).statements, { ...scope, funding: 'A grant' });
-  await state(3, { funding: 'Two grants' });
-  const { statements, amendments } = await body(review.admin.get(path));
-  assert.deepEqual([statements, amendments], [{ ...scope, funding: 'Two grants' }, []]);
-  await state(4, { ...scope, subjects: 'people' });
-  const changed = await body(review.admin.get(path));
-  assert.equal(changed.amendments[0].summary, "The review's kind of subjects was changed.");
-  await verified(review);
-});
+    await upgrade(daemon);
+    assert.deepEqual((await body(review.admin.get(path))).statements, { ...scope, funding: 'A grant' });
+    await state(3, { funding: 'Two grants' });
+    const { statements, amendments } = await body(review.admin.get(path));
+    assert.deepEqual([statements, amendments], [{ ...scope, funding: 'Two grants' }, []]);
+    await state(4, { ...scope, subjects: 'people' });
+    const changed = await body(review.admin.get(path));
+    assert.equal(changed.amendments[0].summary, "The review's kind of subjects was changed.");
+    await verified(review);
+  },
+);

@@ -41,7 +41,7 @@ testUpgrade(
 testUpgrade(
   "a release's version keeps its bytes, and its conclusions are compared",
   { from: since('0.6.0'), timeout: 120_000 },
-  async ({ daemon }) => {
+  async ({ daemon, release }) => {
     const published = await Published.of(daemon, [30, 33, 36], { model: 'inverseVariance', better: 'lower' });
     const rated = await Rated.of(published, { importantDifference: '5' });
     const id = await published.save('Published');
@@ -52,13 +52,20 @@ testUpgrade(
 
     const same = await published.changes(id);
     assert.deepEqual([same.conclusions, same.unchangedConclusions], [undefined, 1]);
-    assert.match(same.conclusionsNote!, /conclusions of “Published” were derived from its data/);
+    if (release === '0.6.0')
+      assert.match(same.conclusionsNote!, /conclusions of “Published” were derived from its data/);
+    else assert.equal(same.conclusionsNote, undefined);
     await published.redefine({ better: 'higher' });
     await rated.rate();
     const [change] = (await published.changes(id)).conclusions!;
     assert.deepEqual(change!.parts, ['direction']);
-    assert.deepEqual(change!.before, { direction: 'benefit', size: 'important', certainty: 'high' });
-    assert.equal(change!.beforeText, 'An important favourable difference. High certainty.');
+    const { statement, ...before } = change!.before!;
+    assert.deepEqual(before, { direction: 'benefit', size: 'important', certainty: 'high' });
+    assert.equal(
+      statement,
+      release === '0.6.0' ? undefined : 'The drug group shows better results for pain at 8 weeks.',
+    );
+    assert.equal(change!.beforeText, `${statement ?? 'An important favourable difference.'} High certainty.`);
     assert.deepEqual(await files(), saved);
     await verified(published.review);
   },

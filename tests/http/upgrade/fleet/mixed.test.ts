@@ -7,7 +7,7 @@ import { Review } from '../../support/review.js';
 import { body as accepted } from '../../support/screening.js';
 import { buildIndexes, incompatible, compatible, stop, testUpgrade, verified } from '../../support/upgrade.js';
 
-const levels = { '0.1.0': 1, '0.2.0': 2, '0.3.0': 3, '0.4.0': 4, '0.5.0': 5, '0.6.0': 6 };
+const levels = { '0.1.0': 1, '0.2.0': 2, '0.3.0': 3, '0.4.0': 4, '0.5.0': 5, '0.6.0': 6, '0.7.0': 7 };
 const writerFloor = Number(
   /EVD_RECORDS_FLOOR = (\d+)/.exec(readFileSync('include/evidenced/records/level.h', 'utf8'))![1],
 );

@@ -5,7 +5,16 @@ import type { Daemon } from '../../support/daemon.js';
 import { ctl } from '../../support/integrity.js';
 import { Review } from '../../support/review.js';
 import { body } from '../../support/screening.js';
-import { buildIndexes, compatible, level, stop, testUpgrade, upgradeOf, verified } from '../../support/upgrade.js';
+import {
+  buildIndexes,
+  compatible,
+  level,
+  previousLevel,
+  stop,
+  testUpgrade,
+  upgradeOf,
+  verified,
+} from '../../support/upgrade.js';
 
 /** Saves without pause, each on the one before, through the serving daemons in turn. Any refusal fails the test. */
 class Saver {
@@ -47,9 +56,10 @@ class Saver {
 
 testUpgrade(
   'two daemons are replaced, rolled back, replaced again and activated, and every Save is accepted',
-  { from: compatible, timeout: 240_000 },
+  { from: compatible, pending: true, timeout: 240_000 },
   async ({ daemon: first, release, context }) => {
     const released = first.released!;
+    const isOlder = previousLevel.includes(release);
     const second = await first.beside({}, released);
     context.after(() => second.done());
     const review = await Review.ready(first, 2);
@@ -78,9 +88,11 @@ testUpgrade(
     buildIndexes(first);
     await replace(first, null, eager);
     const { activated, olderDaemons } = await upgradeOf(first);
-    assert.deepEqual([activated, olderDaemons.map(({ version }) => version)], [false, [release]]);
-    const early = await asOperator(first, 'POST', '/v1/operator/upgrade/activation');
-    assert.deepEqual([early.status, early.json.reason], [409, 'writerFloor']);
+    assert.deepEqual([activated, olderDaemons.map(({ version }) => version)], [false, isOlder ? [release] : []]);
+    if (isOlder) {
+      const early = await asOperator(first, 'POST', '/v1/operator/upgrade/activation');
+      assert.deepEqual([early.status, early.json.reason], [409, 'writerFloor']);
+    }
 
     await replace(first, null, { activation: 'hold' });
     await replace(second, null, eager);
@@ -109,13 +121,14 @@ testUpgrade(
 
     await stop(second);
     second.released = released;
-    await Promise.all([second.restart(), second.logged('instance-too-old')]);
+    await Promise.all([second.restart(), isOlder && second.logged('instance-too-old')]);
+    assert.equal((await fetch(`${second.admin}/readyz`)).status, isOlder ? 503 : 200);
   },
 );
 
 testUpgrade(
   'without a hold, the activation follows the last older daemon',
-  { from: compatible },
+  { from: previousLevel },
   async ({ daemon: released, context }) => {
     buildIndexes(released);
     const current = await released.beside({ 'activation-delay-seconds': '0' });
