@@ -5,19 +5,26 @@
 #include <assert.h>
 #include <utf8proc.h>
 
-#define DIGITS "0123456789"
-enum { MOST_CHARACTERS = 80, MOST_EXPONENT = 999, RAISED_POINT = ':', FIXED_SPACE = '_' };
+#define DIGITS        "0123456789"
+#define RAISED_DIGITS "ABCDEFGHIJ" /* the classes of ⁰ to ⁹ */
+enum { MOST_CHARACTERS = 80, MOST_EXPONENT = 999 };
+enum { RAISED_POINT = ':', FIXED_SPACE = '_', TIMES = '*', RAISED_PLUS = 'P', RAISED_MINUS = 'M' };
 
 /* One ASCII character for each class of the grammar, or `?`. */
 static char class_of(int32_t point) {
     static const struct {
         int32_t point;
         char symbol;
-    } classes[] = {{0x2212, '-'},       {0x2013, '-'},         {0x2019, '\''},        {0xb7, RAISED_POINT},
-                   {0xa0, FIXED_SPACE}, {0x2009, FIXED_SPACE}, {0x202f, FIXED_SPACE}, {'E', 'e'}};
+    } classes[] = {{0x2212, '-'},         {0x2013, '-'},         {0x2019, '\''},        {0xb7, RAISED_POINT},
+                   {0xa0, FIXED_SPACE},   {0x2009, FIXED_SPACE}, {0x202f, FIXED_SPACE}, {'E', 'e'},
+                   {0xd7, TIMES},         {0x22c5, TIMES},       {'x', TIMES},          {'X', TIMES},
+                   {0x207a, RAISED_PLUS}, {0x207b, RAISED_MINUS}};
+    static const int32_t raised[] = {0x2070, 0xb9, 0xb2, 0xb3, 0x2074, 0x2075, 0x2076, 0x2077, 0x2078, 0x2079};
     for (size_t i = 0; i < sizeof classes / sizeof *classes; i++)
         if (classes[i].point == point) return classes[i].symbol;
-    return (char)(point > 0 && point < INT8_MAX && strchr(DIGITS "+-.,'e \t\r\n", point) != NULL ? point : '?');
+    for (size_t i = 0; i < sizeof raised / sizeof *raised; i++)
+        if (raised[i] == point) return RAISED_DIGITS[i];
+    return (char)(point > 0 && point < INT8_MAX && strchr(DIGITS "+-.,'e*^ \t\r\n", point) != NULL ? point : '?');
 }
 
 /* The text as classes, trimmed and terminated. Empty if it is too long. */
@@ -67,21 +74,43 @@ static bool is_mark(char symbol) {
     return symbol == '.' || symbol == ',' || symbol == RAISED_POINT;
 }
 
-static bool take_exponent(const char *at, struct number *number) {
-    if (*at != 'e') return *at == '\0';
-    const char *digits = at + 1 + (at[1] == '-' || at[1] == '+');
-    size_t count = strspn(digits, DIGITS);
+static const char *after_space(const char *at) {
+    return at + (*at == ' ' || *at == FIXED_SPACE);
+}
+
+/* What follows ` × 10`, or NULL. */
+static const char *after_times_ten(const char *at) {
+    at = after_space(at);
+    if (*at != TIMES && *at != RAISED_POINT) return NULL;
+    at = after_space(at + 1);
+    return at[0] == '1' && at[1] == '0' ? at + 2 : NULL;
+}
+
+/* The rest of the text must be one exponent. */
+static bool move_point(const char *at, bool is_raised, struct number *number) {
+    const char *alphabet = is_raised ? RAISED_DIGITS : DIGITS;
+    const bool is_negative = *at == (is_raised ? RAISED_MINUS : '-');
+    const char *digits = at + (is_negative || *at == (is_raised ? RAISED_PLUS : '+'));
+    size_t count = strspn(digits, alphabet);
     int exponent = 0;
     if (count == 0 || count > 3 || digits[count] != '\0') return false;
     for (size_t i = 0; i < count; i++)
-        exponent = exponent * 10 + (digits[i] - '0');
-    number->point += at[1] == '-' ? -exponent : exponent;
+        exponent = exponent * 10 + (digits[i] - alphabet[0]);
+    number->point += is_negative ? -exponent : exponent;
     return true;
+}
+
+/* Nothing, `e5`, `×10⁵` or `×10^5`. */
+static bool take_exponent(const char *at, struct number *number) {
+    if (*at == 'e') return move_point(at + 1, false, number);
+    const char *power = after_times_ten(at);
+    if (power == NULL) return *at == '\0';
+    return *power == '^' ? move_point(power + 1, false, number) : move_point(power, true, number);
 }
 
 static enum evd_number_status parse(const char *at, bool is_integer, struct number *number) {
     number->is_negative = *at == '-';
-    if (*at == '-' || *at == '+') at += 1 + (at[1] == ' ' || at[1] == FIXED_SPACE);
+    if (*at == '-' || *at == '+') at = after_space(at + 1);
     size_t groups = count_groups(at);
     at = take_digits(at, number);
     char separator = *at;
@@ -89,6 +118,8 @@ static enum evd_number_status parse(const char *at, bool is_integer, struct numb
     bool may_be_two = groups > 0 && separator == ' ' && at[1] != '0' && strchr(at, ',') == NULL;
     if (groups == 1 && is_mark(separator) && !is_mark(at[4])) {
         bool is_last = at[4] == '\0';
+        /* People write both 1,500×10³ and 1,234×10⁵, for 1500 and 1.234. */
+        if (separator == ',' && after_times_ten(at + 4) != NULL) return EVD_NUMBER_INVALID;
         if (is_last && is_integer == (separator == '.')) return EVD_NUMBER_AMBIGUOUS;
         if (!is_last || !is_integer) groups = 0;
     }

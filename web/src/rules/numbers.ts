@@ -13,6 +13,19 @@ const PLAIN = /^(?=[.,·]?\d)(?<whole>\d*)(?:[.,·](?<fraction>\d+))?(?:e(?<expo
 const GROUPED =
   /^(?<whole>[1-9]\d{0,2}(?<group>[,. '\u00a0])\d{3}(?:\k<group>\d{3})*)(?:(?!\k<group>)[.,·](?<fraction>\d+))?$/;
 
+const RAISED_DIGITS = '⁰¹²³⁴⁵⁶⁷⁸⁹';
+const POWER =
+  /^(?<factor>[\d.,·]+)(?<times>[ \u00a0]?[×⋅·*x][ \u00a0]?)10(?:\^(?<plain>[-+]?\d+)|(?<raised>[⁻⁺]?[⁰¹²³⁴-⁹]+))$/i;
+
+/** 2.5×10⁵ as 2.5e5. Any other text is unchanged. */
+function withExponent(text: string): string {
+  const { factor, times, plain, raised = '' } = POWER.exec(text)?.groups ?? {};
+  // 1,500×10³ may have thousands or decimals, and 2·10⁵ may be 2.10 with a footnote mark.
+  if (!factor || /^[1-9]\d{0,2},\d{3}$/.test(factor) || (times === '·' && /^\d+$/.test(factor))) return text;
+  const lowered = [...raised].map((each) => (each === '⁻' ? '-' : each === '⁺' ? '+' : RAISED_DIGITS.indexOf(each)));
+  return `${factor}e${plain ?? lowered.join('')}`;
+}
+
 /** One character for each kind of minus sign, fixed space and apostrophe. */
 const normalized = (typed: string): string =>
   typed
@@ -61,7 +74,7 @@ export function readNumber(kind: NumberKind, typed: string): Reading {
   const digits = text.replace(/^[-+][ \u00a0]?/, '');
   if (/[\t\r\n]/.test(digits)) return { problem: 'These are several cells. Enter one number.' };
   if (/^[1-9]\d{0,2}[.,]\d{3}$/.test(digits)) return readLoneMark(kind, sign + digits);
-  const parts = (PLAIN.exec(digits) ?? GROUPED.exec(digits))?.groups;
+  const parts = (PLAIN.exec(withExponent(digits)) ?? GROUPED.exec(digits))?.groups;
   if (!parts) return notANumber(kind);
   const reading = checked(kind, sign + plain(parts));
   // `954 412` may be two cells. `12 000` cannot be, and `1 234,5` is the usual notation with a decimal comma.
