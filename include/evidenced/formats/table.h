@@ -46,7 +46,7 @@ struct evd_table_options {
     struct evd_text encoding, sheet;    /* an iconv name, a sheet name; empty: detect */
     size_t max_columns, max_cell_bytes; /* 0: EVD_LIMIT_IMPORT_COLUMNS, EVD_LIMIT_IMPORT_CELL_BYTES */
     size_t max_inflated_bytes;          /* of a workbook; 0: EVD_TABLE_INFLATED_BYTES */
-    bool reads_formatting;              /* sets the cells' `formatting`, and takes out the text that it describes */
+    bool reads_formatting;              /* sets the cells' `formatting`; see evd_text_runs_join for their text */
 };
 
 /* How a workbook displays a cell, compared with the cell's text. Thousands separators do not count. */
@@ -61,7 +61,6 @@ enum evd_cell_display {
 struct evd_cell_formatting {
     bool is_struck : 1;       /* all of its text, which is kept */
     bool had_struck_part : 1; /* that part is not in its text */
-    bool had_raised_mark : 1; /* nor is a footnote's mark */
     bool lacks_value : 1;     /* a formula that was saved without its value; its text is #N/A */
 };
 

@@ -1,6 +1,7 @@
 /* A cell is cut into numbers and symbols, and the sequence of those is looked up among the known shapes. */
 #include "formats/sheets/cell.h"
 
+#include "formats/input/superscript.h"
 #include "formats/scan.h"
 
 enum { MOST_SYMBOLS = 10, LONGEST_CELL_BYTES = 120, GROUP_DIGITS = 3 };
@@ -8,7 +9,7 @@ enum { MOST_SYMBOLS = 10, LONGEST_CELL_BYTES = 120, GROUP_DIGITS = 3 };
 struct scanner {
     struct evd_text rest;
     char symbols[MOST_SYMBOLS + 1]; /* n for a number, - between two limits, ~ for ±, and / ( % */
-    size_t symbol_count, number_count;
+    size_t symbol_count, number_count, power_count;
     struct evd_sheet_cell cell;
 };
 
@@ -39,10 +40,27 @@ static bool consume_any(struct evd_text *text, const char *words) {
 #define SPACES " |" NO_BREAK_SPACE "|\xE2\x80\x89|\xE2\x80\xAF"
 #define DASHES "-|−|–|—|‐|‑"
 
+/* Removes a leading `× 10⁵` or `x10^-3`. */
+static bool consume_power(struct evd_text *text) {
+    struct evd_text rest = *text;
+    (void)consume_any(&rest, SPACES);
+    if (!consume_any(&rest, "×|x|*|·|⋅")) return false;
+    (void)consume_any(&rest, SPACES);
+    if (!consume(&rest, "10")) return false;
+    size_t size = evd_superscript_span_exponent(rest);
+    if (size == 0 && consume(&rest, "^")) {
+        (void)consume_any(&rest, "+|-|−|–");
+        size = span_digits(rest);
+    }
+    if (size > 0) *text = tail(rest, size);
+    return size > 0;
+}
+
 /* What follows the digits, separators and exponent at the start of a text. */
 static struct evd_text after_digits(struct evd_text text) {
     for (;;) {
         struct evd_text next = text = tail(text, span_digits(text));
+        if (consume_power(&next)) return text;
         bool continues = consume_any(&next, ".|,|'|’|·")
                              ? is_digit(char_at(next, 0))
                              : consume_any(&next, SPACES) && span_digits(next) == GROUP_DIGITS;
@@ -77,8 +95,10 @@ static bool take_number(struct scanner *scanner) {
     if (!is_digit(char_at(digits, starts_with_mark)) || scanner->number_count == EVD_CELL_NUMBERS) return false;
     struct evd_text number =
         before_list_comma(head(scanner->rest, scanner->rest.size_bytes - after_digits(digits).size_bytes));
-    scanner->cell.numbers[scanner->number_count++] = number;
     scanner->rest = tail(scanner->rest, number.size_bytes);
+    scanner->power_count += consume_power(&scanner->rest);
+    number.size_bytes = (size_t)(scanner->rest.bytes - number.bytes);
+    scanner->cell.numbers[scanner->number_count++] = number;
     return true;
 }
 
@@ -159,6 +179,9 @@ struct evd_sheet_cell evd_sheet_cell_parse(struct evd_text text) {
             return (struct evd_sheet_cell){.shape = EVD_SHAPE_TEXT};
         if (symbol != ' ') scanner.symbols[scanner.symbol_count++] = symbol;
     }
+    /* In `2.5 ± 0.3 ×10⁵`, the power may belong to both numbers. */
+    if (scanner.power_count > 0 && scanner.power_count < scanner.number_count)
+        return (struct evd_sheet_cell){.shape = EVD_SHAPE_TEXT};
     if (scanner.cell.says != 0 && is_listed(evd_text_from(scanner.symbols), "n(|n~")) scanner.symbols[1] = '\0';
     move_percent_last(&scanner);
     for (int shape = EVD_SHAPE_NUMBER; shape < EVD_SHAPES; shape++) {

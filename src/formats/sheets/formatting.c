@@ -66,13 +66,11 @@ static void omit_cell(struct evd_sheet_reader *reader, const struct evd_result_s
     evd_sheet_omit(reader, sheet, row, reason.bytes);
 }
 
-/* NULL if nothing was lost. A mark after a name changes no result. */
+/* NULL if nothing was lost. */
 static const char *loss_of(const struct evd_table_cell *cell, bool skips_struck) {
     if (cell->formatting.lacks_value) return "has a formula without a saved value. Save the file in Excel or Calc";
     if (cell->formatting.is_struck && skips_struck) return "is struck out";
     if (cell->formatting.had_struck_part) return "is read without the part that is struck out";
-    if (cell->formatting.had_raised_mark && evd_sheet_cell_parse(cell->text).shape > EVD_SHAPE_TEXT)
-        return "is read without its raised mark";
     return NULL;
 }
 

@@ -1,5 +1,6 @@
 /* Loads every visible sheet into memory, because a column's meaning depends on all its cells. */
 #include "formats/input/normal_text.h"
+#include "formats/sheets/raised_text.h"
 #include "formats/sheets/sheets.h"
 #include "formats/tables/table_private.h"
 
@@ -9,7 +10,7 @@ struct loader {
     struct evd_sheet_reader *reader;
     struct evd_table *table;
     size_t rows, cells, columns, text_bytes;
-    struct evd_buffer normal;
+    struct evd_buffer normal, whole, bare;
 };
 
 /* The delimiter that gives one row the most known headings, and failing that the most cells. If none gives a table, one
@@ -48,6 +49,27 @@ static void fill_merged_cells(struct evd_table *table) {
         if (table->cells[at].text.size_bytes > 0) table->width = at + 1;
 }
 
+static struct evd_text stored_text(struct loader *loader, struct evd_text text) {
+    text = strip(evd_text_normalise(text, &loader->normal));
+    return text.size_bytes == 0 ? EVD_TEXT("") : evd_text_copy(loader->reader->arena, text);
+}
+
+/* A cell's text without footnote marks. The row keeps the whole text, until the column's role is known. */
+static struct evd_text read_text(struct loader *loader, struct evd_sheet_row *row, size_t column) {
+    const struct evd_table_cell *cell = &row->cells[column];
+    if (cell->formatting.lacks_value) return EVD_TEXT("");
+    if (loader->table->workbook == NULL || find_any(cell->text, EVD_RAISED_START) == cell->text.size_bytes)
+        return stored_text(loader, cell->text);
+    evd_raised_text_read(cell->text, &loader->whole, &loader->bare);
+    if (loader->bare.size_bytes != loader->whole.size_bytes) {
+        if (row->marked_texts == NULL)
+            row->marked_texts = EVD_NEW_ARRAY(loader->reader->arena, struct evd_text, row->count);
+        row->marked_texts[column] = stored_text(loader, evd_buffer_text(&loader->whole));
+        loader->text_bytes += loader->whole.size_bytes;
+    }
+    return stored_text(loader, evd_buffer_text(&loader->bare));
+}
+
 static bool add_row(struct loader *loader, struct evd_result_sheet *sheet) {
     struct evd_sheet_reader *reader = loader->reader;
     struct evd_table *table = loader->table;
@@ -73,10 +95,8 @@ static bool add_row(struct loader *loader, struct evd_result_sheet *sheet) {
     row->count = table->width;
     row->cells = evd_arena_copy(reader->arena, table->cells, row->count * sizeof *row->cells);
     for (size_t i = 0; i < row->count; i++) {
-        struct evd_text text = strip(evd_text_normalise(row->cells[i].text, &loader->normal));
-        if (row->cells[i].formatting.lacks_value) text.size_bytes = 0;
-        row->cells[i].text = text.size_bytes == 0 ? EVD_TEXT("") : evd_text_copy(reader->arena, text);
-        row->filled += text.size_bytes > 0;
+        row->cells[i].text = read_text(loader, row, i);
+        row->filled += row->cells[i].text.size_bytes > 0;
     }
     if (row->filled > 0) return true;
     if (row->cells[row->count - 1].formatting.lacks_value)
@@ -105,6 +125,8 @@ void evd_sheet_load(struct evd_sheet_reader *reader) {
     struct loader loader = {.reader = reader, .table = evd_table_new(reader->source, &options)};
     if (reader->source->failed) return;
     evd_buffer_init(&loader.normal, reader->arena, EVD_KIB);
+    evd_buffer_init(&loader.whole, reader->arena, EVD_KIB);
+    evd_buffer_init(&loader.bare, reader->arena, EVD_KIB);
     reader->review.encoding = evd_text_from(reader->source->encoding);
     if (loader.table->workbook == NULL) {
         add_sheet(&loader, choose_delimiter(&loader), EVD_TEXT(""));

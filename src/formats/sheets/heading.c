@@ -3,6 +3,7 @@
 #include "evidenced/base/ascii.h"
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/results/control_name.h"
+#include "formats/input/superscript.h"
 #include "formats/scan.h"
 
 enum { MOST_WORDS = 24, JOINED_WORDS = 5, JOINED_BYTES = 40 };
@@ -171,6 +172,18 @@ static struct evd_text spelled_out(struct evd_text word, struct evd_text rest) {
                                                                                                     : word;
 }
 
+/* A superscript is a word of its own, except that `10³` is one word, and another than `10⁶`. */
+static size_t word_bytes(struct evd_text text) {
+    const size_t exponent = begins(text, "10") ? evd_superscript_span_exponent(tail(text, strlen("10"))) : 0;
+    if (exponent > 0) return strlen("10") + exponent;
+    const bool is_raised = evd_superscript_begins(text);
+    size_t size = 1;
+    while (size < text.size_bytes && separator_bytes(tail(text, size)) == 0 && !starts_word(text, size) &&
+           (is_raised || !evd_superscript_begins(tail(text, size))))
+        size++;
+    return size;
+}
+
 /* None if there are too many: that is a sentence. */
 static struct words split(struct evd_text text) {
     struct words words = {.count = 0};
@@ -178,9 +191,7 @@ static struct words split(struct evd_text text) {
         size_t size = separator_bytes(text);
         if (size == 0) {
             if (words.count == MOST_WORDS) return (struct words){.count = 0};
-            for (size = 1;
-                 size < text.size_bytes && separator_bytes(tail(text, size)) == 0 && !starts_word(text, size);)
-                size++;
+            size = word_bytes(text);
             words.items[words.count++] = spelled_out(head(text, size), tail(text, size));
         }
         text = tail(text, size);

@@ -2,6 +2,7 @@
 #include "formats/sheets/sheets.h"
 
 #include "evidenced/domain/forms/number.h"
+#include "formats/input/superscript.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -49,7 +50,16 @@ struct evd_text evd_sheet_plain_number(const struct evd_sheet_reader *reader, st
     return normalised(reader, text);
 }
 
+static bool has_power_of_ten(struct evd_text text) {
+    while ((text = tail(text, find(text, "10") + strlen("10"))).size_bytes > 0)
+        if (begins(text, "^") || evd_superscript_span_exponent(text) > 0) return true;
+    return false;
+}
+
 const char *evd_sheet_number_problem(const struct evd_sheet_reader *reader, struct evd_text text) {
+    if (has_power_of_ten(text))
+        return "has a power of ten or a footnote mark that is unclear. Write each number like 2.5×10⁵, or remove the "
+               "mark";
     const struct evd_text mantissa = until(text, "eE");
     const bool is_number = evd_sheet_cell_parse(text).shape == EVD_SHAPE_NUMBER &&
                            (normalised(reader, mantissa).size_bytes > 0 ||
@@ -241,7 +251,9 @@ static bool take_cell(const struct reading *reading) {
     bool is_pair = role == EVD_HOLDS_INTERVAL || role == EVD_HOLDS_QUARTILES || role == EVD_HOLDS_RANGE;
     switch (reading->cell.shape) {
     case EVD_SHAPE_MISSING: return true;
-    case EVD_SHAPE_TEXT: return reject(reading, "is not a number");
+    case EVD_SHAPE_TEXT:
+        return reject(reading,
+                      evd_sheet_number_problem(reading->reader, evd_sheet_text(reading->place->row, reading->column)));
     case EVD_SHAPE_NUMBER:
         if (is_pair) break;
         if (!is_spread(role)) return take(reading, 0, role);
@@ -302,6 +314,14 @@ static const char *problem_of_events(const struct evd_sheet_reader *reader, cons
                : NULL;
 }
 
+/* The asterisk of `2.5*10⁵` is none. */
+static bool has_mark(const struct evd_sheet_cell *cell, struct evd_text text) {
+    size_t asterisks = count_char(text, '*');
+    for (size_t i = 0; i < EVD_CELL_NUMBERS; i++)
+        asterisks -= count_char(cell->numbers[i], '*');
+    return asterisks > 0 || contains(text, "†") || contains(text, "‡");
+}
+
 /* A mark refers to a footnote, which may say that the number is something else. */
 static bool accepts_marks(const struct reading *reading) {
     static struct evd_imported_option options[] = {
@@ -310,8 +330,7 @@ static bool accepts_marks(const struct reading *reading) {
     struct evd_sheet_reader *reader = reading->reader;
     const struct evd_sheet_place *place = reading->place;
     const struct evd_text text = evd_sheet_text(place->row, reading->column);
-    if (reading->cell.shape <= EVD_SHAPE_TEXT || !(contains(text, "*") || contains(text, "†") || contains(text, "‡")))
-        return true;
+    if (reading->cell.shape <= EVD_SHAPE_TEXT || !has_mark(&reading->cell, text)) return true;
     const struct evd_text id = evd_sheet_question_id(reader, "marks", place->sheet->name),
                           *asked = evd_sheet_asked(reader, id);
     const struct evd_text where = evd_sheet_where(reader, place->sheet, place->row, reading->column);

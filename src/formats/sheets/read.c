@@ -54,6 +54,7 @@ static void read_layouts(struct evd_sheet_reader *reader) {
             evd_sheet_omit(reader, sheet, NULL, "The sheet is left out on request.");
         } else {
             evd_sheet_assign_roles(reader, sheet);
+            evd_sheet_settle_marks(reader, sheet);
             evd_sheet_group_columns(reader, sheet);
             evd_sheet_describe(reader, sheet);
             evd_sheet_find_mark(reader, sheet);

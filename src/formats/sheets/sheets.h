@@ -26,7 +26,8 @@ enum {
 
 struct evd_sheet_row {
     int64_t number;
-    struct evd_table_cell *cells; /* trimmed */
+    struct evd_table_cell *cells;  /* trimmed */
+    struct evd_text *marked_texts; /* by cell: its text with the footnote marks that it lacks. NULL if none does */
     size_t count, filled;
     bool is_hidden;
 };
@@ -216,6 +217,9 @@ void evd_sheet_lower_title(struct evd_result_sheet *sheet, size_t first_header_r
 
 /* formatting.c: asks about hidden rows and what is struck out, and lists what else a workbook's cells lost. */
 void evd_sheet_apply_formatting(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet);
+
+/* marks.c: needs the roles. Puts back the raised text that is no footnote mark, and lists the rest. */
+void evd_sheet_settle_marks(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet);
 
 /* header.c: sets the columns with their headings and shapes. False if no row looks like a header. */
 bool evd_sheet_find_header(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet);

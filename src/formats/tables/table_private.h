@@ -87,10 +87,30 @@ size_t evd_workbook_offset(const struct evd_workbook *workbook);
 void evd_workbook_read_merged(struct evd_table *table, size_t index);
 
 /* In a text with several formats, one of these bytes starts each run. XML cannot have them. */
-enum evd_text_run { EVD_RUN_INHERITED = 1, EVD_RUN_PLAIN, EVD_RUN_STRUCK, EVD_RUN_RAISED };
+enum evd_text_run {
+    EVD_RUN_INHERITED = 1,
+    EVD_RUN_PLAIN,
+    EVD_RUN_STRUCK,
+    EVD_RUN_RAISED,
+    EVD_RUN_STRUCK_RAISED,
+    EVD_RUN_LOWERED,
+    EVD_RUN_STRUCK_LOWERED
+};
 
-/** Append such a text without its struck-out parts and footnote marks. `is_struck` is the format of its cell. */
+enum { EVD_RUN_STRUCK_BIT = 1 }; /* of every kind but EVD_RUN_INHERITED */
+
+/* With `reads_formatting`, these enclose each raised part of a workbook's cell. */
+#define EVD_RAISED_START "\x04"
+#define EVD_RAISED_END   "\x02"
+
+/** Append such a text without struck-out parts, and enclose its raised parts. `is_struck` is its cell's format. */
 struct evd_cell_formatting evd_text_runs_join(struct evd_text runs, bool is_struck, struct evd_buffer *out);
+
+/**
+ * Append all of such a text, for a reader that reports no formatting. Raised digits after a digit become superscripts,
+ * so that 10⁵ is not 105. Other raised text is plain, so that `kg/m2` still matches a form's label or option.
+ */
+void evd_text_runs_flatten(struct evd_text runs, struct evd_buffer *out);
 
 /** Note a merged range such as `B2:B4`, before any data row is read. */
 void evd_merged_cells_add(struct evd_table *table, struct evd_text reference);

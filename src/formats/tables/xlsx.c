@@ -34,7 +34,7 @@ struct evd_workbook {
     struct evd_buffer value;
     struct evd_number_format formats[MAX_STYLES], styles[MAX_STYLES]; /* by number format id; by cell style */
     bool is_font_struck[MAX_STYLES], is_style_struck[MAX_STYLES];
-    bool is_1904, marks_runs;
+    bool is_1904, reads_formatting;
     bool has_formula, has_value; /* the cell that was read last */
 };
 
@@ -199,12 +199,14 @@ static int32_t escaped_character(struct evd_text text) {
 /* A run's properties come before its text, so they can still change the byte that starts it. */
 static void mark_run(struct evd_buffer *value, const struct evd_xml_event *event) {
     if (evd_xml_starts(event, "r")) evd_buffer_add_byte(value, EVD_RUN_INHERITED);
-    if (value->size_bytes == 0 || value->bytes[value->size_bytes - 1] > EVD_RUN_PLAIN) return;
+    if (value->size_bytes == 0 || value->bytes[value->size_bytes - 1] > EVD_RUN_STRUCK_LOWERED) return;
     uint8_t *run = &value->bytes[value->size_bytes - 1];
     if (evd_xml_starts(event, "rPr")) *run = EVD_RUN_PLAIN;
-    if (starts_strike(event)) *run = EVD_RUN_STRUCK;
-    if (evd_xml_starts(event, "vertAlign") && equals(evd_xml_attribute(event, "val"), "superscript"))
-        *run = EVD_RUN_RAISED;
+    if (starts_strike(event)) *run |= EVD_RUN_STRUCK_BIT;
+    if (!evd_xml_starts(event, "vertAlign")) return;
+    const struct evd_text position = evd_xml_attribute(event, "val");
+    if (equals(position, "superscript")) *run = (*run & EVD_RUN_STRUCK_BIT) | EVD_RUN_RAISED;
+    if (equals(position, "subscript")) *run = (*run & EVD_RUN_STRUCK_BIT) | EVD_RUN_LOWERED;
 }
 
 /* The text of a cell or shared string, without formulas and phonetic hints. */
@@ -214,8 +216,8 @@ static struct evd_text read_value(struct evd_workbook *book, size_t depth) {
     book->value.size_bytes = 0;
     book->has_formula = book->has_value = false;
     while (evd_xml_next_in(book->xml, depth, &event)) {
-        if (book->marks_runs && event.kind == EVD_XML_START) {
-            mark_run(&book->value, &event);
+        if (event.kind == EVD_XML_START) mark_run(&book->value, &event);
+        if (book->reads_formatting && event.kind == EVD_XML_START) {
             book->has_formula |= evd_xml_starts(&event, "f");
             book->has_value |= evd_xml_starts(&event, "v|is");
         }
@@ -265,7 +267,7 @@ struct evd_workbook *evd_workbook_open(struct evd_source *source, const struct e
     book->source = source;
     book->xml = evd_xml_new(source, inflate_part, book);
     evd_buffer_init(&book->value, source->arena, 0);
-    book->marks_runs = options->reads_formatting;
+    book->reads_formatting = options->reads_formatting;
     if (!open_zip(book, limit_or(options->max_inflated_bytes, EVD_TABLE_INFLATED_BYTES))) return book;
     struct evd_text path = find_main_part(book), folder = folder_of(path);
     if (!ends(path, ".bin") && open_part(book, path.bytes)) read_sheet_list(book);
@@ -365,13 +367,13 @@ static void read_cell(struct evd_table *table, const struct evd_xml_event *event
     } else if (value.size_bytes > 0) {
         if (is_shared) value = shared_string(book, value);
         if (is_boolean) value = evd_text_from(equals(value, "0") ? "FALSE" : "TRUE");
-        if (is_number) {
+        if (is_number && (uint8_t)value.bytes[0] > EVD_RUN_STRUCK_LOWERED) {
             cell = print_number(book, value, book->styles[style], &table->storage);
-            cell.formatting.is_struck = book->marks_runs && book->is_style_struck[style];
-        } else if (book->marks_runs) {
+            cell.formatting.is_struck = book->reads_formatting && book->is_style_struck[style];
+        } else if (book->reads_formatting) {
             cell.formatting = evd_text_runs_join(value, book->is_style_struck[style], &table->storage);
         } else {
-            evd_buffer_add_text(&table->storage, value);
+            evd_text_runs_flatten(value, &table->storage);
         }
     }
     cell.text = tail(evd_buffer_text(&table->storage), start);

@@ -8,9 +8,9 @@ static struct evd_arena arena;
 
 /* What sheet_text prints, and then the doubts that the layout raises. */
 static const char *reading_of(struct evd_text content, const char *answers) {
-    static const char *const topics[] = {"hidden",    "struck",    "ratings",    "means",     "totals",
-                                         "direction", "which",     "pair",       "namesakes", "equalControls",
-                                         "subgroups", "judgement", "experiments"};
+    static const char *const topics[] = {"hidden",    "struck",    "ratings",     "means",     "totals",
+                                         "direction", "which",     "pair",        "namesakes", "equalControls",
+                                         "subgroups", "judgement", "experiments", "raised",    "marks"};
     struct evd_imported_review review;
     struct evd_table_refusal refusal;
     const char *text = sheet_text(content, answers, &arena);
@@ -393,10 +393,64 @@ START_TEST(raised_marks_and_struck_parts_are_no_digits) {
     expect_workbook(MOE(NUMBER(2) RUNS(0, RUN("20") RAISED("1"))), "", "n=20 2;\nwithout its raised mark\n!doubt");
     expect_workbook(MOE(NUMBER(2) RUNS(1, RUN("21") STYLED("", "20"))), "",
                     "n=20 2;\nwithout the part that is struck out\n!doubt");
-    expect_workbook(SHEET("<row>" RUNS(0, RUN("Moe 2020") RAISED("12")) NUMBER(2) NUMBER(20) "</row>"), "",
-                    "Moe 2020: Falls\n!- ");
+    expect_workbook(
+        SHEET("<row>" RUNS(0, RUN("Moe 2020") RAISED("12")) NUMBER(2) NUMBER(20) "</row>"), "",
+        "Moe 2020: Falls\nrow 3: Column 1 (Study) is read without its raised mark: “Moe 2020¹²” as “Moe 2020”.\n"
+        "doubt raised:Falls:1 proposes marks\n!? ");
     expect_workbook(SHEET("<row>" RUNS(0, RUN("2") RAISED("nd") RUN(" trial")) NUMBER(2) NUMBER(20) "</row>"), "",
                     "2nd trial:");
+}
+END_TEST
+
+#define ROW(cells)           "<row>" cells "</row>"
+#define MARKED(text, raised) RUNS(0, RUN(text) RAISED(raised))
+#define MEANS(unit, mean)                                                                                              \
+    "<w>" ROW(TEXT("Study") TEXT("Unit") TEXT("Mean") TEXT("SD") TEXT("N"))                                            \
+        ROW(TEXT("Ek 2019") TEXT("g") NUMBER(4) NUMBER(1) NUMBER(10))                                                  \
+            ROW(TEXT("Moe 2020") unit mean NUMBER(1) NUMBER(20)) "</w>"
+
+START_TEST(a_mark_after_words_is_listed_and_can_be_kept) {
+    static const char headings[] = "<w>" ROW(TEXT("Study") MARKED("Mean", "a") MARKED("SD", "2") MARKED("N", "1,2"))
+        ROW(TEXT("Ek 2019") NUMBER(4) NUMBER(1) NUMBER(10)) "</w>";
+    static const char papers[] = SHEET(ROW(MARKED("Moe 2020", "a") NUMBER(2) NUMBER(20))
+                                           ROW(MARKED("Moe 2020", "b") NUMBER(3) MARKED("30", "c")));
+    expect_workbook(headings, "", "n=10 4 1;\n“Meanᵃ” as “Mean”\n“SD²” as “SD”\n“N^(1,2)” as “N”\n!doubt raised");
+    expect_workbook(papers, "raised:Falls:1=keep", "Moe 2020ᵃ:\nMoe 2020ᵇ:\nn=30 3;\n!Column 1\n“30ᶜ” as “30”\n!? ");
+    expect_workbook(MOE(NUMBER(2) MARKED("NR", "a")), "", "“NRᵃ” as “NR”\n!doubt raised\n!? ");
+    expect_workbook(MEANS(MARKED("inch", "2"), NUMBER(5)), "", "!raised");
+}
+END_TEST
+
+START_TEST(every_row_that_lost_a_mark_is_listed) {
+    static char sheet[16 * EVD_KIB];
+    int size = snprintf(sheet, sizeof sheet, "<w>" ROW(TEXT("Study") TEXT("Cases") TEXT("N")));
+    for (int row = 2; row <= 63; row++)
+        size += snprintf(sheet + size, sizeof sheet - (size_t)size, ROW(TEXT("Ek %d") NUMBER(1) MARKED("20", "a")),
+                         1950 + row);
+    (void)snprintf(sheet + size, sizeof sheet - (size_t)size, "</w>");
+    expect_workbook(sheet, "", "row 21: Column 3\nmark: 22, 23,\n60, 61.\nmark: 62, 63.");
+}
+END_TEST
+
+START_TEST(a_power_of_ten_is_a_number_or_is_asked_about) {
+    expect_workbook(MEANS(TEXT("g"), MARKED("2.5×10", "5")), "", "n=20 250000 1;\n!raised\n!unreadable");
+    expect_workbook(MEANS(TEXT("g"), RUNS(0, RUN("2.5 x 10") RAISED("−") RAISED("3"))), "", "n=20 0.0025 1;");
+    expect_workbook(
+        MEANS(TEXT("g"), RUNS(0, RUN("2×10") STYLED("<strike/><vertAlign val='superscript'/>", "6") RAISED("3"))), "",
+        "n=20 2000 1;\nwithout the part that is struck out");
+    expect_workbook(MEANS(TEXT("g"), MARKED("10", "5")), "",
+                    "? unreadable\n“10⁵” has a power of ten or a footnote mark");
+    expect_workbook(MEANS(TEXT("g"), RUNS(0, RUN("12") STYLED("<vertAlign val='subscript'/>", "1"))), "",
+                    "“12₁” is not a number");
+    expect("Study,Mean,SD,N\nEk 2019,2.5×10⁵,3*10^4,20", "", "n=20 250000 30000;\n!doubt marks");
+    expect("Study,Mean (SD),N\nEk 2019,2.5×10⁵ (3×10⁴),20\nLi 2020,4 (1),20\nMoe 2020,2.5 ± 0.3 ×10⁵,20", "",
+           "n=20 250000 30000;\n“2.5 ± 0.3 ×10⁵” has a power");
+}
+END_TEST
+
+START_TEST(powers_of_ten_in_headings_name_different_outcomes) {
+    expect("Study,N,Cells ×10³ mean,Cells ×10³ SD,Cells ×10¹² mean,Cells ×10¹² SD\nEk 2019,20,4,1,5,2", "",
+           "Cells ×10³ meanSd\nCells ×10¹² meanSd");
 }
 END_TEST
 
@@ -421,4 +475,6 @@ EVD_TEST_MAIN("formats: layouts of sheets", an_estimate_that_the_arms_cannot_giv
               stacked_tables_keep_their_titles_and_headings, totals_above_their_rows_and_filling_zeros_are_left_out,
               a_joined_spelling_holds_for_experiments_and_judgements, only_a_risk_of_bias_becomes_a_judgement,
               na_and_nan_are_authors, hidden_and_struck_rows_are_in_doubt, raised_marks_and_struck_parts_are_no_digits,
+              a_mark_after_words_is_listed_and_can_be_kept, every_row_that_lost_a_mark_is_listed,
+              a_power_of_ten_is_a_number_or_is_asked_about, powers_of_ten_in_headings_name_different_outcomes,
               a_formula_without_a_saved_value_is_listed)

@@ -51,6 +51,22 @@ START_TEST(cells_are_read_as_the_spreadsheet_shows_them) {
 }
 END_TEST
 
+#define RUN(text)               "<r><t>" text "</t></r>"
+#define SHIFTED(position, text) "<r><rPr><vertAlign val='" position "script'/></rPr><t>" text "</t></r>"
+#define TITLE_ROW(runs)         "<row><c t='inlineStr'><is>" runs "</is></c></row>"
+
+START_TEST(raised_and_lowered_digits_never_lengthen_a_number) {
+    static const char sheet[] =
+        SHEET(HEADER TITLE_ROW(RUN("×10") SHIFTED("super", "9") RUN("/L"))
+                  TITLE_ROW(RUN("2.5×10") SHIFTED("super", "-") SHIFTED("super", "3 ") RUN("g"))
+                      TITLE_ROW(RUN("200") SHIFTED("super", "1,2") RUN(" or 12") SHIFTED("sub", "1"))
+                          TITLE_ROW(RUN("2") SHIFTED("super", "nd") RUN(" CO") SHIFTED("sub", "2") RUN(" per m")
+                                        SHIFTED("super", "2")));
+    expect_reading(workbook(SHEET(""), sheet), &(struct evd_reference_options){0},
+                   "2 title=×10⁹/L\n3 title=2.5×10⁻³ g\n4 title=200^(1,2) or 12₁\n5 title=2nd CO2 per m2\n");
+}
+END_TEST
+
 START_TEST(errors_and_dates_are_not_data) {
     expect_reading(
         workbook(SHEET(""),
@@ -175,6 +191,7 @@ START_TEST(a_huge_zip_directory_is_refused_before_it_is_loaded) {
 }
 END_TEST
 
-EVD_TEST_MAIN("formats: XLSX", number_formats_are_applied_or_flagged, errors_and_dates_are_not_data,
-              cells_are_read_as_the_spreadsheet_shows_them, one_of_two_tables_must_be_chosen_and_its_cells_are_exact,
+EVD_TEST_MAIN("formats: XLSX", number_formats_are_applied_or_flagged, raised_and_lowered_digits_never_lengthen_a_number,
+              errors_and_dates_are_not_data, cells_are_read_as_the_spreadsheet_shows_them,
+              one_of_two_tables_must_be_chosen_and_its_cells_are_exact,
               a_zip_bomb_is_refused_even_if_it_lies_about_its_size, a_huge_zip_directory_is_refused_before_it_is_loaded)

@@ -1,0 +1,37 @@
+// A workbook's raised text. libxlsxwriter wrote the file: two trials in ×10⁹/L and one in ×10⁶/L, all invented.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+import { Caller, type Schemas } from './support/caller.js';
+import { Daemon } from './support/daemon.js';
+import { importFile } from './support/revman.js';
+import { body } from './support/screening.js';
+
+let daemon: Daemon;
+before(async () => (daemon = await Daemon.start()));
+after(() => daemon.done());
+
+test('units that differ in a raised exponent are not pooled as one, and each dropped mark is listed', async () => {
+  const text = readFileSync('tests/fixtures/raised-units.xlsx');
+  const person = new Caller(daemon, 'evidenced:create-project');
+  const file = { text, headers: { 'Content-Type': 'application/octet-stream' } };
+  const preview: Schemas['ProjectImportReport'] = await body(person.ask('POST', '/v1/project-imports/preview', file));
+  const scales = preview.questions.find(({ id }) => id === 'scales:Leukocytes');
+  assert.match(scales!.text, /The rows name different units/);
+  assert.deepEqual(
+    preview.notTaken.map(({ reason }) => reason),
+    [
+      'Column 1 (Study) is read without its raised mark: “Vik 2018¹²” as “Vik 2018”.',
+      'Column 3 (Treatment mean) is read without its raised mark: “Treatment meanᵃ” as “Treatment mean”.',
+      'Column 5 (Treatment N) is read without its raised mark: “40ᵇ” as “40”.',
+      'Moe 2021 is imported, but not pooled. To pool it, state whether lower or higher is better on this scale: ×10⁶/L.',
+    ],
+  );
+
+  const imported = await importFile(daemon, text, { direction: 'lower', scales: 'MD' });
+  const { analysis, rows, studies, pooled } = (await imported.results())[0]!;
+  assert.equal(analysis.definition.unit, '×10⁹/L');
+  assert.deepEqual(rows.map(({ label }) => label).sort(), ['Lund 2020', 'Vik 2018']);
+  assert.equal(studies.find(({ label }) => label === 'Moe 2021')!.reason, 'otherUnit');
+  assert.ok(Math.abs(Number(pooled!.estimate) + 1) < 1e-9, 'both trials have a difference of −1');
+});
