@@ -35,3 +35,15 @@ test('units that differ in a raised exponent are not pooled as one, and each dro
   assert.equal(studies.find(({ label }) => label === 'Moe 2021')!.reason, 'otherUnit');
   assert.ok(Math.abs(Number(pooled!.estimate) + 1) < 1e-9, 'both trials have a difference of −1');
 });
+
+test('a list of losses that is cut off says how many entries it lacks', async () => {
+  const rows = Array.from({ length: 1200 }, (_, at) => `Trial ${at} 2020,10⁵,1,20`);
+  const readable = Array.from({ length: 1300 }, (_, at) => `Other ${at} 2020,4,1,20`);
+  const text = ['Study,Mean,SD,N', ...readable, ...rows].join('\n');
+  const person = new Caller(daemon, 'evidenced:create-project');
+  const file = { text, headers: { 'Content-Type': 'application/octet-stream' } };
+  const preview: Schemas['ProjectImportReport'] = await body(person.ask('POST', '/v1/project-imports/preview', file));
+  const reasons = preview.notTaken.map(({ reason }) => reason);
+  assert.equal(reasons.filter((reason) => reason.startsWith('“10⁵”')).length, 997);
+  assert.ok(reasons.includes('Further entries that do not fit in this list: 203.'), reasons.slice(-4).join('\n'));
+});

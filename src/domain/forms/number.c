@@ -86,6 +86,12 @@ static const char *after_times_ten(const char *at) {
     return at[0] == '1' && at[1] == '0' ? at + 2 : NULL;
 }
 
+/* `·10⁵` does. `·10` and `·105` are decimals. */
+static bool starts_power(const char *at) {
+    const char *exponent = after_times_ten(at);
+    return exponent != NULL && exponent[strspn(exponent, DIGITS)] != '\0';
+}
+
 /* The rest of the text must be one exponent. */
 static bool move_point(const char *at, bool is_raised, struct number *number) {
     const char *alphabet = is_raised ? RAISED_DIGITS : DIGITS;
@@ -116,10 +122,10 @@ static enum evd_number_status parse(const char *at, bool is_integer, struct numb
     char separator = *at;
     /* `954 412` may be two cells. `12 000` cannot be, and `1 234,5` is the usual notation with a decimal comma. */
     bool may_be_two = groups > 0 && separator == ' ' && at[1] != '0' && strchr(at, ',') == NULL;
-    if (groups == 1 && is_mark(separator) && !is_mark(at[4])) {
+    if (groups == 1 && is_mark(separator) && (!is_mark(at[4]) || starts_power(at + 4))) {
         bool is_last = at[4] == '\0';
         /* People write both 1,500×10³ and 1,234×10⁵, for 1500 and 1.234. */
-        if (separator == ',' && after_times_ten(at + 4) != NULL) return EVD_NUMBER_INVALID;
+        if (separator == ',' && starts_power(at + 4)) return EVD_NUMBER_INVALID;
         if (is_last && is_integer == (separator == '.')) return EVD_NUMBER_AMBIGUOUS;
         if (!is_last || !is_integer) groups = 0;
     }

@@ -2,6 +2,7 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/analysis/plan.h"
 #include "evidenced/domain/forms/elements.h"
+#include "evidenced/domain/imported/unit.h"
 
 #include <assert.h>
 
@@ -248,8 +249,9 @@ static bool is_inherited(const struct entry *entry, const struct place *place, e
         chosen == NULL ? NULL : evd_question_find_option(list, chosen->text)->outcome;
     if (listed == NULL) return false;
     assert(subject->outcome != NULL); /* only an outcome gives a scale or a direction */
-    bool has_own_unit = has_text(subject->outcome->unit) &&
-                        !evd_text_equal_ignoring_case(evd_text_trim(subject->outcome->unit), listed->unit);
+    const struct evd_text unit = evd_imported_unit_plain(evd_text_trim(subject->outcome->unit), entry->arena);
+    bool has_own_unit =
+        unit.size_bytes > 0 && !evd_text_equal_ignoring_case(unit, evd_imported_unit_plain(listed->unit, entry->arena));
     return !has_own_unit && (measure == EVD_MEASURE_SCALE || listed->direction.value == (int)subject->outcome->better);
 }
 

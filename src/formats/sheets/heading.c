@@ -6,7 +6,9 @@
 #include "formats/input/superscript.h"
 #include "formats/scan.h"
 
-enum { MOST_WORDS = 24, JOINED_WORDS = 5, JOINED_BYTES = 40 };
+#include <assert.h>
+
+enum { MOST_WORDS = 24, JOINED_WORDS = 5, JOINED_BYTES = 40, SYMBOL_LETTERS = 2 };
 
 enum flag {
     FILLER = 1 << 0,
@@ -144,7 +146,9 @@ static const struct term control_events = {"ci", .role = EVD_HOLDS_EVENTS, C};
 
 struct words {
     struct evd_text items[MOST_WORDS];
+    struct evd_text exponents[MOST_WORDS]; /* directly after each item: `²`, `⁻¹`, `^2` or empty */
     size_t count;
+    size_t lone_marks; /* each ¹, ² or ³ that follows no word */
 };
 
 static bool is_lower(char c) {
@@ -172,10 +176,8 @@ static struct evd_text spelled_out(struct evd_text word, struct evd_text rest) {
                                                                                                     : word;
 }
 
-/* A superscript is a word of its own, except that `10³` is one word, and another than `10⁶`. */
+/* Superscripts do not continue a plain word. */
 static size_t word_bytes(struct evd_text text) {
-    const size_t exponent = begins(text, "10") ? evd_superscript_span_exponent(tail(text, strlen("10"))) : 0;
-    if (exponent > 0) return strlen("10") + exponent;
     const bool is_raised = evd_superscript_begins(text);
     size_t size = 1;
     while (size < text.size_bytes && separator_bytes(tail(text, size)) == 0 && !starts_word(text, size) &&
@@ -184,15 +186,31 @@ static size_t word_bytes(struct evd_text text) {
     return size;
 }
 
+static struct evd_text leading_exponent(struct evd_text text) {
+    if (!begins(text, "^")) return head(text, evd_superscript_span_exponent(text));
+    const size_t prefix = 1 + begins(text, "^-"), digits = span_digits(tail(text, prefix));
+    return head(text, digits > 0 ? prefix + digits : 0);
+}
+
+/* Has it only ¹, ² and ³? People type these as footnote marks. */
+static bool may_be_mark(struct evd_text exponent) {
+    return span(exponent, "¹²³") == exponent.size_bytes;
+}
+
 /* None if there are too many: that is a sentence. */
 static struct words split(struct evd_text text) {
     struct words words = {.count = 0};
     while (text.size_bytes > 0) {
+        const struct evd_text raised = head(text, evd_superscript_span_exponent(text));
         size_t size = separator_bytes(text);
-        if (size == 0) {
+        if (size == 0 || !may_be_mark(raised)) {
             if (words.count == MOST_WORDS) return (struct words){.count = 0};
-            size = word_bytes(text);
-            words.items[words.count++] = spelled_out(head(text, size), tail(text, size));
+            size = raised.size_bytes > 0 ? raised.size_bytes : word_bytes(text);
+            words.items[words.count] = spelled_out(head(text, size), tail(text, size));
+            words.exponents[words.count] = leading_exponent(tail(text, size));
+            size += words.exponents[words.count++].size_bytes;
+        } else {
+            words.lone_marks += raised.size_bytes > 0;
         }
         text = tail(text, size);
     }
@@ -330,7 +348,8 @@ static bool links_phrase(const struct words *words, size_t at, const struct term
 
 static bool numbers_arm(const struct words *words, size_t at) {
     struct evd_text word = words->items[at];
-    return word.size_bytes == 1 && is_digit(word.bytes[0]) && at > 0 && !equals(words->items[at - 1], "dose") &&
+    return word.size_bytes == 1 && is_digit(word.bytes[0]) && may_be_mark(words->exponents[at]) && at > 0 &&
+           !equals(words->items[at - 1], "dose") &&
            (at + 1 == words->count ||
             !is_listed(words->items[at + 1],
                        "h|hours|d|day|days|w|wk|wks|week|weeks|mo|month|months|y|yr|year|years|mg|c"));
@@ -351,11 +370,53 @@ static unsigned measured_words(const struct words *words, const struct evd_headi
     return heading->side != EVD_SIDE_NONE || is_difference ? found & measured_word(EVD_TEXT("weight")) : 0;
 }
 
+enum evd_column_role evd_heading_squared_role(struct evd_text before) {
+    const struct words words = split(before);
+    const char last = char_at(before, before.size_bytes - 1);
+    const bool ends_group = last == ')' || is_digit(last);
+    enum evd_column_role role = 0;
+    for (size_t at = 0; at < words.count && !(ends_group && evd_holds_number(role));) {
+        const struct term *term = take_term(&words, (struct evd_heading_context){0}, &at);
+        role = term != NULL ? term->role : 0;
+    }
+    return role == EVD_HOLDS_SD || role == EVD_HOLDS_SE ? role : 0;
+}
+
+/* Sets the heading's squares, and returns their number. */
+static size_t find_squares(struct evd_text text, struct evd_heading *heading) {
+    enum { CONTEXT_BYTES = 64 };
+    size_t count = 0;
+    for (size_t at = 1; at < text.size_bytes; at++) {
+        const struct evd_text exponent = leading_exponent(tail(text, at));
+        if (exponent.size_bytes == 0) continue;
+        const struct evd_text before = tail(head(text, at), at > CONTEXT_BYTES ? at - CONTEXT_BYTES : 0);
+        const enum evd_column_role role = is_listed(exponent, "²|^2") ? evd_heading_squared_role(strip(before)) : 0;
+        if (role != 0) heading->squares |= EVD_COLUMN_BIT(role);
+        count += role != 0;
+        at += exponent.size_bytes - 1;
+    }
+    return count;
+}
+
+/*
+ * Is the word with its exponent part of an outcome's name, as `cm²` and `10³` are? A known word needs more evidence,
+ * because `M²` may be a mean with a footnote: a negative power as in `min⁻¹`, or a unit before it as in `kg/m²`.
+ */
+static bool is_power(struct evd_text word, struct evd_text exponent, bool is_known, const char *rest_end) {
+    if (exponent.size_bytes == 0) return false;
+    const bool is_of_symbol =
+        evd_text_length(word) <= SYMBOL_LETTERS && !is_digit(word.bytes[0]) && is_listed(exponent, "²|³|^2|^3");
+    if (!is_known) return is_of_symbol || equals(word, "10") || !may_be_mark(exponent);
+    return begins(exponent, "⁻") ||
+           (is_of_symbol && rest_end != NULL && rest_end + 1 == word.bytes && *rest_end == '/');
+}
+
 struct evd_heading evd_heading_read(struct evd_text text, struct evd_heading_context context, struct evd_arena *arena) {
     const struct words words = split(text);
     struct evd_heading heading = {.is_percent = contains(text, "%"),
                                   .has_percent_first = has_percent_first(text),
                                   .is_about_bias = is_about_bias(&words)};
+    size_t dropped = words.lone_marks;
     struct evd_buffer rest;
     evd_buffer_init(&rest, arena, 0);
     const char *rest_end = NULL;
@@ -376,7 +437,14 @@ struct evd_heading evd_heading_read(struct evd_text text, struct evd_heading_con
             heading.side_after_rest = word;
         if (term != NULL) apply(&heading, term, word);
         if (term != NULL && term->flags & ARM) take_side_name(&heading, word, words.items[at - 1]);
-        if (term != NULL && !(rest_end != NULL && links_phrase(&words, from, term))) continue;
+        const struct evd_text exponent = words.exponents[at - 1];
+        const bool has_power = at == from + 1 && is_power(word, exponent, term != NULL, rest_end);
+        dropped += !has_power && exponent.size_bytes > 0;
+        if (has_power) {
+            assert(word.bytes + word.size_bytes == exponent.bytes); /* spelled_out replaces no such word */
+            word.size_bytes += exponent.size_bytes;
+        }
+        if (!has_power && term != NULL && !(rest_end != NULL && links_phrase(&words, from, term))) continue;
         if (is_listed(word, "80|90|99") && (contains(text, "%") || contains(text, "ci"))) {
             heading.level = word;
         } else if (!context.has_numbered_control && heading.digit.size_bytes == 0 && numbers_arm(&words, from)) {
@@ -388,6 +456,7 @@ struct evd_heading evd_heading_read(struct evd_text text, struct evd_heading_con
             rest_end = word.bytes + word.size_bytes;
         }
     }
+    heading.drops_mark = dropped > find_squares(text, &heading);
     heading.measured_words = measured_words(&words, &heading);
     heading.rest = rest_end == NULL ? EVD_TEXT("") : evd_buffer_text(&rest);
     return heading;

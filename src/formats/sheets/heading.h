@@ -13,6 +13,7 @@ _Static_assert(EVD_COLUMN_ROLES <= 64, "a set of roles has a bit for each");
 struct evd_heading {
     enum evd_column_role role; /* that the whole heading names, such as the study or the year; or 0 */
     uint64_t numbers;          /* the roles of the numbers that its words name */
+    uint64_t squares;          /* those of them that have a raised 2, as in "SD²" */
     enum evd_side side;
     struct evd_text digit;           /* as in `mean1` */
     struct evd_text rest;            /* its other words */
@@ -29,6 +30,7 @@ struct evd_heading {
     bool names_arm;         /* as "Group" and "Drug" do */
     bool describes_sample;  /* as "Mean age" and "Baseline SD" do */
     bool is_about_bias;
+    bool drops_mark;         /* it has a superscript that is taken for a footnote mark, as in "Mean¹" */
     bool has_measured_word;  /* such a word is in `rest` */
     unsigned measured_words; /* the set of words such as Weight and Rate that it has beside a mean or an arm */
 };
@@ -44,6 +46,12 @@ struct evd_heading_context {
 
 /** The result borrows from the text and the arena. */
 struct evd_heading evd_heading_read(struct evd_text text, struct evd_heading_context context, struct evd_arena *arena);
+
+/**
+ * The SD or SE that a raised 2 after this text may square, or 0. That is the last word, as in "Pain SD". After a
+ * bracket or a digit it is the first number named, as in "SE(log OR)" and "SD1", but not in "Mean (SD)".
+ */
+enum evd_column_role evd_heading_squared_role(struct evd_text before);
 
 /** Does it say anything that a heading of results would? */
 bool evd_heading_is_known(const struct evd_heading *heading);

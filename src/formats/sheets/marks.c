@@ -45,7 +45,8 @@ static bool has_words(const struct evd_result_sheet *sheet, size_t at, const str
 
 static void restore_words(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet,
                           const struct evd_sheet_column *column) {
-    bool keeps = column->role == EVD_HOLDS_UNIT;
+    const struct evd_text chosen = evd_sheet_chosen_meaning(reader, sheet, column);
+    bool keeps = chosen.size_bytes > 0 ? equals(chosen, "unit") : column->role == EVD_HOLDS_UNIT;
     for (size_t at = 0; at < sheet->row_count; at++) {
         struct evd_sheet_row *row = &sheet->rows[at];
         if (marked_text(row, column).size_bytes == 0 || !has_words(sheet, at, column)) continue;
@@ -97,6 +98,9 @@ static void list_column(struct evd_sheet_reader *reader, const struct evd_result
 }
 
 void evd_sheet_settle_marks(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
+    EACH_COLUMN(column, sheet)
+    if (column->heading.drops_mark && evd_holds_number(column->role))
+        evd_sheet_omit_column(reader, sheet, column, EVD_TEXT("The heading is read without its raised mark."));
     size_t at = 0;
     while (at < sheet->row_count && sheet->rows[at].marked_texts == NULL)
         at++;

@@ -114,6 +114,28 @@ static bool reject(const struct reading *reading, const char *problem) {
     return false;
 }
 
+/* "square" or "mark"; empty until a person answers. */
+static struct evd_text meaning_of_raised_two(const struct reading *reading) {
+    static struct evd_imported_option options[] = {
+        {EVD_TEXT_INIT("square"), EVD_TEXT_INIT("A square: take the root of each number")},
+        {EVD_TEXT_INIT("mark"), EVD_TEXT_INIT("A footnote mark: take the numbers as they are")}};
+    struct evd_sheet_reader *reader = reading->reader;
+    const struct evd_result_sheet *sheet = reading->place->sheet;
+    const struct evd_text id = evd_sheet_question_id(reader, "squared", sheet->name),
+                          *asked = evd_sheet_asked(reader, id);
+    if (asked != NULL) return *asked;
+    const struct evd_text where = evd_sheet_where(reader, sheet, NULL, reading->column);
+    return evd_sheet_ask(
+        reader, (struct evd_imported_question){
+                    .id = id,
+                    .topic = EVD_IMPORTED_ASKS_OTHER,
+                    .text = evd_text_print(reader->arena,
+                                           EVD_TEXT_FMT ": what is the raised 2 after an SD or SE in these headings?",
+                                           EVD_TEXT_ARG(where)),
+                    .options = options,
+                    .option_count = sizeof options / sizeof *options});
+}
+
 /* Gives the cell's number at `at` a role. */
 static bool take(const struct reading *reading, size_t at, enum evd_column_role role) {
     struct evd_text number = reading->cell.numbers[at];
@@ -125,6 +147,12 @@ static bool take(const struct reading *reading, size_t at, enum evd_column_role 
     const struct evd_text written = number;
     number = normalised(reading->reader, written);
     if (number.size_bytes == 0) return reject(reading, evd_sheet_number_problem(reading->reader, written));
+    if ((reading->column->heading.squares & EVD_COLUMN_BIT(role)) != 0) {
+        const struct evd_text meaning = meaning_of_raised_two(reading);
+        if (meaning.size_bytes == 0) return false;
+        if (equals(meaning, "square")) number = evd_sheet_print(reading->reader, sqrt(evd_sheet_double(number)));
+        if (number.size_bytes == 0) return reject(reading, "cannot be the square of an SD or SE");
+    }
     if (is_count(role)) {
         enum { COUNT_DIGITS = 15 };
         const struct evd_text decimals = tail(number, span_digits(number) + 1);

@@ -2,6 +2,7 @@
 
 #include "formats/input/superscript.h"
 #include "formats/sheets/cell.h"
+#include "formats/sheets/heading.h"
 #include "formats/tables/table_private.h"
 
 enum { LONGEST_MARK_BYTES = 12, LONGEST_SYMBOL_LETTERS = 2, CONTEXT_BYTES = 32 };
@@ -30,9 +31,10 @@ static bool is_power_of_ten(struct part part) {
     return ends(part.before, "10") && !is_digit(outer) && !is_fraction && is_digit(part.raised.bytes[0]);
 }
 
-/* As in m² and χ². "et al" and the headings N, SD and SE are as short, and often have a footnote. */
+/* As in m², χ² and SEM². "et al" and the headings N, SD and SE are as short, and often have a footnote. */
 static bool is_power_of_symbol(struct part part) {
     if (!is_listed(part.raised, "2|3")) return false;
+    if (equals(part.raised, "2") && evd_heading_squared_role(part.before) != 0) return true;
     size_t letters = 0;
     while (is_letter(char_at(part.before, part.before.size_bytes - 1 - letters)))
         letters++;

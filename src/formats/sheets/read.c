@@ -187,8 +187,8 @@ static void report_losses(struct evd_sheet_reader *reader) {
         *EVD_SHEET_APPEND(reader, reader->review.omissions, reader->review.omission_count) =
             (struct evd_imported_omission){
                 .where = EVD_TEXT("The file"),
-                .reason =
-                    evd_text_print(reader->arena, "Further rows or cells left out: %zu.", reader->unlisted_omissions)};
+                .reason = evd_text_print(reader->arena, "Further entries that do not fit in this list: %zu.",
+                                         reader->unlisted_omissions)};
     if (reader->bad_cells == 0) return;
     const struct evd_text more =
         reader->bad_cells == 1

@@ -2,10 +2,13 @@
 #include "formats/sheets/sheets.h"
 
 #include "evidenced/domain/fold.h"
+#include "evidenced/domain/imported/project.h"
 
 #include <assert.h>
 
-enum { MOST_OMISSIONS = 1000, MOST_NAMES = 6, SHOWN_BYTES = 60 };
+/* The report also needs room for the count of the others, and for the two warnings that an import puts first. */
+enum { MOST_OMISSIONS = EVD_IMPORTED_LISTED_OMISSIONS - 3 };
+enum { MOST_NAMES = 6, SHOWN_BYTES = 60 };
 
 void *evd_sheet_grow(struct evd_arena *arena, void *items, size_t count, size_t item_bytes) {
     if ((count & (count - 1)) != 0) return items;

@@ -193,6 +193,8 @@ static int32_t escaped_character(struct evd_text text) {
         if (hex_value(text.bytes[i]) < 0) return 0;
         point = point * 16 + hex_value(text.bytes[i]);
     }
+    /* Text pasted from a PDF has such control characters. They must not start a run. */
+    if (point >= EVD_RUN_INHERITED && point <= EVD_RUN_STRUCK_LOWERED) return ' ';
     return utf8proc_codepoint_valid(point) ? point : 0;
 }
 

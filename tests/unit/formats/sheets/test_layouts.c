@@ -410,11 +410,11 @@ END_TEST
             ROW(TEXT("Moe 2020") unit mean NUMBER(1) NUMBER(20)) "</w>"
 
 START_TEST(a_mark_after_words_is_listed_and_can_be_kept) {
-    static const char headings[] = "<w>" ROW(TEXT("Study") MARKED("Mean", "a") MARKED("SD", "2") MARKED("N", "1,2"))
+    static const char headings[] = "<w>" ROW(TEXT("Study") MARKED("Mean", "a") MARKED("SD", "3") MARKED("N", "1,2"))
         ROW(TEXT("Ek 2019") NUMBER(4) NUMBER(1) NUMBER(10)) "</w>";
     static const char papers[] = SHEET(ROW(MARKED("Moe 2020", "a") NUMBER(2) NUMBER(20))
                                            ROW(MARKED("Moe 2020", "b") NUMBER(3) MARKED("30", "c")));
-    expect_workbook(headings, "", "n=10 4 1;\n“Meanᵃ” as “Mean”\n“SD²” as “SD”\n“N^(1,2)” as “N”\n!doubt raised");
+    expect_workbook(headings, "", "n=10 4 1;\n“Meanᵃ” as “Mean”\n“SD³” as “SD”\n“N^(1,2)” as “N”\n!doubt raised");
     expect_workbook(papers, "raised:Falls:1=keep", "Moe 2020ᵃ:\nMoe 2020ᵇ:\nn=30 3;\n!Column 1\n“30ᶜ” as “30”\n!? ");
     expect_workbook(MOE(NUMBER(2) MARKED("NR", "a")), "", "“NRᵃ” as “NR”\n!doubt raised\n!? ");
     expect_workbook(MEANS(MARKED("inch", "2"), NUMBER(5)), "", "!raised");
@@ -454,6 +454,70 @@ START_TEST(powers_of_ten_in_headings_name_different_outcomes) {
 }
 END_TEST
 
+START_TEST(an_outcome_in_a_heading_keeps_its_powers) {
+    static const char raised[] = "<w>" ROW(TEXT("Study") RUNS(0, RUN("Area (cm") RAISED("2") RUN(") mean")) TEXT("SD")
+                                               TEXT("N")) ROW(TEXT("Ek 2019") NUMBER(4) NUMBER(1) NUMBER(10)) "</w>";
+    expect_workbook(raised, "", "Area cm² meanSd All participants n=10 4 1;\n!raised");
+    expect("Study,N,Wound cm² mean,Wound cm² SD,Wound cm³ mean,Wound cm³ SD\nEk 2019,20,4,1,5,2", "",
+           "Wound cm² meanSd All participants n=20 4 1;\nWound cm³ meanSd All participants n=20 5 2;\n!raised");
+    expect("Study,N,BMI (kg/m²) mean,BMI (kg/m²) SD\nEk 2019,20,4,1", "",
+           "BMI kg m² meanSd All participants n=20 4 1;\n!raised");
+    expect("Study,N,Flow L·kg⁻¹ mean,Flow L·kg⁻¹ SD\nEk 2019,20,4,1", "",
+           "Flow L kg⁻¹ meanSd All participants n=20 4 1;");
+    expect("Study,N,Ca²⁺ mean,Ca²⁺ SD,CD4⁺ mean,CD4⁺ SD\nEk 2019,20,4,1,5,2", "",
+           "Ca²⁺ meanSd All participants n=20 4 1;\nCD4⁺ meanSd All participants n=20 5 2;");
+    expect("Study,N¹,Pain² mean,Pain SD\nEk 2019,20,4,1", "",
+           "Pain meanSd All participants n=20 4 1;\n(N¹): The heading is read without\n(Pain² mean): The heading is "
+           "read without");
+}
+END_TEST
+
+START_TEST(a_squared_spread_is_asked_about) {
+    static const char sd[] = "Study,Mean,SD²,N\nEk 2019,4,9,20",
+                      sem[] = "<w>" ROW(TEXT("Study") TEXT("Mean") MARKED("SEM", "2") TEXT("N"))
+                          ROW(TEXT("Ek 2019") NUMBER(4) NUMBER(0.25) NUMBER(10)) "</w>";
+    expect(sd, "", "? squared\n!n=20");
+    expect(sd, "squared=square", "meanSd All participants n=20 4 3;\n!? squared");
+    expect(sd, "squared=mark", "meanSd All participants n=20 4 9;\n!? squared");
+    expect("Study,Mean (SD^2),N\nEk 2019,4 (9),20", "squared=square", "meanSd All participants n=20 4 3;");
+    expect("Study,MD,SE²\nEk 2019,4,0.04", "squared=square", "estimate MD 0.2 4;");
+    expect("Study,MD,SE,SE²\nEk 2019,4,0.2,0.04", "", "estimate MD 0.2 4;\n!? squared\n!? which");
+    expect("Study,Mean,SD²,N\nEk 2019,4,-9,20", "squared=square", "“-9” cannot be the square");
+    expect("Study,MD,(SE)²\nEk 2019,4,0.04", "squared=square", "estimate MD 0.2 4;\n!raised");
+    expect("Study,logOR,SE(logOR)²\nEk 2019,0,0.04", "squared=square", "estimate OR 0.2 1;");
+    expect("Study,Mean1,SD1²,N1,Mean2,SD2²,N2\nEk 2019,4,9,20,5,4,30", "squared=square", "n=20 4 3;\nn=30 5 2;");
+    expect("Study,Mean (SD)²,N\nEk 2019,4 (9),20", "", "n=20 4 9;\nwithout its raised mark\n!squared");
+    expect("Study,Mean (cm²),SD (cm²),N\nEk 2019,4,9,20", "", "n=20 4 9;\n!squared");
+    expect_workbook(sem, "", "? squared:Falls\n!n=10");
+    expect_workbook(sem, "squared=square", "meanSe All participants n=10 4 0.5;");
+}
+END_TEST
+
+START_TEST(a_chosen_column_of_units_keeps_its_raised_text) {
+    static const char sheet[] = "<w>" ROW(TEXT("Study") TEXT("Given in") TEXT("Mean") TEXT("SD") TEXT("N"))
+        ROW(TEXT("Ek 2019") MARKED("inch", "2") NUMBER(4) NUMBER(1) NUMBER(10)) "</w>";
+    expect_workbook(sheet, "", "“inch²” as “inch”");
+    expect_workbook(sheet, "column:Given in=unit", "n=10 4 1;\n!raised");
+}
+END_TEST
+
+START_TEST(an_exponent_after_a_letter_is_one_unit_in_both_spellings) {
+    static const char file[] =
+        "Study,Unit,Mean,SD,N\nA 2001,kg/m²,4,1,9\nB 2002,kg/m2,4,1,9\nC 2003,kg/m³,4,1,9\n"
+        "D 2004,min-1,4,1,9\nE 2005,min⁻¹,4,1,9\nF 2006,×10⁹/L,4,1,9\nG 2007,×10⁶/L,4,1,9\nH 2008,×109/L,4,1,9";
+    static const char *const units[] = {"kg/m²", "kg/m²", "kg/m³", "min-1", "min-1", "×10⁹/L", "×10⁶/L", "×109/L"};
+    struct evd_imported_review review;
+    struct evd_table_refusal refusal;
+    evd_arena_init(&arena, 192 * EVD_MIB);
+    ck_assert(read_sheets(evd_text_from(file), "", &arena, &review, &refusal));
+    ck_assert_uint_eq(review.study_count, sizeof units / sizeof *units);
+    for (size_t i = 0; i < review.study_count; i++)
+        ck_assert_str_eq(evd_text_copy(&arena, review.outcomes[review.studies[i].results[0].outcome].unit).bytes,
+                         units[i]);
+    evd_arena_done(&arena);
+}
+END_TEST
+
 START_TEST(a_formula_without_a_saved_value_is_listed) {
     expect_workbook(MOE(NUMBER(2) "<c r='C3'><f>5+5</f><v/></c>"), "",
                     "row 3: Column 3 (N) has a formula without a saved value\n!? ");
@@ -477,4 +541,6 @@ EVD_TEST_MAIN("formats: layouts of sheets", an_estimate_that_the_arms_cannot_giv
               na_and_nan_are_authors, hidden_and_struck_rows_are_in_doubt, raised_marks_and_struck_parts_are_no_digits,
               a_mark_after_words_is_listed_and_can_be_kept, every_row_that_lost_a_mark_is_listed,
               a_power_of_ten_is_a_number_or_is_asked_about, powers_of_ten_in_headings_name_different_outcomes,
+              an_outcome_in_a_heading_keeps_its_powers, a_squared_spread_is_asked_about,
+              a_chosen_column_of_units_keeps_its_raised_text, an_exponent_after_a_letter_is_one_unit_in_both_spellings,
               a_formula_without_a_saved_value_is_listed)

@@ -67,6 +67,12 @@ START_TEST(raised_and_lowered_digits_never_lengthen_a_number) {
 }
 END_TEST
 
+START_TEST(an_escaped_control_character_is_a_space) {
+    static const char sheet[] = SHEET(HEADER TITLE_ROW("<t>Days 1_x0002_5 and 10_x0004_20</t>"));
+    expect_reading(workbook(SHEET(""), sheet), &(struct evd_reference_options){0}, "2 title=Days 1 5 and 10 20\n");
+}
+END_TEST
+
 START_TEST(errors_and_dates_are_not_data) {
     expect_reading(
         workbook(SHEET(""),
@@ -192,6 +198,6 @@ START_TEST(a_huge_zip_directory_is_refused_before_it_is_loaded) {
 END_TEST
 
 EVD_TEST_MAIN("formats: XLSX", number_formats_are_applied_or_flagged, raised_and_lowered_digits_never_lengthen_a_number,
-              errors_and_dates_are_not_data, cells_are_read_as_the_spreadsheet_shows_them,
-              one_of_two_tables_must_be_chosen_and_its_cells_are_exact,
+              an_escaped_control_character_is_a_space, errors_and_dates_are_not_data,
+              cells_are_read_as_the_spreadsheet_shows_them, one_of_two_tables_must_be_chosen_and_its_cells_are_exact,
               a_zip_bomb_is_refused_even_if_it_lies_about_its_size, a_huge_zip_directory_is_refused_before_it_is_loaded)
