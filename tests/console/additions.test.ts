@@ -9,9 +9,11 @@ import { cells, complete, exported, outcomeTables, type OutcomeTable } from '../
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
 import { audit, card, click, question, sees, textbox } from './browser.js';
-import { daemon, open, story } from './stories.js';
+import { daemon, open, setUpStories, story } from './stories.js';
 import { cell, LAPTOP, listing } from './tables.js';
 import { followTodo } from './todo.js';
+
+setUpStories();
 
 const pain = (unit: string) => ({ type: 'meanSd', unit, direction: 'lower' }) as const;
 const DEATH = { type: 'events', direction: 'lower', event: { is: 'unwanted' }, times: ['1 year'] } as const;

@@ -2,9 +2,11 @@
 import assert from 'node:assert/strict';
 import { analysedReview, plotRow, pooled } from './analyses.js';
 import { audit, boxOf, click, picture, question, sees, visit } from './browser.js';
-import { story } from './stories.js';
+import { setUpStories, story } from './stories.js';
 import { countActions } from './tables.js';
 import { giveReason } from './reasons.js';
+
+setUpStories();
 
 story('a plot takes two clicks and its source a third, and it follows a correction', async () => {
   const { page, add, addMisread } = await analysedReview();

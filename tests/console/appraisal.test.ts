@@ -14,10 +14,12 @@ import { pooled } from './analyses.js';
 import { addTool } from './appraisal.js';
 import { audit, click, question, sees, textbox, visit } from './browser.js';
 import { analysisRows, ROB_LOW, startedReview } from './new_review.js';
-import { story } from './stories.js';
+import { setUpStories, story } from './stories.js';
 import { cell, nameArms, submit } from './tables.js';
 import { SERVED } from './templates.js';
 import { paragraphsOf, savedFile } from './word_file.js';
+
+setUpStories();
 
 const shipped = (id: string) => SERVED.tools!.find((tool) => tool.id === id)!;
 const NOS = shipped('nosCohort');

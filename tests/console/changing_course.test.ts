@@ -10,8 +10,10 @@ import { body, Screening } from '../http/support/screening.js';
 import { verified } from '../http/support/upgrade.js';
 import { audit, click, sees, textbox, visit } from './browser.js';
 import { voteByKeys } from './keyboard.js';
-import { daemon, open, story } from './stories.js';
+import { daemon, open, setUpStories, story } from './stories.js';
 import { followTodo, todoKinds, type Remedies } from './todo.js';
+
+setUpStories();
 
 const PARTICIPANTS = { Adults: 120, Children: 45, Elderly: 80, Cohort: 0 };
 type Title = keyof typeof PARTICIPANTS;

@@ -2,7 +2,9 @@
 import assert from 'node:assert/strict';
 import { analysedReview, plotRow, pooled } from './analyses.js';
 import { audit, click, sees, visit } from './browser.js';
-import { story } from './stories.js';
+import { setUpStories, story } from './stories.js';
+
+setUpStories();
 
 const MEDIANS = [
   { median: '30', q1: '20', q3: '40', participants: 50 },

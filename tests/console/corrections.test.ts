@@ -10,9 +10,11 @@ import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
 import { asksBeforeClosing, audit, click, failRequests, sees, textbox, visit } from './browser.js';
 import { giveReason, submitCorrection } from './reasons.js';
-import { daemon, open, story } from './stories.js';
+import { daemon, open, setUpStories, story } from './stories.js';
 import { studyTab } from './study_page.js';
 import { submit } from './tables.js';
+
+setUpStories();
 
 const UNSENT = 'are only in this browser';
 

@@ -5,8 +5,10 @@ import { approve } from '../http/support/gold.js';
 import { complete, type Tree } from '../http/support/results.js';
 import { audit, click, MARKUP, question, sees, visit } from './browser.js';
 import { startedReview } from './new_review.js';
-import { story } from './stories.js';
+import { setUpStories, story } from './stories.js';
 import { paragraphsOf, savedFile } from './word_file.js';
+
+setUpStories();
 
 const CHARTED: Tree[] = [
   { studyType: 'cohort', setting: ['community', 'hospital'], country: MARKUP },

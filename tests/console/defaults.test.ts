@@ -4,8 +4,10 @@ import { complete, outcomeTables } from '../http/support/results.js';
 import { plotRow, pooled } from './analyses.js';
 import { click, question, sees, textbox, visit } from './browser.js';
 import { analysisRows, biasFigure, judgeAll, ROB_LOW, startedReview } from './new_review.js';
-import { story } from './stories.js';
+import { setUpStories, story } from './stories.js';
 import { cell, nameArms, submit } from './tables.js';
+
+setUpStories();
 
 story('a new project with every default gives a forest plot and a bias figure', async () => {
   const { review, lead, ben, cleo, show } = await startedReview(),

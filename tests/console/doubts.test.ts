@@ -3,8 +3,10 @@ import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
 import { audit, click, question, sees } from './browser.js';
 import { beside } from './selections.js';
-import { story } from './stories.js';
+import { setUpStories, story } from './stories.js';
 import { cell, LAPTOP, nameArms, numbers, submit } from './tables.js';
+
+setUpStories();
 
 const table = (...rows: string[]) =>
   `<table style="border-spacing: 16px 0; font-size: 11px; white-space: nowrap">${rows.map((row) => `<tr>${row}`).join('')}</table>`;

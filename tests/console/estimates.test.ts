@@ -5,8 +5,10 @@ import { ADJUSTED, COHORTS, CRUDE, ESTIMATE_QUESTIONS, estimates, study } from '
 import { reviewOf } from '../http/support/outcome-form.js';
 import { complete } from '../http/support/results.js';
 import { audit, card, click, download, picture, question, sees } from './browser.js';
-import { daemon, open, story } from './stories.js';
+import { daemon, open, setUpStories, story } from './stories.js';
 import { cell, LAPTOP, listing, nameArms, submit, trial } from './tables.js';
+
+setUpStories();
 
 story('a reviewer enters two estimates, which are paired with the other’s whatever their order', async () => {
   const { review, ada, ben, show, effects } = await trial(listing({ Stroke: { type: 'estimate', times: ['1 year'] } }));

@@ -4,8 +4,10 @@ import { confirm } from '../http/support/analyses.js';
 import { plotRow } from './analyses.js';
 import { audit, click, question, sees } from './browser.js';
 import { addTable, assertNear, calibrate, chartTrial, mark, panel, pointOf, readBars, type Chart } from './charts.js';
-import { open, story } from './stories.js';
+import { open, setUpStories, story } from './stories.js';
 import { cell, countActions, listing, numbers, submit } from './tables.js';
+
+setUpStories();
 
 story('two bars with whiskers take 11 actions, and close readings are settled by their mean', async () => {
   const chart: Chart = {

@@ -6,7 +6,9 @@ import { add } from '../http/support/outcome-form.js';
 import { body } from '../http/support/screening.js';
 import { audit, click, MARKUP, question, sees, textbox, visit } from './browser.js';
 import { press, tabTo } from './keyboard.js';
-import { daemon, open, story } from './stories.js';
+import { daemon, open, setUpStories, story } from './stories.js';
+
+setUpStories();
 
 const DOMAINS = ['Risk of bias', 'Inconsistency', 'Indirectness', 'Imprecision', 'Publication bias'];
 const row = (page: Page, name: string) => page.getByRole('row', { name });

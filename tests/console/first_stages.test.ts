@@ -3,7 +3,9 @@ import assert from 'node:assert/strict';
 import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
 import { click } from './browser.js';
-import { daemon, open, story } from './stories.js';
+import { daemon, open, setUpStories, story } from './stories.js';
+
+setUpStories();
 
 for (const statements of [
   { kind: 'association', subjects: 'animals' },

@@ -10,8 +10,10 @@ import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
 import { audit, boxOf, card, click, download, sees } from './browser.js';
 import { unfoldExports } from './exports.js';
-import { daemon, open, story } from './stories.js';
+import { daemon, open, setUpStories, story } from './stories.js';
 import { studyTab } from './study_page.js';
+
+setUpStories();
 
 const TITLE = 'Breathing exercises for adults with asthma';
 const pdf = (name: string) => readFileSync(`tests/console/pdfs/${name}.pdf`);

@@ -6,8 +6,10 @@ import { body } from '../http/support/screening.js';
 import { audit, click, picture, sees, textbox } from './browser.js';
 import { drawBox, gridOf, rowsInForm } from './grid.js';
 import { misnamedPdf } from './pdfs/misnamed.js';
-import { story } from './stories.js';
+import { setUpStories, story } from './stories.js';
 import { cell, LAPTOP, listing, nameArms, paste, submit, trial } from './tables.js';
+
+setUpStories();
 
 const FORM = listing({ Pain: { type: 'meanSd', times: ['12 weeks'] }, Death: { type: 'events' } });
 const WHOLE_PAGE = [0.02, 0.02, 0.98, 0.7];

@@ -5,8 +5,10 @@ import { Caller } from '../http/support/caller.js';
 import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
 import { audit, card, click, sees, visit } from './browser.js';
-import { daemon, open, story } from './stories.js';
+import { daemon, open, setUpStories, story } from './stories.js';
 import { studyTab } from './study_page.js';
+
+setUpStories();
 
 function searchFile(name: string, ...numbers: number[]) {
   const rows = numbers.map((n) => `Trial ${n},10.5555/${n}`);

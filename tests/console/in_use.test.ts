@@ -4,7 +4,9 @@ import { External } from '../http/support/adoption.js';
 import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
 import { attach, audit, click, sees } from './browser.js';
-import { daemon, open, story } from './stories.js';
+import { daemon, open, setUpStories, story } from './stories.js';
+
+setUpStories();
 
 story('moving in names the study that is open and who has it, and releases it', async () => {
   const review = await Review.ready(daemon, 2);

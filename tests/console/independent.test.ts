@@ -7,8 +7,10 @@ import { body } from '../http/support/screening.js';
 import { audit, card, click, download, question, sees, textbox, visit } from './browser.js';
 import { unfoldExports } from './exports.js';
 import { voteByKeys } from './keyboard.js';
-import { daemon, open, story } from './stories.js';
+import { daemon, open, setUpStories, story } from './stories.js';
 import { studyTab } from './study_page.js';
+
+setUpStories();
 
 const STUDIES = ['Abbott', 'Baker'];
 const ABSTRACTS = 'Title and abstract';

@@ -9,8 +9,10 @@ import { drawnAtOnce } from '../../web/src/components/manuscript/preview.js';
 import { body, Screening } from '../http/support/screening.js';
 import { analysedReview, type Trial } from './analyses.js';
 import { audit, click, MARKUP, sees, visit } from './browser.js';
-import { story } from './stories.js';
+import { setUpStories, story } from './stories.js';
 import { lacks, pandoc, paragraphsOf, pngResolution, savedFile } from './word_file.js';
+
+setUpStories();
 
 const NAMES = ['王小明', 'Παπαδόπουλος', 'Иванова', 'الحسيني', 'כהן', 'शर्मा', 'Nguyễn', '김민준', 'Smith'];
 const STUDIES = Number(process.env['MANUSCRIPT_STUDIES'] ?? 36);

@@ -5,7 +5,9 @@ import { Chain } from '../http/support/chain.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
 import { audit, card, click, sees, TABS, visit } from './browser.js';
-import { daemon, open, story } from './stories.js';
+import { daemon, open, setUpStories, story } from './stories.js';
+
+setUpStories();
 
 const LAPTOP = { width: 1366, height: 768 };
 

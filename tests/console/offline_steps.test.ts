@@ -7,8 +7,10 @@ import { Extraction } from '../http/support/extraction.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
 import { asksBeforeClosing, audit, card, click, failRequests, sees, textbox, visit } from './browser.js';
-import { daemon, open, story } from './stories.js';
+import { daemon, open, setUpStories, story } from './stories.js';
 import { giveReason } from './reasons.js';
+
+setUpStories();
 
 async function ownVoteOffline() {
   const made = await Extraction.done(daemon, 1),

@@ -8,8 +8,10 @@ import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
 import { addTool } from './appraisal.js';
 import { audit, card, click, question, reloadDuring, sees, textbox, visit } from './browser.js';
-import { daemon, open, story } from './stories.js';
+import { daemon, open, setUpStories, story } from './stories.js';
 import { LAPTOP, listing } from './tables.js';
+
+setUpStories();
 
 type Outcomes = Parameters<typeof listing>[0];
 

@@ -4,8 +4,10 @@ import { unzipSync } from 'fflate';
 import { add, reviewOf } from '../http/support/outcome-form.js';
 import { analyse, NETWORK, trialOf } from '../http/support/outside.js';
 import { audit, click, download, MARKUP, sees, visit } from './browser.js';
-import { daemon, open, story } from './stories.js';
+import { daemon, open, setUpStories, story } from './stories.js';
 import { paragraphsOf, savedFile } from './word_file.js';
+
+setUpStories();
 
 story('an outside result with its figure is rated, reaches Word, and becomes outdated', async () => {
   const review = await reviewOf(daemon, NETWORK);

@@ -6,7 +6,9 @@ import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
 import { Tab } from '../http/support/tab.js';
 import { audit, card, click, sees, visit } from './browser.js';
-import { daemon, open, story } from './stories.js';
+import { daemon, open, setUpStories, story } from './stories.js';
+
+setUpStories();
 
 story('a report that was not retrieved still counts among those sought', async () => {
   const chain = await Chain.ready(daemon, 2),

@@ -4,8 +4,10 @@ import type { Locator } from 'playwright-core';
 import { audit, click, sees } from './browser.js';
 import { misnamedPdf } from './pdfs/misnamed.js';
 import { beside } from './selections.js';
-import { story } from './stories.js';
+import { setUpStories, story } from './stories.js';
 import { cell, numbers } from './tables.js';
+
+setUpStories();
 
 story('a part of a number fills all of it and a citation mark nothing, however it is moved', async () => {
   const { page, mean, select, copyTo, dragTo } = await beside(

@@ -9,8 +9,10 @@ import { choice } from '../http/support/outcome-form.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
 import { attach, audit, card, click, MARKUP, sees, textbox, visit } from './browser.js';
-import { daemon, open, story } from './stories.js';
+import { daemon, open, setUpStories, story } from './stories.js';
 import { listing } from './tables.js';
+
+setUpStories();
 
 const protocolOf = (review: Review) => body(review.admin.get(`${review.path}/protocol`));
 const save = (page: Page, title: string) => click(card(page, title), 'Save');

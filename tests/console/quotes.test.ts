@@ -10,7 +10,9 @@ import { body, Screening } from '../http/support/screening.js';
 import { audit, boxOf, click, download, question, sees } from './browser.js';
 import { voteByKeys } from './keyboard.js';
 import { unfoldExports } from './exports.js';
-import { daemon, open, story } from './stories.js';
+import { daemon, open, setUpStories, story } from './stories.js';
+
+setUpStories();
 
 const line = (page: Page, text: string) => page.locator('.textLayer > span', { hasText: text }).first();
 

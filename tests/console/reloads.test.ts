@@ -8,7 +8,9 @@ import { body } from '../http/support/screening.js';
 import { paperIn } from '../http/support/unsearched.js';
 import { until } from '../http/locks/cluster.js';
 import { attach, audit, click, reloadDuring, sees, visit } from './browser.js';
-import { daemon, open, story } from './stories.js';
+import { daemon, open, setUpStories, story } from './stories.js';
+
+setUpStories();
 
 story('a new project has all its stages and its reviewer', async () => {
   const ada = new Caller(daemon, 'evidenced:create-project'),

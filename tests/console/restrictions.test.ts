@@ -3,7 +3,9 @@ import { test } from 'node:test';
 import { keptText, type Question } from '../../web/src/rules/restrictions.js';
 import { analysedReview, pooled } from './analyses.js';
 import { audit, click, sees, textbox, visit } from './browser.js';
-import { story } from './stories.js';
+import { setUpStories, story } from './stories.js';
+
+setUpStories();
 
 test('restrictions that keep different answers have different names', () => {
   const question = { choices: [...'ABCDE'], choiceIds: [...'abcde'] } as Question;

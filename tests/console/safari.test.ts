@@ -3,7 +3,9 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { Review } from '../http/support/review.js';
-import { daemon, open, story } from './stories.js';
+import { daemon, open, setUpStories, story } from './stories.js';
+
+setUpStories();
 
 test('the style sheet has the prefix that Safari needs', () => {
   const css = readFileSync('web/dist/console.css', 'utf8');

@@ -6,7 +6,9 @@ import { Caller } from '../http/support/caller.js';
 import { pooled } from './analyses.js';
 import { attach, audit, card, click, MARKUP, picture, question, reloadDuring, sees, visit } from './browser.js';
 import { giveReason } from './reasons.js';
-import { daemon, open, story } from './stories.js';
+import { daemon, open, setUpStories, story } from './stories.js';
+
+setUpStories();
 
 const ZINC = 'tests/fixtures/revman/zinc.rm5';
 

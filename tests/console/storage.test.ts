@@ -10,7 +10,9 @@ import { Extraction } from '../http/support/extraction.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
 import { asksBeforeClosing, click, failRequests, sees, textbox, visit } from './browser.js';
-import { daemon, open, story } from './stories.js';
+import { daemon, open, setUpStories, story } from './stories.js';
+
+setUpStories();
 
 const FAULTS = {
   full: () => {

@@ -9,11 +9,14 @@ import { faults, launch, newProfile, skip } from './browser.js';
 export let daemon: Daemon;
 let browser: Browser;
 
-before(async () => {
-  if (!skip) [daemon, browser] = await Promise.all([Daemon.start({ 'console-directory': 'web/dist' }), launch()]);
-});
-after(() => Promise.all([browser?.close(), daemon?.done()]));
-afterEach(() => assert.deepEqual(faults.splice(0), []));
+/** Call this once, before the file's own hooks and stories. */
+export function setUpStories(): void {
+  before(async () => {
+    if (!skip) [daemon, browser] = await Promise.all([Daemon.start({ 'console-directory': 'web/dist' }), launch()]);
+  });
+  after(() => Promise.all([browser?.close(), daemon?.done()]));
+  afterEach(() => assert.deepEqual(faults.splice(0), []));
+}
 
 /** A page below `/app/#`, signed in as `person`. */
 export async function open(person: Caller, path: string, at = daemon): Promise<Page> {

@@ -4,10 +4,12 @@ import type { Page } from 'playwright-core';
 import { upload } from '../http/support/full_texts.js';
 import { body } from '../http/support/screening.js';
 import { audit, click, picture, question, sees } from './browser.js';
-import { story } from './stories.js';
+import { setUpStories, story } from './stories.js';
 import { cell, countActions, LAPTOP, listing, nameArms, numbers, paste, submit, trial } from './tables.js';
 import { studyTab } from './study_page.js';
 import { giveReason, submitCorrection } from './reasons.js';
+
+setUpStories();
 
 const PAIN = listing({ Pain: { type: 'meanSd', unit: 'mm', direction: 'lower', times: ['4 weeks', '12 weeks'] } });
 const RESULTS = [

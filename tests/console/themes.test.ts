@@ -3,8 +3,10 @@ import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
 import { COST, Interviews, QUOTES, TRAVEL, TRUST } from '../http/support/themes.js';
 import { audit, click, MARKUP, question, sees, visit } from './browser.js';
-import { daemon, open, story } from './stories.js';
+import { daemon, open, setUpStories, story } from './stories.js';
 import { paragraphsOf, savedFile } from './word_file.js';
+
+setUpStories();
 
 const ACCESS = 'Care is out of reach';
 const ASIDE = `The interviews took an hour ${MARKUP}`;

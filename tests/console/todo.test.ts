@@ -15,8 +15,10 @@ import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
 import { Tab } from '../http/support/tab.js';
 import { audit, sees } from './browser.js';
-import { daemon, open, story } from './stories.js';
+import { daemon, open, setUpStories, story } from './stories.js';
 import { todoItem, type TodoKind } from './todo.js';
+
+setUpStories();
 
 /** `person` is the administrator unless it is given. */
 type Situation = { review: Review; person?: Caller };

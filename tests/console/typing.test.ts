@@ -18,7 +18,9 @@ import { find, paper, read } from '../http/support/merging.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
 import { click, sees } from './browser.js';
-import { daemon, open, story } from './stories.js';
+import { daemon, open, setUpStories, story } from './stories.js';
+
+setUpStories();
 
 const KINDS: Record<string, Shortcut['kind']> = {
   i: 'instant',

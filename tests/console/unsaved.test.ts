@@ -4,8 +4,10 @@ import type { Page } from 'playwright-core';
 import { Review } from '../http/support/review.js';
 import { asksBeforeClosing, audit, card, click, sees, textbox, visit } from './browser.js';
 import { gridOf } from './grid.js';
-import { daemon, open, story } from './stories.js';
+import { daemon, open, setUpStories, story } from './stories.js';
 import { cell, listing, nameArms, paste, trial } from './tables.js';
+
+setUpStories();
 
 const questionOf = (page: Page) => page.getByRole('alertdialog', { name: 'Discard what you entered?' });
 

@@ -6,7 +6,9 @@ import { questionsOf } from '../http/support/meaning.js';
 import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
 import { card, click, sees } from './browser.js';
-import { open, story } from './stories.js';
+import { open, setUpStories, story } from './stories.js';
+
+setUpStories();
 
 /** As release 0.6.0 responds to a request with `unknown` members. */
 async function withoutStatus(route: Route, unknown: object): Promise<void> {

@@ -9,7 +9,9 @@ import { Rated } from '../http/support/rated.js';
 import { body } from '../http/support/screening.js';
 import { Published } from '../http/support/versions.js';
 import { attach, audit, card, click, download, MARKUP, picture, sees, visit } from './browser.js';
-import { daemon, open, story } from './stories.js';
+import { daemon, open, setUpStories, story } from './stories.js';
+
+setUpStories();
 
 const NAME = 'Published 2024';
 const LATER = `Update ${MARKUP}`;

@@ -7,8 +7,10 @@ import { body, Screening } from '../http/support/screening.js';
 import { analysedReview, plotRow } from './analyses.js';
 import { audit, boxOf, click, question, sees, textbox, visit } from './browser.js';
 import { press } from './keyboard.js';
-import { daemon, story } from './stories.js';
+import { daemon, setUpStories, story } from './stories.js';
 import { cell, LAPTOP, listing, nameArms, trial } from './tables.js';
+
+setUpStories();
 
 const PDF = 'tests/console/pdfs/text.pdf';
 const PHONE = { width: 390, height: 844 };

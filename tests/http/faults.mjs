@@ -1,4 +1,4 @@
-// Loaded before each test file: a sanitizer's report or a crash of any program that a test starts fails that test.
+// A sanitizer's report or a crash of any program that a test starts fails that test.
 //
 // Tests give programs an environment of their own, discard their output and expect failures. So this adds the
 // sanitizers' options to every child process, which then report to files. support/daemon.ts adds unexpected exits.
@@ -7,13 +7,12 @@ import { randomUUID } from 'node:crypto';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import { basename, join } from 'node:path';
-import { afterEach } from 'node:test';
 
 function sanitizerOptions(directory, { ASAN_OPTIONS = '', UBSAN_OPTIONS = '' }) {
   const log = `log_path=${directory}/report:log_exe_name=1`;
   return {
-    ASAN_OPTIONS: `strict_string_checks=1:detect_leaks=1:handle_abort=1:handle_sigill=1:${ASAN_OPTIONS}:${log}`,
-    // Beside ASan, gcc's UBSan writes only to stderr. ASan reports the abort, with the stack.
+    ASAN_OPTIONS: `strict_string_checks=1:detect_leaks=1:handle_abort=1:handle_sigill=1:handle_sigtrap=1:${ASAN_OPTIONS}:${log}`,
+    // Beside ASan, gcc's UBSan writes only to stderr. ASan reports its trap or abort, with the stack.
     UBSAN_OPTIONS: `print_stacktrace=1:halt_on_error=1:abort_on_error=1:${UBSAN_OPTIONS}:${log}`,
   };
 }
@@ -51,30 +50,22 @@ function watchSynchronous(directory, name) {
   };
 }
 
-function watch() {
-  // Not in TMPDIR, which may be a /dev/shm that a test hides from its daemon.
-  const directory = mkdtempSync('/tmp/evidenced-faults-');
-  process.env.EVIDENCED_TEST_FAULTS = directory;
-  watchAsynchronous(directory);
-  for (const name of ['spawnSync', 'execFileSync', 'execSync']) watchSynchronous(directory, name);
-  syncBuiltinESMExports();
+// Not in TMPDIR, which may be a /dev/shm that a test hides from its daemon.
+const directory = mkdtempSync('/tmp/evidenced-faults-');
+process.env.EVIDENCED_TEST_FAULTS = directory;
+watchAsynchronous(directory);
+for (const name of ['spawnSync', 'execFileSync', 'execSync']) watchSynchronous(directory, name);
+syncBuiltinESMExports();
 
-  // A report may still be growing when a test ends, so the texts are printed when the file ends.
-  let known = 0;
-  afterEach(() => {
-    const before = known;
-    known = readdirSync(directory).length;
-    if (known > before) throw new Error('a program crashed or a sanitizer reported; see the lines "fault:"');
-  });
-  process.on('exit', () => {
-    for (const name of readdirSync(directory)) {
-      const text = `${basename(process.argv[1])}, ${name}\n${readFileSync(join(directory, name), 'utf8')}`;
-      console.error(text.replace(/^/gm, 'fault: '));
-      process.exitCode = 1;
-    }
-    rmSync(directory, { recursive: true });
-  });
-}
+export const faultCount = () => readdirSync(directory).length;
 
-// The process that starts the test files loads this too.
-if (process.argv[1]?.endsWith('.test.js')) watch();
+// A report may still be growing when a test ends, so the texts are printed when the process ends. A fault fails its file,
+// which is then the last of that process.
+process.on('exit', () => {
+  for (const name of readdirSync(directory)) {
+    const lines = [name, ...readFileSync(join(directory, name), 'utf8').split('\n')];
+    for (const line of lines) if (!line.includes('"event":"request-ended"')) console.error(`fault: ${line}`);
+    process.exitCode = 1;
+  }
+  rmSync(directory, { recursive: true });
+});

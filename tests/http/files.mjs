@@ -1,15 +1,69 @@
-// files.mjs FILE...   runs test files as `node --test` does, and prints TAP
+// files.mjs TOTALS FILE...   runs test files in one process for each core, and prints a line for each test
 //
+// The largest files start first. A process whose file failed is replaced, so that what it left behind fails no other file.
 // A file that does not end, because a failed test left something open, fails by its name when its time is up; the others
-// go on. EVIDENCED_FILE_TIMEOUT: that time in seconds.
+// go on. EVIDENCED_FILE_TIMEOUT: that time in seconds. TOTALS gets "passed failed skipped".
+import { fork } from 'node:child_process';
+import { statSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { resolve } from 'node:path';
-import { run } from 'node:test';
-import { tap } from 'node:test/reporters';
+import { fileURLToPath } from 'node:url';
 
 const seconds = Number(process.env.EVIDENCED_FILE_TIMEOUT ?? 1500); // only hangs reach it, on a busy machine too
+const beside = (name) => fileURLToPath(new URL(name, import.meta.url));
+const [totalsPath, ...queue] = process.argv.slice(2);
+const size = (file) => statSync(file, { throwIfNoEntry: false })?.size ?? 0;
+queue.sort((a, b) => size(b) - size(a));
+// A process keeps the MongoDB databases that it has leased, and mongod cannot hold those of a whole suite open.
+const sharesProcess = process.env.EVIDENCED_TEST_STORE !== 'mongodb';
+const totals = { passed: 0, failed: 0, skipped: 0 };
 
-const files = process.argv.slice(2).map((file) => resolve(file));
-const results = run({ files, concurrency: availableParallelism(), timeout: seconds * 1000 });
-results.on('test:fail', () => { process.exitCode = 1; });
-results.compose(tap).pipe(process.stdout);
+function report(file, { result, name, durationMs, detail }) {
+  totals[result]++;
+  const time = durationMs === undefined ? '' : `  (${(durationMs / 1000).toFixed(1)} s)`;
+  if (result === 'passed') console.log(`ok ${file}: ${name}${time}`);
+  if (result === 'skipped') console.log(`skipped: ${file}: ${name}${detail ? ` (${detail})` : ''}`);
+  if (result === 'failed') console.log(`not ok ${file}: ${name}${time}\n${(detail ?? '').replace(/^/gm, '    ')}`);
+}
+
+/** Gives files to one process, until a file fails or none is left. */
+function work() {
+  const execArgv = ['--no-warnings', '--enable-source-maps', `--test-reporter=${beside('reporter.mjs')}`];
+  if (process.env.ONLY_TEST) execArgv.push(`--test-name-pattern=${process.env.ONLY_TEST}`);
+  const child = fork(beside('worker.mjs'), { execArgv, stdio: ['ignore', 'inherit', 'inherit', 'ipc'] });
+  let file, timer, hasFailed = false, isRunning = false;
+
+  function next() {
+    clearTimeout(timer);
+    isRunning = !hasFailed && queue.length > 0 && (sharesProcess || file === undefined);
+    if (isRunning) file = queue.shift();
+    child.send(isRunning ? file : '');
+    timer = setTimeout(() => {
+      hasFailed = true;
+      report(file, { result: 'failed', name: `did not end within ${seconds} seconds` });
+      child.kill('SIGTERM'); // lets it end its daemons
+      timer = setTimeout(() => child.kill('SIGKILL'), 10_000);
+    }, seconds * 1000);
+  }
+
+  child.on('error', () => {}); // a message to a process that has ended: 'close' reports that
+  child.on('message', (message) => {
+    if (message === 'ready') return next();
+    hasFailed ||= message.result === 'failed';
+    report(file, message);
+  });
+  return new Promise((resolve) =>
+    child.on('close', (status, signal) => {
+      clearTimeout(timer);
+      if (!hasFailed && (isRunning || status !== 0))
+        report(file ?? queue.shift(), { result: 'failed', name: `its process ended with ${signal ?? status}` });
+      resolve();
+    }),
+  );
+}
+
+async function workUntilDone() {
+  while (queue.length > 0) await work();
+}
+
+await Promise.all(Array.from({ length: Math.min(availableParallelism(), queue.length) }, workUntilDone));
+writeFileSync(totalsPath, `${totals.passed} ${totals.failed} ${totals.skipped}\n`);

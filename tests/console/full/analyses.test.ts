@@ -6,9 +6,11 @@ import { questions as judged } from '../../http/support/results.js';
 import { body } from '../../http/support/screening.js';
 import { analysedReview, plotRow, pooled, type Trial } from '../analyses.js';
 import { audit, card, click, download, MARKUP, question, sees, textbox, visit } from '../browser.js';
-import { open, story } from '../stories.js';
+import { open, setUpStories, story } from '../stories.js';
 import { countActions } from '../tables.js';
 import { giveReason } from '../reasons.js';
+
+setUpStories();
 
 const listed = (page: Page, author: string) => page.locator('.analysis-study', { hasText: `${author} 2020` });
 const choose = (page: Page, name: string, label: string) =>

@@ -5,9 +5,11 @@ import { body } from '../../http/support/screening.js';
 import { approve } from '../../http/support/gold.js';
 import { analysedReview, plotRow, pooled } from '../analyses.js';
 import { audit, card, click, download, question, sees, textbox, visit } from '../browser.js';
-import { story } from '../stories.js';
+import { setUpStories, story } from '../stories.js';
 import { cell, listing, nameArms, numbers, submit, trial } from '../tables.js';
 import { studyTab } from '../study_page.js';
+
+setUpStories();
 
 const listed = (page: Page, author: string) => page.locator('.analysis-study', { hasText: `${author} 2020` });
 const choose = (page: Page, name: string, label: string) =>

@@ -5,7 +5,9 @@ import { body, Screening } from '../../http/support/screening.js';
 import { audit, card, click, download, sees, visit } from '../browser.js';
 import { unfoldExports } from '../exports.js';
 import { startedReview } from '../new_review.js';
-import { daemon, open, story } from '../stories.js';
+import { daemon, open, setUpStories, story } from '../stories.js';
+
+setUpStories();
 
 story('a lead who does not review asks once, and the Team page and the audit log show it', async () => {
   const { review, lead, ben, abstracts, show } = await startedReview();

@@ -4,7 +4,9 @@ import type { Page } from 'playwright-core';
 import { body } from '../../http/support/screening.js';
 import { audit, card, click, MARKUP, question, reloadDuring, sees, textbox, visit } from '../browser.js';
 import { startedReview } from '../new_review.js';
-import { story } from '../stories.js';
+import { setUpStories, story } from '../stories.js';
+
+setUpStories();
 
 const HALF = 'A change is published for “Title and abstract”, but not yet for “Full text”';
 const text = (page: Page, name = 'Screening criteria') => card(page, name).getByLabel('Eligibility criteria');

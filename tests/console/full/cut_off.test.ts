@@ -7,8 +7,10 @@ import { find, paper, read } from '../../http/support/merging.js';
 import { Review } from '../../http/support/review.js';
 import { body, Screening } from '../../http/support/screening.js';
 import { click, closeTab, failRequests, reloadDuring, sees, textbox } from '../browser.js';
-import { daemon, open, story } from '../stories.js';
+import { daemon, open, setUpStories, story } from '../stories.js';
 import { giveReason } from '../reasons.js';
+
+setUpStories();
 
 const manage = (review: Review, path: string) => open(review.admin, `/projects/${review.project}/${path}`);
 

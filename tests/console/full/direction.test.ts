@@ -1,8 +1,10 @@
 // A listed outcome on a study's own scale.
 import assert from 'node:assert/strict';
 import { audit, sees } from '../browser.js';
-import { story } from '../stories.js';
+import { setUpStories, story } from '../stories.js';
 import { cell, listing, nameArms, submit, trial } from '../tables.js';
+
+setUpStories();
 
 story('a reviewer who enters another scale is asked for its direction', async () => {
   const { ada, ben, show, effects } = await trial(

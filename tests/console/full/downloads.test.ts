@@ -5,7 +5,9 @@ import { unzipSync } from 'fflate';
 import { Review } from '../../http/support/review.js';
 import { body } from '../../http/support/screening.js';
 import { click, sees } from '../browser.js';
-import { daemon, open, story } from '../stories.js';
+import { daemon, open, setUpStories, story } from '../stories.js';
+
+setUpStories();
 
 story('the files for the paper leave out a form whose stage was deleted', async () => {
   const review = await Review.create(daemon),

@@ -4,7 +4,9 @@ import { taskPath } from '../../http/support/gold.js';
 import { Review } from '../../http/support/review.js';
 import { body } from '../../http/support/screening.js';
 import { audit, click, sees, visit } from '../browser.js';
-import { daemon, open, story } from '../stories.js';
+import { daemon, open, setUpStories, story } from '../stories.js';
+
+setUpStories();
 
 story(
   'a lead runs an extraction: what an export leaves out, an assignment, a query and a late correction',

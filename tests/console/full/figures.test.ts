@@ -21,8 +21,10 @@ import {
   type Chart,
   type Point,
 } from '../charts.js';
-import { story } from '../stories.js';
+import { setUpStories, story } from '../stories.js';
 import { cell, listing, nameArms, numbers, submit, trial } from '../tables.js';
+
+setUpStories();
 
 const BARS: Chart = {
   ticks: [0, 50],

@@ -6,7 +6,9 @@ import { Review } from '../../http/support/review.js';
 import { importText, studiesOf } from '../../http/support/references.js';
 import { body, Screening } from '../../http/support/screening.js';
 import { audit, click, sees } from '../browser.js';
-import { daemon, open, story } from '../stories.js';
+import { daemon, open, setUpStories, story } from '../stories.js';
+
+setUpStories();
 
 test('a stored title is shown without formatting tags', () => {
   assert.equal(

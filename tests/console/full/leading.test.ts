@@ -4,7 +4,9 @@ import { randomUUID } from 'node:crypto';
 import { Review } from '../../http/support/review.js';
 import { body, Screening } from '../../http/support/screening.js';
 import { attach, audit, card, click, download, MARKUP, sees, visit } from '../browser.js';
-import { daemon, open, story } from '../stories.js';
+import { daemon, open, setUpStories, story } from '../stories.js';
+
+setUpStories();
 
 story('a pair sets up a review, moves in from Rayyan and Covidence, maps columns, and deletes it', async () => {
   const { admin } = await Review.create(daemon);

@@ -3,8 +3,10 @@ import assert from 'node:assert/strict';
 import { body } from '../../http/support/screening.js';
 import { audit, card, click, sees, textbox, visit } from '../browser.js';
 import { judgeAll, startedReview } from '../new_review.js';
-import { story } from '../stories.js';
+import { setUpStories, story } from '../stories.js';
 import { nameArms } from '../tables.js';
+
+setUpStories();
 
 story('a conflict that nobody may settle is announced, and two people become a pair', async () => {
   const { review, lead, ben, cleo, abstracts, fullTexts, show } = await startedReview((page) =>

@@ -8,10 +8,12 @@ import { choose } from '../../http/support/gold.js';
 import { Review } from '../../http/support/review.js';
 import { body, Screening } from '../../http/support/screening.js';
 import { audit, card, click, question, sees, textbox, visit } from '../browser.js';
-import { daemon, open, story } from '../stories.js';
+import { daemon, open, setUpStories, story } from '../stories.js';
 import { cell, listing, nameArms, submit, trial } from '../tables.js';
 import { submitCorrection } from '../reasons.js';
 import { studyTab } from '../study_page.js';
+
+setUpStories();
 
 story('the partner gets the role in one click, settles a conflict and undoes it', async () => {
   const review = await Review.create(daemon, 'Aspirin'),

@@ -7,8 +7,10 @@ import { testData } from '../../http/support/data.js';
 import { body } from '../../http/support/screening.js';
 import { audit, click, sees } from '../browser.js';
 import { drawBox, gridOf, rowsInForm } from '../grid.js';
-import { story } from '../stories.js';
+import { setUpStories, story } from '../stories.js';
 import { countActions, LAPTOP, listing, submit, trial } from '../tables.js';
+
+setUpStories();
 
 const papers = testData('papers');
 

@@ -7,8 +7,10 @@ import type { Page } from 'playwright-core';
 import { rotated } from '../../../web/src/components/viewer/rectangles.js';
 import { testData } from '../../http/support/data.js';
 import { click } from '../browser.js';
-import { story } from '../stories.js';
+import { setUpStories, story } from '../stories.js';
 import { listing, nameArms, trial } from '../tables.js';
+
+setUpStories();
 
 type Row = Record<
   'id' | 'file' | 'page' | 'printed' | 'shape' | 'values' | 'may_refuse' | 'gesture' | 'turns' | 'from' | 'to',

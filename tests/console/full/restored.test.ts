@@ -4,7 +4,9 @@ import { checked, ctl, dataOf, restore } from '../../http/support/integrity.js';
 import { Review } from '../../http/support/review.js';
 import { stop } from '../../http/support/upgrade.js';
 import { audit, click, sees } from '../browser.js';
-import { daemon, open, story } from '../stories.js';
+import { daemon, open, setUpStories, story } from '../stories.js';
+
+setUpStories();
 
 const NOTE = 'This server was restored from a backup';
 

@@ -10,8 +10,10 @@ import { pooled } from '../analyses.js';
 import { addTool } from '../appraisal.js';
 import { audit, click, question, sees, textbox, visit } from '../browser.js';
 import { analysisRows, biasFigure, judgeAll, ROB_LOW, startedReview } from '../new_review.js';
-import { open, story } from '../stories.js';
+import { open, setUpStories, story } from '../stories.js';
 import { listing, nameArms, submit, trial } from '../tables.js';
+
+setUpStories();
 
 const unclear = (kind: string) =>
   Object.fromEntries(

@@ -4,7 +4,9 @@ import { body } from '../../http/support/screening.js';
 import { Review } from '../../http/support/review.js';
 import { audit, click, sees, visit } from '../browser.js';
 import { startedReview } from '../new_review.js';
-import { daemon, open, story } from '../stories.js';
+import { daemon, open, setUpStories, story } from '../stories.js';
+
+setUpStories();
 
 const statementsOf = async (review: Review) => (await body(review.admin.get(`${review.path}/protocol`))).statements;
 

@@ -9,8 +9,10 @@ import { SAMPLE_QUESTIONS } from '../sample_form.js';
 import { complete } from '../../http/support/results.js';
 import { body } from '../../http/support/screening.js';
 import { audit, click, question, sees, textbox } from '../browser.js';
-import { open, story } from '../stories.js';
+import { open, setUpStories, story } from '../stories.js';
 import { cell, nameArms, submit, trial } from '../tables.js';
+
+setUpStories();
 
 story('with outcome tables, the sample form asks for design, arms and outcomes once', async () => {
   const { review, ada, ben, show, effects } = await trial(SAMPLE_QUESTIONS);

@@ -3,8 +3,10 @@ import assert from 'node:assert/strict';
 import { click, question, sees } from '../browser.js';
 import { misnamedPdf } from '../pdfs/misnamed.js';
 import { beside } from '../selections.js';
-import { story } from '../stories.js';
+import { setUpStories, story } from '../stories.js';
 import { cell, numbers, paste } from '../tables.js';
+
+setUpStories();
 
 story('the results of a table and of a sentence fill their columns', async () => {
   const { page, enter } =

@@ -7,8 +7,10 @@ import { read } from '../../http/support/merging.js';
 import { Review } from '../../http/support/review.js';
 import { Screening } from '../../http/support/screening.js';
 import { attach, audit, click, sees } from '../browser.js';
-import { daemon, open, story } from '../stories.js';
+import { daemon, open, setUpStories, story } from '../stories.js';
 import { studyTab } from '../study_page.js';
+
+setUpStories();
 
 story('a row that resembles a study is moved in once the lead says that it is another', async () => {
   const review = await Review.create(daemon),

@@ -5,8 +5,10 @@ import { OUTCOMES } from '../templates.js';
 import { CONTINUOUS, DICHOTOMOUS } from '../../http/support/released-templates.js';
 import { complete } from '../../http/support/results.js';
 import { audit, click, question, sees, textbox } from '../browser.js';
-import { story } from '../stories.js';
+import { setUpStories, story } from '../stories.js';
 import { cell, countActions, LAPTOP, listing, nameArms, numbers, paste, submit, trial } from '../tables.js';
+
+setUpStories();
 
 const enter = (page: Page, name: string, text: string) => textbox(page, name).pressSequentially(`${text}\n`);
 

@@ -3,7 +3,9 @@ import assert from 'node:assert/strict';
 import { OUTCOMES } from '../templates.js';
 import { Review } from '../../http/support/review.js';
 import { click, sees, visit } from '../browser.js';
-import { daemon, open, story } from '../stories.js';
+import { daemon, open, setUpStories, story } from '../stories.js';
+
+setUpStories();
 
 story('the Outcomes template shares no answers with the default form', async () => {
   const { admin } = await Review.create(daemon),

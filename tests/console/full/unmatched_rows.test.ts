@@ -1,7 +1,9 @@
 import { Review } from '../../http/support/review.js';
 import { Screening } from '../../http/support/screening.js';
 import { attach, click, sees } from '../browser.js';
-import { daemon, open, story } from '../stories.js';
+import { daemon, open, setUpStories, story } from '../stories.js';
+
+setUpStories();
 
 story('the lead picks a study whose year differs by one, and leaves out a row without a study', async () => {
   const review = await Review.create(daemon),

@@ -2,7 +2,9 @@ import assert from 'node:assert/strict';
 import { Review } from '../../http/support/review.js';
 import { body, Screening } from '../../http/support/screening.js';
 import { audit, click, sees } from '../browser.js';
-import { daemon, open, story } from '../stories.js';
+import { daemon, open, setUpStories, story } from '../stories.js';
+
+setUpStories();
 
 story('the checks lead to a second account, whose work the lead withdraws', async () => {
   const review = await Review.ready(daemon, 3),

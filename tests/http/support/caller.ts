@@ -6,20 +6,12 @@ import createClient, { type Client } from 'openapi-fetch';
 import type { components, paths } from '#api';
 import { checkAnswer, operationOf, sentFits, type Answer, type Problem } from './contract.js';
 import type { Daemon } from './daemon.js';
+import { send } from './send.js';
 
 export type Schemas = components['schemas'];
 export type Reply = Answer & { json: any; problem: Problem };
 
 type Raw = { key?: string | null; body?: unknown; text?: string | Uint8Array; headers?: Record<string, string>; token?: string | null };
-
-async function answerOf(response: Response): Promise<Answer> {
-  if (response.headers.get('content-type') === 'text/event-stream' && response.body !== null) { // endless: its first event
-    const reader = response.body.getReader(), text = new TextDecoder().decode((await reader.read()).value);
-    await reader.cancel();
-    return { status: response.status, headers: response.headers, text };
-  }
-  return { status: response.status, headers: response.headers, text: await response.text() };
-}
 
 export const newKey = randomUUID;
 
@@ -48,12 +40,9 @@ export class Caller {
     const operation = operationOf(request.method, url.pathname);
     if (operation !== undefined) assert.ok(sentFits(operation, request.headers, text), `the client sent what is not described: ${text?.slice(0, 500)}`);
     request.headers.set('Authorization', `Bearer ${this.token}`);
-    const response = await fetch(this.#daemon.api + url.pathname + url.search, {
-      method: request.method, headers: request.headers, ...(text === undefined ? {} : { body: text }),
-    });
-    const answer = await answerOf(response);
+    const answer = await send(this.#daemon.api + url.pathname + url.search, request.method, Object.fromEntries(request.headers), text);
     if (!this.#daemon.released) checkAnswer(operation, answer);
-    return new Response(response.status === 304 ? null : answer.text, { status: response.status, headers: response.headers });
+    return new Response(answer.status === 304 ? null : answer.text, { status: answer.status, headers: answer.headers });
   }
 
   /** Send anything. `key`: null for none, a new one unless given; `body` is made JSON, `text` is sent as it is. */
@@ -64,8 +53,7 @@ export class Caller {
     if ((method === 'POST' || method === 'DELETE') && raw.key !== null) headers['Idempotency-Key'] = raw.key ?? newKey();
     const body = raw.text ?? (raw.body === undefined ? undefined : JSON.stringify(raw.body));
     if (body !== undefined) headers['Content-Type'] = 'application/json';
-    const response = await fetch(this.#daemon.api + path, { method, headers: { ...headers, ...raw.headers }, ...(body === undefined ? {} : { body: body as string }) }); // bytes too: their types differ between Node and the browser
-    const answer = await answerOf(response);
+    const answer = await send(this.#daemon.api + path, method, { ...headers, ...raw.headers }, body);
     if (method !== 'HEAD' && method !== 'OPTIONS' && !this.#daemon.released) checkAnswer(operationOf(method, path), answer);
     const json: any = /[/+]json/.test(answer.headers.get('content-type') ?? '') && answer.text !== '' ? JSON.parse(answer.text) : undefined;
     return { ...answer, json, problem: json };

@@ -1,7 +1,8 @@
 // api/openapi.yaml as the judge of what is really sent and answered.
 import { createHash } from 'node:crypto';
-import { appendFileSync, existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import assert from 'node:assert/strict';
+import { dirname } from 'node:path';
 import { Ajv2020, type ValidateFunction } from 'ajv/dist/2020.js';
 import formats from 'ajv-formats';
 import { parse } from 'yaml';
@@ -24,19 +25,20 @@ type Document = {
   components: { schemas: Record<string, Schema>; responses: Record<string, Response>; parameters: Record<string, Parameter> };
 };
 
-/** Parsing the YAML takes seconds in every test process, so the result is cached beside the compiled tests. */
+/** Parsing the YAML takes seconds in every test process, so the result is cached. */
 function load(path: string): Document {
   const text = readFileSync(path, 'utf8');
-  const cache = new URL(`${createHash('sha256').update(text).digest('hex')}.json`, import.meta.url);
+  const cache = `node_modules/.cache/evidenced/${createHash('sha256').update(text).digest('hex')}.json`;
   if (!existsSync(cache)) {
-    const partial = new URL(`${cache.href}.${process.pid}`);
+    const partial = `${cache}.${process.pid}`;
+    mkdirSync(dirname(cache), { recursive: true });
     writeFileSync(partial, JSON.stringify(parse(text)));
     renameSync(partial, cache);
   }
   return JSON.parse(readFileSync(cache, 'utf8')) as Document;
 }
 
-const document = load(process.env['EVIDENCED_OPENAPI'] ?? 'api/openapi.yaml');
+const document = load('api/openapi.yaml');
 
 export const operations = Object.entries(document.paths).flatMap(([path, methods]) =>
   Object.entries(methods).map(([method, operation]) => ({ path, method, operation })));

@@ -1,5 +1,5 @@
 // The real daemon in a process of its own: fresh directory, free ports, its own keys.
-import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
+import { spawn, type ChildProcess } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { leaseDatabase } from './mongodb.js';
+import { SigningKey } from './signing_key.js';
 
 const issuer = 'https://issuer.test';
 const audience = 'evidenced-test';
@@ -95,6 +96,7 @@ class Run {
 
 export class Daemon {
   readonly #directory = mkdtempSync(join(tmpdir(), 'evidenced-http-'));
+  readonly #key = new SigningKey();
   readonly #options: Record<string, string>;
   #run: Run | undefined;
   api = '';
@@ -109,7 +111,7 @@ export class Daemon {
       'drain-seconds': '0', 'token-jwks': join(this.#directory, 'jwks.json'), 'token-issuer': issuer,
       'token-audience': audience, store: options['store'] ?? freshStore(), ...generous, ...options,
     };
-    this.#evidencectl('key', 'new', '--key', join(this.#directory, 'key.json'), '--jwks', join(this.#directory, 'jwks.json'));
+    this.#key.write(this.#directory);
   }
 
   /** A fresh one that listens. Options as the daemon's flags, without the dashes. */
@@ -186,11 +188,7 @@ export class Daemon {
 
   /** A token good for an hour. A subject that is a UUID is the investigator's id. */
   token(subject: string = randomUUID(), scope = ''): string {
-    return this.#evidencectl('token', '--key', join(this.#directory, 'key.json'), '--issuer', issuer, '--audience', audience,
-      '--subject', subject, ...(scope === '' ? [] : ['--scope', scope])).trim();
-  }
-
-  #evidencectl(...words: string[]): string {
-    return execFileSync(join(programs, 'evidencectl'), words, { encoding: 'utf8' });
+    const iat = Math.floor(Date.now() / 1000);
+    return this.#key.sign({ iss: issuer, aud: audience, sub: subject, iat, exp: iat + 3600, ...(scope === '' ? {} : { scope }) });
   }
 }

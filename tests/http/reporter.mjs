@@ -1,0 +1,28 @@
+// The reporter of node:test in worker.mjs. It sends each result to files.mjs.
+import { EventEmitter } from 'node:events';
+import { inspect } from 'node:util';
+
+/** Emits 'end' when a file's last result is sent. */
+export const files = new EventEmitter();
+
+function messageOf(type, { name, skip, todo, details: { type: kind, error, duration_ms: durationMs } }) {
+  const isSuite = kind === 'suite';
+  if (type === 'test:fail') {
+    if (isSuite && error.failureType === 'subtestsFailed') return undefined;
+    const detail = inspect(error.cause ?? error).slice(0, 20_000);
+    return { result: 'failed', name: isSuite ? 'outside its tests' : name, durationMs, detail };
+  }
+  if (isSuite) return undefined;
+  if (skip || todo) return { result: 'skipped', name, detail: typeof skip === 'string' ? skip : undefined };
+  return { result: 'passed', name, durationMs };
+}
+
+export default async function* reporter(events) {
+  for await (const { type, data } of events) {
+    if (type !== 'test:pass' && type !== 'test:fail') continue;
+    const message = messageOf(type, data);
+    if (message) process.send(message);
+    if (data.nesting === 0) files.emit('end');
+  }
+  yield '';
+}

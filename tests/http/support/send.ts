@@ -1,0 +1,41 @@
+// One HTTP exchange. fetch takes several times the CPU, most of it for streams and promises that the test runner tracks.
+import { Agent, request, type IncomingMessage } from 'node:http';
+import type { Answer } from './contract.js';
+
+const agent = new Agent({ keepAlive: true });
+const decoder = new TextDecoder();
+
+function headersOf({ rawHeaders }: IncomingMessage): Headers {
+  const headers = new Headers();
+  for (let at = 0; at < rawHeaders.length; at += 2) headers.append(rawHeaders[at]!, rawHeaders[at + 1]!);
+  return headers;
+}
+
+/** Of an event stream, which is endless, the result has the first event. A response that breaks off is an error. */
+export function send(
+  url: string,
+  method: string,
+  headers: Record<string, string>,
+  body?: string | Uint8Array,
+): Promise<Answer> {
+  return new Promise((resolve, reject) => {
+    const length = body === undefined ? {} : { 'Content-Length': Buffer.byteLength(body) };
+    const sent = request(url, { method, headers: { ...length, ...headers }, agent }, (response) => {
+      const pieces: Buffer[] = [];
+      const finish = () =>
+        resolve({
+          status: response.statusCode!,
+          headers: headersOf(response),
+          text: decoder.decode(Buffer.concat(pieces)),
+        });
+      response.on('error', reject).on('end', finish);
+      response.on('data', (piece) => {
+        pieces.push(piece);
+        if (response.headers['content-type'] !== 'text/event-stream') return;
+        finish();
+        response.destroy();
+      });
+    });
+    sent.on('error', reject).end(body);
+  });
+}

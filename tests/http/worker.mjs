@@ -1,0 +1,45 @@
+// Runs the files that files.mjs sends, one after the other and each as a suite. They share the modules that they import.
+import { faultCount } from './faults.mjs';
+import { once } from 'node:events';
+import { afterEach, describe } from 'node:test';
+import { setTimeout as pause } from 'node:timers/promises';
+import { pathToFileURL } from 'node:url';
+import { files } from './reporter.mjs';
+
+const FAULT = 'a program crashed or a sanitizer reported; see the lines "fault:"';
+
+// node:test blames these on a test only while that runs.
+const strays = [];
+process.on('uncaughtExceptionMonitor', (error) => strays.push(error));
+process.on('unhandledRejection', (error) => strays.push(error));
+
+/** Would a process of this file alone have ended? Standard output and the channel are pipes or terminals. */
+const isIdle = () => process.getActiveResourcesInfo().every((kind) => kind === 'PipeWrap' || kind === 'TTYWrap');
+
+async function run(file) {
+  let known = 0;
+  const ended = once(files, 'end');
+  describe(file, async () => {
+    afterEach(() => {
+      const before = known;
+      known = faultCount();
+      if (known > before) throw new Error(FAULT);
+    });
+    await import(pathToFileURL(file));
+  });
+  await ended;
+  while (!isIdle()) await pause(10);
+  if (faultCount() > known) process.send({ result: 'failed', name: 'outside its tests', detail: FAULT });
+  for (const error of strays.splice(0))
+    process.send({ result: 'failed', name: 'an error was not handled', detail: String(error?.stack ?? error) });
+}
+
+process.on('SIGTERM', () => process.exit(1));
+for (;;) {
+  process.channel.ref();
+  process.send('ready');
+  const [file] = await once(process, 'message');
+  if (file === '') process.exit();
+  process.channel.unref(); // node:test fails a test that waits for nothing, once nothing keeps the process alive
+  await run(file);
+}
