@@ -4,6 +4,8 @@ PREFIX  ?= /usr/local
 DESTDIR ?=
 PROFILE ?= release
 BUILD   ?= build
+CACHE   ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/evidenced
+JOBS    ?= $(shell nproc)
 
 # The standard directories, as configure names them.
 exec_prefix = $(PREFIX)
@@ -53,25 +55,43 @@ LIBRARY_CFLAGS = $(patsubst -I%,-isystem %,$(filter-out -I%/minizip,$(PKG_CFLAGS
 
 VERSION := $(shell cat VERSION)
 O       := $(BUILD)/$(PROFILE)
+# The profile of a command that has the default $1.
+profile-or = $(if $(filter file,$(origin PROFILE)),$1,$(PROFILE))
+
+# What a build depends on outside the clone, as a command that prints it.
+TOOLCHAIN = $(CC) -v 2>&1; $(PKG_CONFIG) --modversion $$(sh mk/libraries)
+
+# $(call if-changed,PATTERN,VERSIONS) COMMAND runs a check, unless it has passed with the same contents of all files whose
+# paths match PATTERN, and the same output of the command VERSIONS.
+if-changed = { $2; find . -regextype posix-extended -regex '.*/(node_modules|dist|\.git)|\./build[^/]*' -prune -o \
+               -type f -regex '\./($1)' -print0 | LC_ALL=C sort -z | xargs -0 sha256sum; } | tools/cached '$(CACHE)/lint'
+if-web-changed = $(call if-changed,.*\.([cm]?[jt]sx?|json|yaml)|(web|examples/review|tools/lint|mk)/.*|\.[^/]*,$(NODE) --version)
 
 # A newer compiler's warning must not stop a user's build. The checks set WERROR for every profile.
 WERROR  ?= $(if $(filter release,$(PROFILE)),,-Werror)
 WARNINGS = -Wall -Wextra $(WERROR) -Wshadow -Wstrict-prototypes -Wmissing-prototypes -Wpointer-arith \
            -Wcast-qual -Wwrite-strings -Wvla -Wformat=2 -Wundef -Wimplicit-fallthrough -Wswitch-enum
-override CPPFLAGS += -D_GNU_SOURCE -DEVD_VERSION='"$(VERSION)"' -Iinclude -Isrc -I$(O)/gen -include evidenced/base/banned.h
-CFLAGS_BASE = -std=gnu17 -g -fno-common -fstack-protector-strong -fPIE $(WARNINGS)
+override CPPFLAGS += -D_GNU_SOURCE -Iinclude -Isrc -I$(O)/gen -include evidenced/base/banned.h
+CFLAGS_BASE = -std=gnu17 -pipe -g -fno-common -fstack-protector-strong -fPIE $(WARNINGS)
 
 # A distribution may set another level.
 FORTIFY = $(if $(findstring -D_FORTIFY_SOURCE,$(CPPFLAGS) $(CFLAGS)),,-D_FORTIFY_SOURCE=2)
 
+# Undefined behaviour ends the program at once, and ASan prints the stack. UBSAN_TRAP= also describes it, but the descriptions
+# are 16 MB that each process relocates and then searches for leaks.
+UBSAN_TRAP ?= -fsanitize-undefined-trap-on-error
+
 CFLAGS_release  = -O2 $(FORTIFY)
+CFLAGS_quick    = -Og -DEVD_TEST=1
 CFLAGS_test     = -O2 $(FORTIFY) -DEVD_TEST=1
-CFLAGS_asan     = -Og -DEVD_TEST=1 -fsanitize=address,undefined,float-cast-overflow -fno-sanitize-recover=all -fno-omit-frame-pointer
+CFLAGS_asan     = -O1 -finline-small-functions -DEVD_TEST=1 -fsanitize=address,undefined,float-cast-overflow -fno-sanitize-recover=all $(UBSAN_TRAP) \
+                  -fno-omit-frame-pointer
 CFLAGS_tsan     = -O1 -DEVD_TEST=1 -fsanitize=thread -fno-omit-frame-pointer
 CFLAGS_coverage = -O0 -DEVD_TEST=1 --coverage
 CFLAGS_fuzz     = -O1 -DEVD_TEST=1 -fsanitize=address,undefined,fuzzer-no-link -fno-sanitize-recover=undefined -fno-omit-frame-pointer
 LDFLAGS_BASE    = -pie -Wl,-z,relro,-z,now -rdynamic
 LDFLAGS_test    := $(if $(shell command -v mold),-fuse-ld=mold)
+LDFLAGS_quick    = $(LDFLAGS_test)
 LDFLAGS_asan     = $(LDFLAGS_test) -fsanitize=address,undefined
 LDFLAGS_tsan     = $(LDFLAGS_test) -fsanitize=thread
 LDFLAGS_coverage = --coverage
@@ -84,14 +104,12 @@ ifneq ($(PROFILE),release)
 CFLAGS := $(or $(CFLAGS),-g1)
 endif
 ifeq ($(filter ccache,$(CC)),)
-CCACHE := $(shell command -v ccache)
+# ccache fails if it cannot write to its directory.
+CCACHE := $(shell { directory=$$(ccache -k cache_dir) && mkdir -p "$$directory" && [ -w "$$directory" ] && command -v ccache; } 2>/dev/null)
 endif
-ifeq ($(filter $(PROFILE),release test asan tsan coverage fuzz),)
-$(error PROFILE is one of: release test asan tsan coverage fuzz)
+ifeq ($(filter $(PROFILE),release quick test asan tsan coverage fuzz),)
+$(error PROFILE is one of: release quick test asan tsan coverage fuzz)
 endif
-
-# libxlsxwriter's header mentions strncpy, so it must come before banned.h.
-%/export/stream/sheet.o %/export/stream/sheet.ok: private override CPPFLAGS := -include xlsxwriter.h $(CPPFLAGS)
 
 ALL_CFLAGS = $(CFLAGS_BASE) $(CFLAGS_$(PROFILE)) $(LIBRARY_CFLAGS) $(CFLAGS)
 ALL_LDFLAGS = $(LDFLAGS_BASE) $(LDFLAGS_$(PROFILE)) $(LDFLAGS)
@@ -100,89 +118,33 @@ ALL_LIBS = $(PKG_LIBS) -llinear -lm -pthread -ldl
 # evidencectl loads no more than it uses.
 CTL_LIBS = -Wl,--as-needed $(PKG_LIBS) -lm -pthread
 
-LIB_SRCS  := $(filter-out src/ctl/%,$(sort $(wildcard src/*/*.c src/*/*/*.c src/*/*/*/*.c)))
-LIB_OBJS  := $(LIB_SRCS:%.c=$(O)/%.o)
-LIB       := $(O)/libevidenced.a
+LIB_SRCS := $(filter-out src/ctl/%,$(sort $(wildcard src/*/*.c src/*/*/*.c src/*/*/*/*.c)))
+LIB      := $(O)/libevidenced.a
 # What only evidencectl is made of.
-CTL_SRCS  := $(sort $(wildcard src/ctl/*.c))
-CTL_OBJS  := $(CTL_SRCS:%.c=$(O)/%.o)
-CTL       := $(O)/libevidencectl.a
-PROGRAMS  := $(O)/evidenced $(O)/evidencectl
-TEST_SRCS := $(sort $(wildcard tests/unit/*/test_*.c tests/unit/*/*/test_*.c tests/unit/*/*/*/test_*.c tests/store/test_*.c tests/command/test_*.c))
-TESTS     := $(TEST_SRCS:%.c=$(O)/%)
-# Tests that start the programs themselves.
-PROGRAM_TEST_SRCS := $(sort $(wildcard tests/http/test_*.c tests/crash/test_*.c))
-PROGRAM_TESTS := $(PROGRAM_TEST_SRCS:%.c=$(O)/%)
-PLANTED_RACE  := $(O)/tests/support/planted_race
-SUPPORT_SRCS := $(filter-out tests/support/faultfs.c tests/support/mongodb.c tests/support/planted_race.c,$(wildcard tests/support/*.c))
-SUPPORT_OBJS := $(SUPPORT_SRCS:%.c=$(O)/%.o)
-FAULTFS   := $(O)/tests/support/faultfs.so
-HEADERS   := $(sort $(wildcard include/evidenced/*/*.h include/evidenced/*/*/*.h include/evidenced/*/*/*/*.h))
+CTL_SRCS := $(sort $(wildcard src/ctl/*.c))
+CTL      := $(O)/libevidencectl.a
+PROGRAMS := $(O)/evidenced $(O)/evidencectl
+HEADERS  := $(sort $(wildcard include/evidenced/*/*.h include/evidenced/*/*/*.h include/evidenced/*/*/*/*.h))
 # Word lists that the daemon and the console share.
 VOCABULARY := src/domain/results/vocabulary.json
 
 .DELETE_ON_ERROR:
 .SUFFIXES:
-.PHONY: all programs tests clean distclean help FORCE
+.PHONY: all programs clean distclean help FORCE
 
-## make                 build evidenced and evidencectl (PROFILE=release; test, asan, tsan, coverage, fuzz)
+## make                 build evidenced and evidencectl (PROFILE=release; quick, test, asan, tsan, coverage, fuzz)
 all: programs
 
 # In this order: a file may use the variables of those before it as prerequisites.
-include $(patsubst %,mk/%.mk,check api suites hints console example lint sim bench mongodb upgrade docs install deploy)
+include $(patsubst %,mk/%.mk,objects tests check api suites hints console example lint sim bench mongodb upgrade docs install deploy)
 
 programs: $(PROGRAMS)
-# tests: build the test programs too
-tests: $(TESTS) $(PROGRAM_TESTS)
 
-# Every object depends on this stamp, whose content is the profile's flags: change a flag and all is rebuilt.
-# -Werror and the choice of linker change no object, so the checks reuse what `make demo` built before mold was installed.
-STAMPED_FLAGS := $(subst ','\'',$(filter-out -Werror -fuse-ld=mold,$(CC) $(CPPFLAGS) $(ALL_CFLAGS) $(ALL_LDFLAGS)))
-$(O)/flags.stamp: FORCE
-	@mkdir -p $(@D)
-	@printf '%s\n' '$(STAMPED_FLAGS)' | cmp -s - $@ || printf '%s\n' '$(STAMPED_FLAGS)' > $@
-
-$(O)/%.o: %.c $(O)/flags.stamp
-	@mkdir -p $(@D) && echo '  CC $(PROFILE) $<' && $(CCACHE) $(CC) $(CPPFLAGS) $(ALL_CFLAGS) -MMD -MP -c -o $@ $<
-
-# The daemon serves analysis.R, the form templates, the appraisal tools and the style of the reader's page from its own binary.
-$(O)/gen/analysis_script.inc: src/export/results/analysis.R
-$(O)/gen/form_templates.inc: src/commands/project/templates.json
-$(O)/gen/appraisal_tools.inc: src/domain/appraisal/tools.json
-$(O)/gen/reader_page_style.inc: src/formats/reader/page.css
-$(O)/gen/analysis_script.inc $(O)/gen/form_templates.inc $(O)/gen/appraisal_tools.inc $(O)/gen/reader_page_style.inc:
-	@mkdir -p $(@D)
-	@od -An -v -tu1 $< | sed 's/[0-9][0-9]*/&,/g' > $@
-$(O)/src/export/results/script.o $(patsubst %,$(LINT)/%/src/export/results/script.ok,tidy clang-analyzer): $(O)/gen/analysis_script.inc
-$(O)/src/commands/project/templates.o $(patsubst %,$(LINT)/%/src/commands/project/templates.ok,tidy clang-analyzer): $(O)/gen/form_templates.inc
-$(O)/src/domain/appraisal/catalogue.o $(LINT)/analyzer/src/domain/appraisal/catalogue.o \
-    $(patsubst %,$(LINT)/%/src/domain/appraisal/catalogue.ok,tidy clang-analyzer): $(O)/gen/appraisal_tools.inc
-$(O)/src/formats/reader/page.o $(patsubst %,$(LINT)/%/src/formats/reader/page.ok,tidy clang-analyzer): $(O)/gen/reader_page_style.inc
-
-# Every target that compiles or analyses the sources $1, which are given without .c.
-compiled-from = $(foreach source,$1,$(O)/$(source).o $(LINT)/analyzer/$(source).o $(LINT)/tidy/$(source).ok $(LINT)/clang-analyzer/$(source).ok)
-
-$(O)/gen/vocabulary.inc: $(VOCABULARY)
-	@mkdir -p $(@D)
-	@sed -n 's/,$$//; s/^ *"\([A-Z_]*\)":/#define EVD_\1/p' $< > $@
-$(call compiled-from,src/domain/analysis/follow_up src/domain/results/control_name): $(O)/gen/vocabulary.inc
-
-$(O)/gen/directories.inc: DEFINITION = \#define EVD_CONSOLE_DIRECTORY "$(if $(IS_RELOCATABLE),../share,$(abspath $(datadir)))/evidenced/console"
-$(O)/gen/directories.inc: FORCE
-	@mkdir -p $(@D)
-	@echo '$(DEFINITION)' | cmp -s - $@ || echo '$(DEFINITION)' > $@
-$(call compiled-from,src/api/edge_console): $(O)/gen/directories.inc
-
-# Optimising a test case takes longer than running it. The two warnings give false alarms without optimisation.
-$(TESTS:=.o) $(PROGRAM_TESTS:=.o): private CFLAGS += -O0 -U_FORTIFY_SOURCE -Wno-clobbered -Wno-format-nonliteral
-
-$(LIB): $(LIB_OBJS)
+$(LIB): $(call objects-of,LIB)
+$(CTL): $(call objects-of,CTL)
+$(LIB) $(CTL):
 	@rm -f $@
-	@$(AR) rcs $@ $(LIB_OBJS)
-
-$(CTL): $(CTL_OBJS)
-	@rm -f $@
-	@$(AR) rcs $@ $(CTL_OBJS)
+	@$(AR) rcsT $@ $^
 
 $(O)/evidenced: $(O)/src/main.o $(LIB)
 	@echo '  LD $(PROFILE) $(@F)'
@@ -191,18 +153,6 @@ $(O)/evidenced: $(O)/src/main.o $(LIB)
 $(O)/evidencectl: $(O)/src/ctl.o $(CTL) $(LIB)
 	@echo '  LD $(PROFILE) $(@F)'
 	@$(CC) $(ALL_LDFLAGS) -o $@ $< $(CTL) $(LIB) $(CTL_LIBS)
-
-$(TESTS) $(PROGRAM_TESTS) $(PLANTED_RACE): $(O)/%: $(O)/%.o $(SUPPORT_OBJS) $(LIB)
-	@echo '  LD $(PROFILE) $(@F)'
-	@$(CC) $(ALL_LDFLAGS) -o $@ $< $(SUPPORT_OBJS) $(TESTED) $(LIB) $(shell $(PKG_CONFIG) --libs check) $(ALL_LIBS)
-
-CTL_TESTS := $(filter $(O)/tests/unit/ctl/%,$(TESTS))
-$(CTL_TESTS): $(CTL)
-$(CTL_TESTS): TESTED = $(CTL)
-
-$(FAULTFS): tests/support/faultfs.c
-	@mkdir -p $(@D)
-	$(CC) -std=gnu17 -O2 -Wall -Wextra -Werror -shared -fPIC -o $@ $< -ldl
 
 help:
 	@sed -n 's/^## //p' Makefile mk/*.mk
@@ -215,4 +165,7 @@ clean:
 distclean: clean
 	rm -rf config.mk config.log config.status autom4te.cache node_modules $(if $(wildcard .git),$(CONSOLE) $(EXAMPLE))
 
--include $(LIB_OBJS:.o=.d) $(CTL_OBJS:.o=.d) $(TESTS:%=%.d) $(PROGRAM_TESTS:%=%.d) $(PLANTED_RACE).d $(SUPPORT_OBJS:.o=.d) $(O)/src/main.d $(O)/src/ctl.d
+# After its build, a check need not read which headers each object depends on.
+ifndef IS_BUILT
+-include $(shell find $(O) -name '*.d' 2>/dev/null)
+endif

@@ -5,7 +5,7 @@ NODE ?= node
 NPM  ?= npm
 
 # A user who only builds the console does not wait for the tools of the checks.
-NPM_SCOPE    = $(if $(filter-out all console console-if-possible example install run,$(MAKECMDGOALS)),all,console)
+NPM_SCOPE    = $(if $(filter-out all console console-if-possible example install programs,$(MAKECMDGOALS)),all,console)
 NPM_PACKAGES = node_modules/.installed-$(NPM_SCOPE)
 NPM_CI       = $(NPM) ci --prefer-offline --no-progress --loglevel=error $(if $(filter console,$(NPM_SCOPE)),--omit=dev,--include=dev)
 
@@ -18,7 +18,7 @@ $(NPM_PACKAGES): package.json package-lock.json
 DESCRIBE     := $(O)/tools/describe
 API_MADE      = $(BUILD)/api
 API_FILES     = openapi.yaml openapi-3.0.json openapi.json openapi-core.json problems
-REDOCLY       = REDOCLY_TELEMETRY=off REDOCLY_SUPPRESS_UPDATE_NOTICE=true node_modules/.bin/redocly
+REDOCLY       = env REDOCLY_TELEMETRY=off REDOCLY_SUPPRESS_UPDATE_NOTICE=true node_modules/.bin/redocly
 
 # Below node_modules, where it finds its packages wherever BUILD is.
 API_GENERATOR = node_modules/.cache/evidenced/generate.mjs
@@ -28,13 +28,6 @@ API_GENERATOR = node_modules/.cache/evidenced/generate.mjs
 $(DESCRIBE): $(O)/tools/describe.o $(LIB)
 	@echo '  LD $(PROFILE) $(@F)'
 	@$(CC) $(ALL_LDFLAGS) -o $@ $< $(LIB) $(ALL_LIBS)
-
--include $(DESCRIBE).d
-
-# ccache does not see the included file, nor link-time optimisation the symbols that are defined in assembly.
-$(O)/src/api/description.o: api/openapi.json api/openapi-core.json
-$(O)/src/api/description.o: private ALL_CFLAGS += -fno-lto
-$(O)/src/api/description.o: private CCACHE = env CCACHE_DISABLE=1
 
 ## make api             write api/openapi.yaml, its JSON copies and api/problems; fails if they were out of date
 api: $(DESCRIBE) $(NPM_PACKAGES)
@@ -47,8 +40,8 @@ api: $(DESCRIBE) $(NPM_PACKAGES)
 
 # lint-api: check the descriptions with redocly, and the types of their generator
 lint-api: $(NPM_PACKAGES)
-	@$(REDOCLY) lint --config api/redocly.yaml api/openapi.yaml $(wildcard api/openapi*.json)
-	@node_modules/.bin/tsc -p api
+	@$(if-web-changed) $(REDOCLY) lint --config api/redocly.yaml api/openapi.yaml $(sort $(wildcard api/openapi*.json))
+	@$(if-web-changed) node_modules/.bin/tsc -p api
 
 # The front end's client: api/client made a package, and its tests: by itself, against the real daemon, and in a browser.
 # Types come from api/openapi.yaml, through api/client-description.ts.

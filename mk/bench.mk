@@ -103,10 +103,7 @@ check-load: $(BENCH) $(PROGRAMS)
 	    echo "$$passed $$failed 0" >$(BUILD)/totals/$@@$(PROFILE); [ $$failed -eq 0 ]
 
 $(BENCH): $(BENCH_OBJS) $(SUPPORT_OBJS) $(LIB)
-	@echo '  LD $(PROFILE) $(@F)'
-	@$(CC) $(ALL_LDFLAGS) -o $@ $(BENCH_OBJS) $(SUPPORT_OBJS) $(LIB) $(shell $(PKG_CONFIG) --libs check) $(ALL_LIBS)
-
--include $(BENCH_OBJS:.o=.d)
+	$(link-test)
 
 LOAD_SECONDS   ?= 10
 LOAD_QUESTIONS ?= 20 200 2000

@@ -1,16 +1,16 @@
-# The checks. A stage is `target` (test profile) or `target@profile`. Stages run concurrently, so each must declare its
-# prerequisites and write to files of its own.
+# The checks. A stage is `target`, or `target@profile` for a profile other than the command's. tools/stages first builds
+# the files that the stages depend on. It then runs the stages concurrently, so each must write only to files of its own.
 
 FAST_STAGES    = arch-check dictionary-check measures-check check-unit
 CORE_STAGES    = programs check-unit-core check-programs-core check-http-core check-example check-sim-short check-demo
-REST_STAGES    = check-console check-upgrade check-programs-rest check-mongodb-store check-tutorial \
+REST_STAGES    = check-console check-upgrade check-activation check-programs-rest check-mongodb-store check-tutorial \
                  check-sim check-sim-workflow check-sim-chain check-sim-store mutations-check \
                  api lint-api console-types example-types manual options-check dictionary-check measures-check check-links \
                  arch-check format-check tools-check headers-check pure-check \
                  lint-eslint lint-prettier lint-shellcheck lint-tidy \
                  check-client@asan check-http-faults@asan check-unit@asan check-commands@asan
 FULL_STAGES    = check-unit check-client check-console-full check-caddy check-metafor check-kappa check-replay check-load peers-types \
-                 check-mongodb check-upgrade-mongodb check-mixed-fleet check-mongodb-cluster check-locks-cluster \
+                 check-mongodb check-upgrade-mongodb check-activation-mongodb check-mixed-fleet check-mongodb-cluster check-locks-cluster \
                  check-sim-chain-embedded check-sim-chain-mongodb \
                  check-programs@asan check-threads@tsan check-planted-race@tsan check-fuzz@fuzz
 RELEASE_STAGES = lint-cppcheck lint-clang-analyzer lint-analyzer check-mutations check-older-releases check-sim-chain-upgrade \
@@ -19,10 +19,25 @@ RELEASE_STAGES = lint-cppcheck lint-clang-analyzer lint-analyzer check-mutations
                  check-sim@asan check-mongodb-store@asan \
                  programs@release pure-check@release check-unit@release check-background@release
 
-JOBS ?= $(shell nproc)
+# These start first, longest first, so that no core waits at the end.
+LONG_STAGES = check-client@asan check-console check-unit@asan check-mongodb-store check-commands@asan lint-tidy check-upgrade \
+              check-programs-rest check-unit check-example check-unit-core check-programs-core
+
+TIERS = check-fast check check-rest check-full check-release
+STAGES_check-fast    = $(FAST_STAGES)
+STAGES_check         = $(CORE_STAGES)
+STAGES_check-rest    = $(REST_STAGES)
+STAGES_check-full    = $(CORE_STAGES) $(REST_STAGES) $(FULL_STAGES)
+STAGES_check-release = $(STAGES_check-full) $(RELEASE_STAGES)
+
+# The tiers of one command, as in `make check check-rest`, share one queue.
+ASKED_TIERS  = $(filter $(TIERS),$(MAKECMDGOALS))
+ASKED_STAGES = $(or $(STAGES),$(foreach tier,$(ASKED_TIERS),$(STAGES_$(tier))))
+IS_QUICK     = $(if $(STAGES)$(filter-out check-fast check,$(ASKED_TIERS)),,yes)
+ADVICE       = For the linters and the other suites: sh deploy/bootstrap check-rest && make check-rest
 
 # A killed test would leave libmongoc's counters in /dev/shm, and the next process with its number would print a warning.
-check check-fast check-rest check-full check-release: export MONGOC_DISABLE_SHM = 1
+run-stages: export MONGOC_DISABLE_SHM = 1
 
 # The tests of commands on one thread. Under the sanitizers they run on the simulated store, which is there at once; that
 # a command and RocksDB get on is seen by the programs' tests.
@@ -34,48 +49,32 @@ UNIT_TESTS  = $(if $(filter asan,$(PROFILE)),$(filter-out $(CALM_TESTS),$(TESTS)
 TSAN_TESTS = $(filter $(THREADED:%.c=$(O)/%) \
                       $(addprefix $(O)/tests/,store/% unit/base/% unit/fleet/% unit/http/% unit/api/% unit/auth/% unit/daemon/% unit/metrics/% unit/runtime/%),$(TESTS))
 
-# tools/stages sets these. Each stage's recipes, and those of the prerequisites it builds, run under a timing shell.
-ifeq ($(MAKELEVEL),0)
-$(foreach stage,$(TIMED_STAGES),$(eval $(stage): SHELL = tools/timed-shell $(BUILD)/totals/$(stage)@$(PROFILE).ms))
-$(TIMED_STAGES:%=passed-%): passed-%: %
-	@touch $(BUILD)/totals/$*@$(PROFILE).passed
+# tools/stages sets this while it builds. Only the targets that are files have a slash in their names.
+ifdef ONLY_FILES
+SHELL = $(if $(findstring /,$(or $@,/)),/bin/sh,true)
 endif
 
-# $(call run-stages,STAGES,ADVICE)
-run-stages = tools/stages -j $(JOBS) -t $(BUILD)/totals $(if $2,-a '$2') $(or $(STAGES),$1) -- $(MAKE_COMMAND) WERROR=-Werror $(MAKEOVERRIDES)
 RUN = EVIDENCED_BIN=$(abspath $(O)) tests/support/run -j $(JOBS) -t $(BUILD)/totals/$@@$(PROFILE)
 RUN_NODE = NODE=$(NODE) EVIDENCED_BIN=$(abspath $(O)) tests/http/run -t $(BUILD)/totals/$@@$(PROFILE)
 
-.PHONY: check check-fast check-rest check-full check-release check-unit check-unit-core check-commands check-threads \
+.PHONY: $(TIERS) run-stages check-unit check-unit-core check-commands check-threads \
         check-programs check-programs-core check-programs-rest check-planted-race format format-check arch-check pure-check tools-check headers-check
 
 ## make check-fast      the unit, store and command tests
-check-fast:
-	@$(call run-stages,$(FAST_STAGES))
-
 ## make check           all unit tests and the core of every other layer. STAGES='lint check-unit@asan' runs those instead
-check:
-	@$(call run-stages,$(CORE_STAGES),$(if $(STAGES),,For the linters and the other suites: sh deploy/bootstrap check-rest && make check-rest))
-
-## make check-rest      what CI runs after make check: linters, types, the other suites, sanitizers, an upgrade and MongoDB
-check-rest:
-	@$(call run-stages,$(REST_STAGES))
-
+## make check-rest      what CI runs beside make check: linters, types, the other suites, sanitizers, an upgrade and MongoDB
 ## make check-full      both, and the thread sanitizer, the suites on MongoDB, long browser stories, metafor, fuzzing and load
-check-full:
-	@$(call run-stages,$(CORE_STAGES) $(REST_STAGES) $(FULL_STAGES))
-
 ## make check-release   also cppcheck, analyzers, mutations, older releases, MongoDB 7, Firefox, packages, the image and deployment files
-check-release:
-	@$(call run-stages,$(CORE_STAGES) $(REST_STAGES) $(FULL_STAGES) $(RELEASE_STAGES))
+$(TIERS): run-stages
+	@true
+
+run-stages:
+	@tools/stages -j $(JOBS) -t $(BUILD)/totals -p $(call profile-or,$(if $(IS_QUICK),quick,test)) $(if $(IS_QUICK),-a '$(ADVICE)') \
+	    $(filter $(ASKED_STAGES),$(LONG_STAGES)) $(ASKED_STAGES) -- $(MAKE_COMMAND) WERROR=-Werror $(MAKEOVERRIDES)
 
 # check-unit: the unit, store and command tests of one PROFILE
 check-unit: $(UNIT_TESTS) $(FAULTFS)
 	@$(RUN) $(UNIT_TESTS)
-
-CORE_TESTS = $(filter $(O)/tests/unit/%,$(TESTS)) \
-             $(addprefix $(O)/tests/store/test_,embedded embedded_backup faults indexes isolation port threads writes) \
-             $(addprefix $(O)/tests/command/test_,budget claims drafts dump export fences gold import merge project race save)
 
 # check-unit-core: all unit tests, and the core of the store and command tests. check-rest runs them all under the sanitizers
 check-unit-core: $(CORE_TESTS) $(FAULTFS)
@@ -88,8 +87,6 @@ check-commands: $(CALM_TESTS)
 # check-threads: those of them that run threads (PROFILE=tsan)
 check-threads: $(TSAN_TESTS) $(FAULTFS)
 	@$(RUN) $(TSAN_TESTS)
-
-CORE_PROGRAM_TESTS = $(addprefix $(O)/tests/,http/test_daemon http/test_ctl crash/test_kill)
 
 # check-programs: the tests that start evidenced itself; check-programs-core and check-programs-rest divide them
 check-programs: $(PROGRAM_TESTS)
@@ -119,15 +116,17 @@ format-check:
 	@if $(OTHER_FORMATTER); then \
 	    echo 'skipped: format-check needs clang-format 14'; \
 	    mkdir -p $(BUILD)/totals && echo 0 0 1 >$(BUILD)/totals/$@@$(PROFILE); \
-	else printf '%s\n' $(FORMATTED) | xargs -P $(JOBS) -n 16 $(CLANG_FORMAT) --dry-run -Werror; fi
+	else $(call if-changed,.*\.[ch]|\.clang-format,$(CLANG_FORMAT) --version) \
+	    sh -c 'printf "%s\n" "$$@" | xargs -P $(JOBS) -n 16 $(CLANG_FORMAT) --dry-run -Werror' sh $(FORMATTED); fi
 
 # arch-check: do all includes go down the rows of the architecture?
 arch-check:
 	@tools/arch-check
 
 # What rules without I/O are made of, and the libraries below them that they may call.
-PURE    = $(filter $(O)/src/domain/% $(O)/src/formats/%,$(LIB_OBJS))
-FRIENDS = $(filter $(O)/src/records/%,$(LIB_OBJS)) $(foreach f,arena buffer clock printable rounding sha256 stamp text uuid uuid_map,$(O)/src/base/$f.o)
+PURE    = $(patsubst %.c,$(O)/%.o,$(filter src/domain/% src/formats/%,$(LIB_SRCS)))
+FRIENDS = $(patsubst %.c,$(O)/%.o,$(filter src/records/%,$(LIB_SRCS))) \
+          $(foreach f,arena buffer clock printable rounding sha256 stamp text uuid uuid_map,$(O)/src/base/$f.o)
 
 # pure-check: do the compiled rules import no I/O, clock or allocator?
 pure-check: $(PURE) $(FRIENDS)
@@ -137,11 +136,15 @@ tools-check:
 	@tools/arch-check --self-test
 	@tools/pure-check --self-test
 	@tools/stages-test
+	@tools/build-test
 	@tools/configure-test
 	@tests/support/run-test
 	@tests/http/run-test
 
+ALL_HEADERS  = $(sort $(HEADERS) $(wildcard src/*/*.h src/*/*/*.h src/*/*/*/*.h))
+HEADER_FLAGS = $(filter-out evidenced/base/banned.h,$(CPPFLAGS:-include=)) $(LIBRARY_CFLAGS)
+
 # headers-check: does every header compile alone, and twice?
-headers-check:
-	@printf '%s\n' $(sort $(HEADERS) $(wildcard src/*/*.h src/*/*/*.h src/*/*/*/*.h)) | xargs -P $(JOBS) -n 1 \
-	    tools/header-check $(CC) $(filter-out evidenced/base/banned.h,$(CPPFLAGS:-include=)) $(LIBRARY_CFLAGS)
+headers-check: $(GENERATED)
+	@$(call if-changed,(include|src)/.*\.(h|def)|tools/header-check,$(TOOLCHAIN)) \
+	    sh -c 'printf "%s\n" "$$@" | xargs -P $(JOBS) -n 1 tools/header-check $(CC) $(HEADER_FLAGS)' sh $(ALL_HEADERS)

@@ -65,12 +65,12 @@ $(CONSOLE)/index.html: $(CONSOLE)/reference.js $(CONSOLE_SRCS) $(VOCABULARY) web
 
 # Checks the sources in $1 against this build's client, with a configuration in $2.
 check-types = mkdir -p $2 && printf '{"extends":"%s","compilerOptions":{"paths":{"@evidenced/client":["../client/package"],"@evidenced/vocabulary":["%s"]}}}\n' \
-              $(abspath $1/tsconfig.json $(VOCABULARY)) >$2/tsconfig.json && node_modules/.bin/tsc -p $2
+              $(abspath $1/tsconfig.json $(VOCABULARY)) >$2/tsconfig.json && $(if-web-changed) node_modules/.bin/tsc -p $2
 
 console-types: client $(NPM_PACKAGES)
 	@echo '  TSC web'
 	@$(call check-types,web,$(CONSOLE_CHECK))
-	@node_modules/.bin/tsc -p web/guide
+	@$(if-web-changed) node_modules/.bin/tsc -p web/guide
 
 # check-example: the example review in Chromium
 # check-console: a whole review in Chromium; SCREENSHOTS=DIRECTORY saves every page at two widths
@@ -88,7 +88,7 @@ check-console-full: CONSOLE_TESTS = $(wildcard tests/console/full/*.test.ts)
 check-console-full: CONSOLE_CHECK = $(BUILD)/console-full
 check-example check-console check-console-full check-console-firefox check-caddy: console $(PROGRAMS) $(NPM_PACKAGES)
 	@rm -rf $(CONSOLE_CHECK)/tests
-	@$(ESBUILD) --platform=node --packages=external --sourcemap --outdir=$(CONSOLE_CHECK)/tests $(CONSOLE_TESTS)
+	@$(ESBUILD) --platform=node --packages=external --splitting --sourcemap --outdir=$(CONSOLE_CHECK)/tests $(CONSOLE_TESTS)
 	@$(RUN_NODE) $(CONSOLE_CHECK)/tests
 
 # guide-pictures: take the pictures in docs/guide from the main story, with the sample studies; needs pngquant

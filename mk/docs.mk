@@ -44,8 +44,6 @@ options: $(MANUAL)
 options-check: $(MANUAL)
 	@$(MANUAL) options.md | cmp -s - docs/operating/options.md || { echo 'docs/operating/options.md is out of date: run make options'; exit 1; }
 
--include $(MANUAL).d
-
 # Pages that are run: every command in docs/api/tutorial.md as it stands, against
 # a daemon of its own. Needs Node 18.
 
@@ -69,24 +67,26 @@ PORT ?=
 DEMO_NODE = command -v $(NODE) >/dev/null || \
     { echo "$(NODE) is missing, version 18 or later. Run: sh deploy/bootstrap" >&2; exit 1; }
 
-DEMO_FLAGS = --no-print-directory $(if $(filter -j%,$(MAKEFLAGS)),,-j $(JOBS)) PROFILE=test WERROR=
+# The demo, `make run` and `make check` share this build.
+QUICK_MAKE  = $(MAKE_COMMAND) -s --no-print-directory -j $(JOBS) $(MAKEOVERRIDES) PROFILE=$(call profile-or,quick) WERROR=
+QUICK_BUILD = MAKEFLAGS= $(if $(VERBOSE),,tools/progress 'Building evidenced') $(QUICK_MAKE)
 
 .PHONY: demo demo-play run check-demo
 
 ## make demo            three reviewers, broken connections, a daemon that is killed, and a recount; VERBOSE=1 shows each step
 demo:
 	@$(DEMO_NODE)
-	@echo 'Building evidenced. The first build takes a few minutes.'
-	@$(MAKE) $(DEMO_FLAGS) programs $(if $(VERBOSE),,>/dev/null)
-	@$(MAKE) $(DEMO_FLAGS) demo-play
+	@$(QUICK_BUILD) programs
+	@MAKEFLAGS= $(QUICK_MAKE) IS_BUILT=1 demo-play
 
 # It takes a test build, whose daemon can be told to kill itself at a named place.
 demo-play: $(PROGRAMS)
 	@$(NODE) examples/demo/demo.mjs $(O) $(BUILD)/demo
 
 ## make run             serve an example review in the foreground; PORT=8080 unless that is taken
-run: $(PROGRAMS) console-if-possible
-	@PATH="$(abspath $(O)):$$PATH" exec bin/evidenced-local $(BUILD)/run $(PORT)
+run:
+	@$(QUICK_BUILD) programs console-if-possible
+	@PATH="$(abspath $(BUILD))/$(call profile-or,quick):$$PATH" exec bin/evidenced-local $(BUILD)/run $(PORT)
 
 # check-demo: does the demo hold, and would its recount notice if something were lost or doubled?
 check-demo: demo-play

@@ -14,5 +14,3 @@ hint-rates: $(HINT_RATES)
 	@$(HINT_RATES) < $(HINT_RATES).csv
 
 check-metafor: $(HINT_RATES)
-
--include $(HINT_RATES).d

@@ -18,30 +18,31 @@ LINT_FLAGS    = $(CPPFLAGS) -DEVD_TEST=1 -std=gnu17 $(LIBRARY_CFLAGS)
 LINT_HEADERS  = (include/evidenced|src)/$(subst $() ,,$(addprefix |/,$(notdir $(filter %.h,$(LINT_TESTS)))))
 ANALYZED_SRCS = $(filter src/base/% src/domain/% src/records/%,$(LIB_SRCS))
 
-# $(call tidy,CHECKS TO LEAVE OUT). The compiler lists the dependencies, so only changed files are checked again.
-define tidy
-@mkdir -p $(@D) && echo '  TIDY $<' && $(CC) $(LINT_FLAGS) -MM -MP -MT $@ -MF $(@:.ok=.d) $<
-@clang-tidy --quiet --checks='$1' --header-filter='$(LINT_HEADERS)' $< -- -Wall -Wextra -Wreserved-identifier $(LINT_FLAGS) \
-    >$(@:.ok=.log) 2>&1 && touch $@ || { cat $(@:.ok=.log); exit 1; }
-endef
+# $(call tidy,CHECKS TO LEAVE OUT,FLAGS) checks the files on its input. The cache spares those that have not changed.
+tidy = TIDY_HEADERS='$(LINT_HEADERS)' TIDY_VERSION="$$(clang-tidy --version | grep version)" \
+       xargs -P $(JOBS) -I{} tools/tidy '$(CACHE)/tidy' '$1' {} '$(CC)' $2 $(LINT_FLAGS)
 
-lint-tidy: $(LINT_SRCS:%.c=$(LINT)/tidy/%.ok)
+lint-tidy: $(GENERATED)
+	@awk -v into=$(LINT)/units -f tools/units.awk $(filter-out $(XLSX_SRC),$(LINT_SRCS)) >$(BUILD)/lint-units
+	@$(call tidy,-clang-analyzer-*) <$(BUILD)/lint-units
+	@echo $(XLSX_SRC) | $(call tidy,-clang-analyzer-*,$(XLSX_FLAGS))
 
-$(LINT)/tidy/%.ok: %.c .clang-tidy mk/lint.mk
-	$(call tidy,-clang-analyzer-*)
-
-lint-clang-analyzer: $(PRODUCT_SRCS:%.c=$(LINT)/clang-analyzer/%.ok)
-
+# One source at a time: in a unit the analyzer would follow calls into the other sources, and give up on a path sooner.
 ONLY_ANALYZER = -bugprone-*,-performance-*,-portability-*
-$(LINT)/clang-analyzer/%.ok: %.c .clang-tidy mk/lint.mk
-	$(call tidy,$(ONLY_ANALYZER))
+lint-clang-analyzer: $(GENERATED)
+	@printf '%s\n' $(filter-out $(XLSX_SRC),$(PRODUCT_SRCS)) | $(call tidy,$(ONLY_ANALYZER))
+	@echo $(XLSX_SRC) | $(call tidy,$(ONLY_ANALYZER),$(XLSX_FLAGS))
 
-lint-analyzer: $(ANALYZED_SRCS:%.c=$(LINT)/analyzer/%.o)
+# In the recipe, so that a finding fails this stage and not the build.
+lint-analyzer: $(GENERATED)
+	@$(MAKE) -k -j $(JOBS) --no-print-directory $(ANALYZED_SRCS:%.c=$(LINT)/analyzer/%.o)
 
-$(LINT)/analyzer/%.o: %.c mk/lint.mk
+$(LINT)/analyzer/%.o: %.c mk/lint.mk | $(GENERATED)
 	@mkdir -p $(@D)
 	@echo '  ANALYZE $<'
 	@$(CC) -O2 -Werror -fanalyzer $(LINT_FLAGS) -MMD -MP -c -o $@ $<
+
+-include $(wildcard $(ANALYZED_SRCS:%.c=$(LINT)/analyzer/%.d))
 
 lint-cppcheck:
 	@mkdir -p $(LINT)/cppcheck
@@ -53,14 +54,14 @@ lint-cppcheck:
 
 lint-eslint: $(NPM_PACKAGES)
 	@echo '  ESLINT'
-	@node_modules/.bin/eslint --config tools/lint/eslint.config.mjs --max-warnings 0 .
+	@$(if-web-changed) node_modules/.bin/eslint --config tools/lint/eslint.config.mjs --max-warnings 0 .
 
 PRETTIER      = node_modules/.bin/prettier --log-level warn --config web/.prettierrc.json
-PRETTIER_SRCS = web examples/review $(filter-out $(strip $(LINT_EXEMPT)),$(shell find tests -name '*.ts' -o -name '*.tsx'))
+PRETTIER_SRCS = web examples/review $(filter-out $(strip $(LINT_EXEMPT)),$(sort $(shell find tests -name '*.ts' -o -name '*.tsx')))
 
 lint-prettier: $(NPM_PACKAGES)
 	@echo '  PRETTIER'
-	@$(PRETTIER) --check $(PRETTIER_SRCS) || { echo 'run: make format-web' >&2; exit 1; }
+	@$(if-web-changed) $(PRETTIER) --check $(PRETTIER_SRCS) || { echo 'run: make format-web' >&2; exit 1; }
 
 # format-web: format the console and the TypeScript tests in place; part of make format
 format: format-web
@@ -74,6 +75,3 @@ SCRIPTS = $(shell find .ci api bin debian deploy examples mk systemd tests tools
 lint-shellcheck:
 	@echo '  SHELLCHECK'
 	@shellcheck $(filter-out $(strip $(LINT_EXEMPT)),$(SCRIPTS))
-
--include $(LINT_SRCS:%.c=$(LINT)/tidy/%.d) $(PRODUCT_SRCS:%.c=$(LINT)/clang-analyzer/%.d) \
-         $(ANALYZED_SRCS:%.c=$(LINT)/analyzer/%.d)

@@ -22,11 +22,8 @@ $(MONGODB): $(MONGODB).o $(O)/tests/support/mongo_client.o $(O)/tests/support/mo
 	@echo '  LD $(PROFILE) $(@F)'
 	@$(CC) $(ALL_LDFLAGS) -o $@ $^ -Wl,--as-needed $(ALL_LIBS)
 
-$(MONGODB_FAILURE_TESTS): %: %.o $(MONGODB_FAILURE_OBJS) $(SUPPORT_OBJS) $(LIB)
-	@echo '  LD $(PROFILE) $(@F)'
-	@$(CC) $(ALL_LDFLAGS) -o $@ $^ $(shell $(PKG_CONFIG) --libs check) $(ALL_LIBS)
-
--include $(MONGODB).d $(MONGODB_FAILURE_TESTS:=.d) $(MONGODB_FAILURE_OBJS:.o=.d)
+$(MONGODB_FAILURE_TESTS): %: %.o $(MONGODB_FAILURE_OBJS) $(TEST_MAIN) $(SUPPORT_OBJS) $(LIB)
+	$(link-test)
 
 RUN_NODE_ON_MONGODB = NODE=$(NODE) EVIDENCED_BIN=$(abspath $(O)) $(ON_MONGODB) tests/http/run -t $(BUILD)/totals/$@@$(PROFILE)-client
 

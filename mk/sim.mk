@@ -1,7 +1,7 @@
 # The simulator: tests/sim, one program. A seed runs the same way every time. docs/dev/testing.md says what it proves.
 
 SIM_SRCS := $(sort $(wildcard tests/sim/*.c))
-SIM_OBJS := $(SIM_SRCS:%.c=$(O)/%.o)
+SIM_OBJS := $(call objects-of,SIM)
 SIM      := $(O)/tests/sim/sim
 
 SEED         ?= 1
@@ -11,16 +11,14 @@ STEPS        ?= 1500
 # The store's conformance suite on the store the simulator runs on: it keeps the same promises.
 SIM_STORE_TESTS = $(filter $(addprefix $(O)/tests/store/test_,port writes isolation indexes),$(TESTS))
 
-# Only test builds have what it needs.
-SIM_PROFILE = $(if $(filter file,$(origin PROFILE)),test,$(PROFILE))
-SIM_RUNS    = sim sim-long
+SIM_RUNS = sim sim-long
 
 .PHONY: $(SIM_RUNS) $(SIM_RUNS:%=run-%) check-sim-short check-sim check-sim-more check-sim-store
 
 # sim: simulated schedules: SEED=1 SCHEDULES=2000 STEPS=1500
 # sim-long: 100,000 of them
 $(SIM_RUNS):
-	@$(MAKE) --no-print-directory PROFILE=$(SIM_PROFILE) run-$@
+	@$(MAKE) --no-print-directory PROFILE=$(call profile-or,test) run-$@
 
 run-sim: $(SIM)
 	@$(SIM) $(SIM_FLAGS) --seed $(SEED) --schedules $(SCHEDULES) --steps $(STEPS) --jobs $(JOBS)
@@ -37,6 +35,8 @@ check-sim-short: $(SIM)
 
 check-sim-more: $(SIM)
 	@$(SIM) --seed $$(($(SHORT_SCHEDULES) + 1)) --schedules $$(($(SCHEDULES) - $(SHORT_SCHEDULES))) --steps $(STEPS) --jobs $(JOBS)
+
+check-sim: export ASAN_OPTIONS := handle_sigill=1:handle_sigtrap=1:$(ASAN_OPTIONS)
 
 # Some seeds run again in another process, and must produce the same bytes.
 check-sim: $(SIM)
@@ -74,15 +74,20 @@ check-sim-chain-mongodb: $(CHAIN) mongodb-tool
 
 MUTATION_SETS = $(addprefix mutate-,sessions conformance workflow locks revisions)
 LOCK_TESTS    = $(addprefix $(O)/tests/unit/locks/test_,simulation coordinator)
-MUTATE        = COMPILE='$(CC) -D_GNU_SOURCE -DEVD_TEST=1 -w -Iinclude -Isrc -include evidenced/base/banned.h $(LIBRARY_CFLAGS)' \
+MAIN_ARCHIVE  = $(TEST_MAIN:.o=.a)
+MUTATE        = COMPILE='$(CC) -D_GNU_SOURCE -DEVD_TEST=1 -w -Iinclude -Isrc -I$(O)/gen -include evidenced/base/banned.h $(LIBRARY_CFLAGS)' \
                 LINK='$(CC) $(ALL_LDFLAGS)' EVIDENCED_TEST_STORE=simulated \
-                LIBS='$(filter-out %/main.o,$(SIM_OBJS) $(CHAIN_OBJS)) $(SUPPORT_OBJS) $(LIB) $(shell $(PKG_CONFIG) --libs check) $(ALL_LIBS)' \
+                LIBS='$(filter-out %/main.o,$(SIM_OBJS) $(CHAIN_OBJS)) $(SUPPORT_OBJS) $(LIB) $(MAIN_ARCHIVE) $(TEST_LIBS)' \
                 tests/support/mutate tests/sim/mutations/$(@:mutate-%=%) $(O)/$@
 
 .PHONY: check-mutations mutations-check $(MUTATION_SETS)
 
 check-mutations: $(MUTATION_SETS)
-$(MUTATION_SETS): $(SIM) $(CHAIN)
+$(MUTATION_SETS): $(SIM) $(CHAIN) $(MAIN_ARCHIVE)
+
+# The linker takes main from an archive only for a test that has none.
+$(MAIN_ARCHIVE): $(TEST_MAIN)
+	@$(AR) rcs $@ $<
 
 mutate-sessions:
 	@ARGUMENTS='--no-conformance --first-failure --schedules 3000' $(MUTATE) $(O)/tests/sim/main
@@ -93,11 +98,11 @@ mutate-conformance:
 mutate-workflow:
 	@ARGUMENTS='--workflow --first-failure --schedules 1000 --steps 600' $(MUTATE) $(O)/tests/sim/chain/main $(O)/tests/sim/main
 
-mutate-locks: $(LOCK_TESTS)
+mutate-locks: $(LOCK_TESTS:=.o)
 	@$(MUTATE) $(LOCK_TESTS)
 
-mutate-revisions: $(O)/tests/command/test_stored_revision
-	@$(MUTATE) $<
+mutate-revisions: $(O)/tests/command/test_stored_revision.o
+	@$(MUTATE) $(<:.o=)
 
 # Tells at once when an edit has outdated a mutation.
 mutations-check:
@@ -107,12 +112,9 @@ check-sim-store: $(SIM_STORE_TESTS)
 	@EVIDENCED_TEST_STORE=simulated $(RUN) $(SIM_STORE_TESTS)
 
 $(SIM): $(SIM_OBJS) $(SUPPORT_OBJS) $(LIB)
-$(CHAIN): $(CHAIN_OBJS) $(SUPPORT_OBJS) $(LIB)
+$(CHAIN): $(CHAIN_OBJS) $(TEST_MAIN) $(SUPPORT_OBJS) $(LIB)
 $(SIM) $(CHAIN):
-	@echo '  LD $(PROFILE) $(@F)'
-	@$(CC) $(ALL_LDFLAGS) -o $@ $^ $(shell $(PKG_CONFIG) --libs check) $(ALL_LIBS)
-
--include $(SIM_OBJS:.o=.d) $(CHAIN_OBJS:.o=.d)
+	$(link-test)
 
 # Coverage-guided fuzzers: libFuzzer with ASan and UBSan. What a run finds beyond the corpus stays in the build folder.
 FUZZ_SECONDS ?= 20
@@ -139,6 +141,6 @@ $(FUZZERS:%=run-%): run-%: $(O)/tests/fuzz/%
 
 $(O)/tests/fuzz/fuzz_%: $(O)/tests/fuzz/fuzz_%.o $(LIB)
 	@echo '  LD $(PROFILE) $(@F)'
-	@$(CC) $(ALL_LDFLAGS) -fsanitize=fuzzer -o $@ $< $(LIB) $(ALL_LIBS)
+	@$(CC) $(ALL_LDFLAGS) -fsanitize=fuzzer -o $@ $(filter %.o,$^) $(LIB) $(ALL_LIBS)
 
--include $(FUZZ_BINS:=.d)
+$(O)/tests/fuzz/fuzz_json_body: $(O)/tests/support/sample_records.o

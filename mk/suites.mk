@@ -9,10 +9,11 @@ CLIENT_SRCS = $(wildcard tests/http/*.ts tests/http/*/*.ts tests/http/*/*/*.ts)
 # Tests are not type-checked, so it is enough to strip their types.
 STRIP_TYPES = node_modules/.bin/esbuild --format=esm --target=es2022 --sourcemap --log-level=warning
 
-$(CLIENT)/compiled: $(CLIENT_SRCS) $(NPM_PACKAGES)
+$(CLIENT)/compiled: $(CLIENT_SRCS) api/openapi.yaml $(NPM_PACKAGES)
 	@echo '  ESBUILD tests/http'
 	@mkdir -p $(@D) && rm -rf $(@D)/upgrade $(@D)/*.js $(@D)/support/*.js
 	@$(STRIP_TYPES) --outbase=tests/http --outdir=$(@D) $(CLIENT_SRCS)
+	@$(NODE) $(@D)/support/contract.js # fills its cache
 	@touch $@
 
 $(BUILD)/tools/nginx:
@@ -43,7 +44,7 @@ check-http-core: $(CLIENT)/compiled $(PROGRAMS)
 
 .PHONY: check-replay check-replay-mongodb
 
-REPLAY = env EVIDENCED_REPLAY=large EVIDENCED_BIN=$(abspath $(O)) EVIDENCED_OPENAPI=api/openapi.yaml EVIDENCED_SEEN=/dev/null \
+REPLAY = env EVIDENCED_REPLAY=large EVIDENCED_BIN=$(abspath $(O)) EVIDENCED_SEEN=/dev/null \
          $(NODE) --no-warnings $(CLIENT)/replay.test.js
 
 # check-replay: screen the 4,544 studies of a published review; also check-replay-mongodb (PROFILE=test)
@@ -67,7 +68,6 @@ META_DRIVERS = $(O)/tests/analysis/meta_driver $(O)/tests/analysis/conversion_dr
 
 $(META_DRIVERS): %: %.o $(LIB)
 	@$(CC) $(ALL_LDFLAGS) -o $@ $^ $(ALL_LIBS)
--include $(META_DRIVERS:=.d)
 
 # Debian has neither meta nor netmeta. Without micromamba, their tests are skipped unless the R on the PATH has them.
 META_RSCRIPT ?= $(abspath $(BUILD))/tools/r-netmeta/bin/Rscript

@@ -2,37 +2,40 @@
 # RELEASES_DIR=DIRECTORY uses existing builds, as DIRECTORY/VERSION/evidenced. UPGRADE_FROM=VERSION chooses releases.
 
 # tests/http/support/upgrade.ts lists the same versions.
-OLDER        = 0.1.0 0.2.0 0.3.0 0.4.0 0.5.0
-NEWEST       = 0.6.0
+OLDER        = 0.1.0 0.2.0 0.3.0 0.4.0 0.5.0 0.6.0
+NEWEST       = 0.7.0
+# The newest release of the level before this build's. Only it shows what an activation must hold back.
+LOWER_LEVEL  = 0.6.0
 COMMIT_0.1.0 = cc44b13
 COMMIT_0.2.0 = dd30511
 COMMIT_0.3.0 = e72987c2
 COMMIT_0.4.0 = 88abc5f5
 COMMIT_0.5.0 = 010cd52c
 COMMIT_0.6.0 = fd0354a0
+COMMIT_0.7.0 = d0cbc1f9
 
 RELEASES_DIR ?= $(BUILD)/released
 UPGRADE_FROM ?= $(NEWEST)
 
-.PHONY: check-older-releases check-upgrade check-upgrade-mongodb check-mixed-fleet check-sim-chain-upgrade
+.PHONY: check-older-releases check-upgrade check-activation check-activation-mongodb check-upgrade-mongodb check-mixed-fleet \
+        check-sim-chain-upgrade
 
-# $(call build-release,CFLAGS,LDFLAGS) builds release $*. The tests of a release that cannot be built count as skipped.
+# $(call build-release,CFLAGS,LDFLAGS,OPTION) builds release $*. The tests of a release that cannot be built count as skipped.
 define build-release
 	@if [ $* = 0.1.0 ] && $(PKG_CONFIG) --atleast-version=1 libmicrohttpd; then \
 	    echo 'skipped: release $* crashes with libmicrohttpd 1.0 or later'; \
 	elif ! git cat-file -e $(COMMIT_$*) 2>/dev/null; then \
 	    echo 'skipped: release $* needs commit $(COMMIT_$*) (git fetch --unshallow) or RELEASES_DIR'; \
 	else \
-	    echo '  BUILD release $*' && mkdir -p $(@D)/tree && git archive $(COMMIT_$*) | tar -x -C $(@D)/tree && \
-	    MAKEFLAGS= $(MAKE_COMMAND) -C $(@D)/tree -j $(JOBS) BUILD=build PROFILE=release CCACHE= CC='$(CCACHE) $(CC)' \
-	        CFLAGS='$1 -g0 -w' LDFLAGS='$2' build/release/evidenced >/dev/null && \
-	    mv $(@D)/tree/build/release/evidenced $@ && rm -r $(@D)/tree; \
+	    echo '  BUILD release $*' && mkdir -p $(@D) && \
+	    { $(TOOLCHAIN); cat tools/build-release tools/units.awk; } | \
+	    tools/cached '$(CACHE)/releases' -o $@ tools/build-release $3 $(COMMIT_$*) $@ CC='$(CC)' CFLAGS='$1 -g0 -w' LDFLAGS='$2'; \
 	fi
 endef
 
 # Without optimisation, because the build takes longer than the tests.
 $(RELEASES_DIR)/%/evidenced:
-	$(call build-release,-O0,$(LDFLAGS_test))
+	$(call build-release,-O0,$(LDFLAGS_test),$(if $(filter $*,$(NEWEST)),-u))
 
 # $(call release-tests,FOLDER,WRAPPER,NAME OF THE TOTALS,RELEASE). They count as skipped unless they run and replace the totals.
 define release-tests
@@ -52,6 +55,16 @@ check-upgrade check-upgrade-mongodb check-mixed-fleet: $(UPGRADE_FROM:%=$(RELEAS
 # check-upgrade: continue with data written by the newest release; also check-upgrade-mongodb (PROFILE=test)
 check-upgrade:
 	$(call upgrade-tests,upgrade)
+
+# check-activation: the tests that begin before the activation, from the release that it shuts out (PROFILE=test)
+check-activation check-activation-mongodb: UPGRADE_FROM = $(LOWER_LEVEL)
+check-activation check-activation-mongodb: $(RELEASES_DIR)/$(LOWER_LEVEL)/evidenced $(CLIENT)/compiled $(PROGRAMS)
+check-activation:
+	$(call upgrade-tests,upgrade,UPGRADE_ONLY=level)
+
+check-activation-mongodb: mongodb-tool
+	$(call upgrade-tests,upgrade,UPGRADE_ONLY=level $(ON_MONGODB))
+	$(call upgrade-tests,upgrade/fleet,UPGRADE_ONLY=level $(ON_MONGODB),-fleet)
 
 check-upgrade-mongodb: mongodb-tool
 	$(call upgrade-tests,upgrade,$(ON_MONGODB))

@@ -8,6 +8,8 @@
 #include "evidenced/base/limits.h"
 #include "evidenced/daemon/daemon.h"
 
+#include "version.inc"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/mman.h>

@@ -9,6 +9,8 @@
 #include "evidenced/commands/table.h"
 #include "evidenced/domain/error_codes.h"
 
+#include "version.inc"
+
 #include <jansson.h>
 
 static const struct evd_names *const name_sets[] = {

@@ -11,6 +11,8 @@
 #include "evidenced/ctl/command_line.h"
 #include "evidenced/metrics/figures.h"
 
+#include "version.inc"
+
 static void line(struct evd_buffer *to, const char *text) {
     evd_roff_line(to, evd_text_from(text));
 }

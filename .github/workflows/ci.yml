@@ -28,4 +28,11 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       # The tests install MongoDB with it.
       - uses: mamba-org/setup-micromamba@v2
+      - uses: actions/cache@v4
+        with:
+          path: |
+            ~/.cache/ccache
+            ~/.cache/evidenced
+          key: checks-${{ github.sha }}
+          restore-keys: checks-
       - run: .ci/run

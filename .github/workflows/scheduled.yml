@@ -1,4 +1,5 @@
 # The stages of `make check-full` that catch a wrong statistic or a data race. They are too slow for each push.
+# Also the README's commands, whose profile .ci/run does not build.
 name: Scheduled
 
 on:
@@ -10,6 +11,21 @@ permissions:
   contents: read
 
 jobs:
+  readme:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    strategy:
+      matrix:
+        image: ['debian:12', 'debian:13']
+    container:
+      image: ${{ matrix.image }}
+      options: --init --shm-size 2g
+    steps:
+      - run: apt-get update -q && apt-get install -qy --no-install-recommends ca-certificates git
+      - uses: actions/checkout@v5
+      - run: sh deploy/bootstrap demo && make demo
+      - run: sh deploy/bootstrap && make check
+
   oracles:
     runs-on: ubuntu-24.04
     timeout-minutes: 120

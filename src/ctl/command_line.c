@@ -7,6 +7,8 @@
 
 #include "evidenced/base/limits.h"
 
+#include "version.inc"
+
 enum { ARENA_MIB = 512 };
 
 static enum evd_ctl_exit act(int argc, char *const argv[], struct evd_ctl *ctl) {

@@ -8,6 +8,8 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/base/roff.h"
 
+#include "version.inc"
+
 static void line(struct evd_buffer *to, const char *text) {
     evd_roff_line(to, evd_text_from(text));
 }

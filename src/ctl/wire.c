@@ -6,6 +6,8 @@
 #include "interrupt.h"
 #include "progress.h"
 
+#include "version.inc"
+
 #include <curl/curl.h>
 #include <errno.h>
 #include <unistd.h>

@@ -13,6 +13,8 @@
 #include "evidenced/effects/mailer.h"
 #include "evidenced/runtime/watermark.h"
 
+#include "version.inc"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <malloc.h>

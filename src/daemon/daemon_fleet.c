@@ -7,6 +7,8 @@
 #include "evidenced/base/random.h"
 #include "evidenced/records/level.h"
 
+#include "version.inc"
+
 #include <inttypes.h>
 #include <unistd.h>
 

@@ -5,6 +5,8 @@
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/writes.h"
 
+#include "version.inc"
+
 const struct evd_parameter evd_parameter_previous = {.name = "previous", .kind = EVD_PARAMETER_UUID};
 
 evd_stamp evd_version_cut(const struct evd_flow_report *version) {

@@ -279,7 +279,7 @@ START_TEST(a_disk_that_stays_broken_is_said_so_and_once_whole_nothing_is_lost_or
 }
 END_TEST
 
-int main(void) {
+static int run_disk_tests(void) {
     const TTest *const tests[] = {a_full_disk_is_503_and_recovers,
                                   systemd_is_told_that_the_disk_is_full_and_when_it_is_not,
                                   a_failed_sync_poisons_reopens_and_resolves_by_the_ledger,
@@ -293,3 +293,5 @@ int main(void) {
     }
     return evd_test_run("crash: the disk", tests, sizeof tests / sizeof tests[0]);
 }
+
+EVD_TEST_FILE(run_disk_tests)

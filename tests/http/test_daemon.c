@@ -3,6 +3,8 @@
 #include "../support/store_fixture.h"
 #include "../support/test.h"
 
+#include "version.inc"
+
 #include <signal.h>
 #include <sys/stat.h>
 

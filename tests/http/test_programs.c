@@ -3,6 +3,8 @@
 
 #include "evidenced/base/crash.h"
 
+#include "version.inc"
+
 #include <sys/stat.h>
 #include <sys/wait.h>
 

@@ -14,11 +14,7 @@
 /** Run the tests against a new one-member replica set. They are skipped if mongod is not on the PATH. */
 int server_run_tests(const char *suite, const TTest *const *tests, size_t count);
 
-#define MONGODB_TEST_MAIN(suite, ...)                                                                                  \
-    int main(void) {                                                                                                   \
-        const TTest *const tests[] = {__VA_ARGS__};                                                                    \
-        return server_run_tests(suite, tests, sizeof tests / sizeof(const TTest *));                                   \
-    }
+#define MONGODB_TEST_MAIN(suite, ...) EVD_TEST_MAIN_WITH(server_run_tests, suite, __VA_ARGS__)
 
 /** Start another mongod for this test only. The other functions and MONGODB_URI refer to it from now on. */
 void server_start(const char *options);

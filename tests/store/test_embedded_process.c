@@ -214,9 +214,11 @@ END_TEST
 #define WITH_PRELOAD /* nothing can be preloaded into a sanitized program */
 #endif
 
-int main(void) {
+static int run_tests_or_child(void) {
     const char *part = getenv("EVIDENCED_TEST_CHILD");
     if (part != NULL) return child_main(part);
     const TTest *const tests[] = {WITH_CRASH_POINTS WITH_PRELOAD a_second_process_is_refused_with_a_sentence};
     return evd_test_run("store: embedded, several processes", tests, sizeof tests / sizeof *tests);
 }
+
+EVD_TEST_FILE(run_tests_or_child)

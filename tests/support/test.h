@@ -9,26 +9,61 @@
 
 #include <check.h>
 #include <stdatomic.h>
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
-/* Check records the place of each assertion that holds, to locate a crash. That is slow under ASan, which prints a
- * stack. */
+/* Check writes the place of each assertion that holds to a file, to locate a crash. That would take most of the time of
+ * an exhaustive loop, so after a thread's first thousand it records every thousandth. ASan prints a stack, and needs
+ * none. */
+static inline bool evd_test_is_marked(void) {
 #ifdef __SANITIZE_ADDRESS__
+    return false;
+#else
+    static _Thread_local unsigned long count;
+    return ++count <= 1000 || count % 1000 == 0;
+#endif
+}
+
 #undef ck_assert
 #undef ck_assert_msg
-#define ck_assert(condition)          ck_assert_msg(condition, "Assertion '%s' failed", #condition)
-#define ck_assert_msg(condition, ...) ((condition) ? (void)0 : ck_abort_msg(__VA_ARGS__))
-#endif
+#define ck_assert(condition) ck_assert_msg(condition, "Assertion '%s' failed", #condition)
+#define ck_assert_msg(condition, ...)                                                                                  \
+    (!(condition) ? ck_abort_msg(__VA_ARGS__) : evd_test_is_marked() ? mark_point() : (void)0)
 
 /** Run the tests, each in a process of its own, print Check's totals, return the exit status. */
 int evd_test_run(const char *suite, const TTest *const *tests, size_t count);
 
-#define EVD_TEST_MAIN(suite, ...)                                                                                      \
-    int main(void) {                                                                                                   \
-        const TTest *const tests[] = {__VA_ARGS__};                                                                    \
-        return evd_test_run(suite, tests, sizeof tests / sizeof(const TTest *));                                       \
+/** A test file, of which a program may hold many. `run` returns the exit status. */
+struct evd_test_file {
+    const char *source;
+    int (*run)(void);
+    const struct evd_test_file *next;
+};
+
+/** Borrows `file` for good. */
+void evd_test_register(struct evd_test_file *file);
+
+/* `run_function` serves as this file's main. The names are numbered, because one translation unit may hold several. */
+#define EVD_TEST_FILE(run_function)  EVD_TEST_FILE_AS(EVD_TEST_NAME(evd_test_file_, __COUNTER__), run_function)
+#define EVD_TEST_NAME(stem, number)  EVD_TEST_PASTE(stem, number)
+#define EVD_TEST_PASTE(stem, number) stem##number
+#define EVD_TEST_FILE_AS(name, run_function)                                                                           \
+    __attribute__((constructor)) static void name(void) {                                                              \
+        static struct evd_test_file file = {.source = __FILE__, .run = run_function};                                  \
+        evd_test_register(&file);                                                                                      \
     }
+
+/* Ends a test file with the list of its tests. `runner` is evd_test_run, or a function that calls it. */
+#define EVD_TEST_MAIN(suite, ...) EVD_TEST_MAIN_WITH(evd_test_run, suite, __VA_ARGS__)
+#define EVD_TEST_MAIN_WITH(runner, suite, ...)                                                                         \
+    EVD_TEST_MAIN_AS(EVD_TEST_NAME(evd_test_main_, __COUNTER__), runner, suite, __VA_ARGS__)
+#define EVD_TEST_MAIN_AS(name, runner, suite, ...)                                                                     \
+    static int name(void) {                                                                                            \
+        const TTest *const tests[] = {__VA_ARGS__};                                                                    \
+        return runner(suite, tests, sizeof tests / sizeof(const TTest *));                                             \
+    }                                                                                                                  \
+    EVD_TEST_FILE(name)
 
 /** A fresh empty directory, removed with its content when the program ends. The text lives as long. */
 const char *evd_test_directory(void);

@@ -27,6 +27,8 @@
 #include "export/versions/retractions.h"
 #include "export/versions/versions.h"
 
+#include "version.inc"
+
 #include <assert.h>
 
 struct evd_manuscript_reading {

@@ -14,6 +14,8 @@
 #include "export/versions/analyses.h"
 #include "export/versions/versions.h"
 
+#include "version.inc"
+
 struct evd_version_draft {
     struct evd_text name, content, summary, markdown, labels;
     struct evd_flow_reads counted;

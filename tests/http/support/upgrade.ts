@@ -48,14 +48,11 @@ type Options = {
 };
 
 /**
- * UPGRADE_ONLY omits what a run from the newest release covers. `unique` keeps the tests that do not run from it.
- * `level` also keeps the pending ones, because only a release of `previousLevel` fails on what is written too early.
+ * UPGRADE_ONLY=level omits what a run from the newest release covers. It keeps the tests that do not run from it, and the
+ * pending ones, because only a release of `previousLevel` fails on what is written too early.
  */
 function isSelected(from: readonly Release[], pending: boolean): boolean {
-  const only = process.env['UPGRADE_ONLY'];
-  if (!only) return true;
-  assert.ok(only === 'unique' || only === 'level', 'UPGRADE_ONLY must be unique or level');
-  return !from.includes(releases.at(-1)!) || (only === 'level' && pending);
+  return process.env['UPGRADE_ONLY'] !== 'level' || pending || !from.includes(releases.at(-1)!);
 }
 
 /** Defines one test for each release in `from`, by default all. UPGRADE_FROM narrows them for a run. */

@@ -8,7 +8,6 @@
 
 #define EVD_SCHEMA_FILE "../tests/unit/records/fixture.def" /* from include/, where schemas are looked for */
 #include "evidenced/records/schema_declare.h"
-#include "evidenced/records/schema_define.h"
 #undef EVD_SCHEMA_FILE
 
 #endif
