@@ -2,7 +2,7 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/analysis/plan.h"
 #include "evidenced/domain/forms/elements.h"
-#include "evidenced/domain/imported/unit.h"
+#include "evidenced/domain/imported/spelling.h"
 
 #include <assert.h>
 
@@ -207,7 +207,8 @@ static struct evd_text text_of(const struct entry *entry, const struct subject *
     if (measure == EVD_MEASURE_CLUSTER_SIZE) return entry->study->cluster_size;
     if (measure == EVD_MEASURE_ICC) return entry->study->icc;
     if (outcome == NULL) return EVD_TEXT("");
-    if (measure == EVD_MEASURE_OUTCOME || measure == EVD_MEASURE_LISTED_OUTCOME) return outcome->name;
+    if (measure == EVD_MEASURE_OUTCOME || measure == EVD_MEASURE_LISTED_OUTCOME)
+        return evd_imported_outcome_name(entry->mapping, outcome->name, entry->arena);
     if (measure == EVD_MEASURE_FORMAT) return name_in(&evd_names_outcome_format, outcome->format);
     if (measure == EVD_MEASURE_SCALE) return outcome->unit;
     if (measure == EVD_MEASURE_DIRECTION) return name_in(&evd_names_benefit_direction, outcome->better);
@@ -249,9 +250,8 @@ static bool is_inherited(const struct entry *entry, const struct place *place, e
         chosen == NULL ? NULL : evd_question_find_option(list, chosen->text)->outcome;
     if (listed == NULL) return false;
     assert(subject->outcome != NULL); /* only an outcome gives a scale or a direction */
-    const struct evd_text unit = evd_imported_unit_plain(evd_text_trim(subject->outcome->unit), entry->arena);
-    bool has_own_unit =
-        unit.size_bytes > 0 && !evd_text_equal_ignoring_case(unit, evd_imported_unit_plain(listed->unit, entry->arena));
+    const struct evd_text unit = evd_text_trim(subject->outcome->unit);
+    bool has_own_unit = unit.size_bytes > 0 && !evd_imported_spelling_equal(unit, listed->unit, entry->arena);
     return !has_own_unit && (measure == EVD_MEASURE_SCALE || listed->direction.value == (int)subject->outcome->better);
 }
 
@@ -297,7 +297,7 @@ static struct evd_text instance_name(const struct entry *entry, const struct evd
     if (measure == EVD_MEASURE_TIME) return EVD_TEXT(EVD_IMPORTED_NO_TIME);
     if (!is_innermost) return unit->label;
     if (subject->result != NULL) return EVD_TEXT(ROW_NAME);
-    return subject->outcome != NULL ? subject->outcome->name : EVD_TEXT("All results");
+    return subject->outcome != NULL ? text_of(entry, subject, EVD_MEASURE_OUTCOME) : EVD_TEXT("All results");
 }
 
 /* The place where the question is asked about the subject, with all that describes it. NULL if there is none. */

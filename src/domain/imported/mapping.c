@@ -3,6 +3,7 @@
 #include "domain/forms/answer_bound.h"
 #include "evidenced/domain/analysis/plan.h"
 #include "evidenced/domain/forms/elements.h"
+#include "evidenced/domain/imported/spelling.h"
 
 #include <assert.h>
 
@@ -11,6 +12,11 @@ enum { EXPECTED_OPTIONS = 4096 };
 static evd_uuid option_key(const struct evd_question *question, struct evd_text name, struct evd_arena *scratch) {
     const struct evd_term term = evd_term_of(name, scratch);
     return evd_uuid_derive("option", (struct evd_text[]){question->id, evd_uuid_part(&term.key)}, 2);
+}
+
+static evd_uuid plain_key(const struct evd_question *question, struct evd_text name, struct evd_arena *scratch) {
+    const evd_uuid key = option_key(question, evd_imported_spelling_plain(name, scratch), scratch);
+    return evd_uuid_derive("plainOption", (struct evd_text[]){evd_uuid_part(&key)}, 1);
 }
 
 /* A label wins over another option's id. A listed outcome has only its name, since its id means nothing. */
@@ -22,6 +28,8 @@ static void index_options(struct evd_imported_mapping *mapping, const struct evd
             evd_uuid_map_put(&mapping->options, option_key(question, first[i].id, arena), &first[i]);
     for (size_t i = 0; i < question->options.count; i++)
         evd_uuid_map_put(&mapping->options, option_key(question, first[i].label, arena), &first[i]);
+    for (size_t i = question->options.count; i-- > 0;)
+        evd_uuid_map_put(&mapping->options, plain_key(question, first[i].label, arena), &first[i]);
 }
 
 static bool is_named(const struct evd_question *question, struct evd_text name) {
@@ -37,15 +45,16 @@ static bool is_taken(const struct evd_question *const *taken, size_t count, cons
 }
 
 /* Labels come first, because a column may be called like the id of another question. */
-static void map_characteristic(struct evd_imported_mapping *mapping, size_t at) {
+static void map_characteristic(struct evd_imported_mapping *mapping, size_t at, struct evd_arena *scratch) {
     const struct evd_form_version *version = evd_definition_version(mapping->definition);
     const struct evd_text label = evd_text_trim(mapping->review->characteristics[at].label);
     const struct evd_question *within = mapping->review->characteristics[at].is_of_arm ? mapping->arms : NULL;
     for (size_t i = 0; i < version->questions.count; i++) {
         const struct evd_question *each = &version->questions.items[i];
-        if (!is_named(each, label) || evd_question_measure(each) != EVD_NONE_OF_measure ||
-            evd_question_makes_elements(each) || evd_question_within(mapping->definition, each) != within ||
-            is_taken(mapping->characteristics, at, each))
+        const bool has_name =
+            is_named(each, label) || evd_imported_spelling_equal(evd_text_trim(each->label), label, scratch);
+        if (!has_name || evd_question_measure(each) != EVD_NONE_OF_measure || evd_question_makes_elements(each) ||
+            evd_question_within(mapping->definition, each) != within || is_taken(mapping->characteristics, at, each))
             continue;
         mapping->characteristics[at] = each;
         if (evd_text_equal_ignoring_case(evd_text_trim(each->label), label)) return;
@@ -110,7 +119,7 @@ const struct evd_imported_mapping *evd_imported_mapping_new(const struct evd_imp
         map_measures(mapping, &version->questions.items[i]);
     }
     for (size_t i = 0; i < review->characteristic_count; i++)
-        map_characteristic(mapping, i);
+        map_characteristic(mapping, i, arena);
     for (size_t i = 0; i < review->bias_domain_count; i++) {
         mapping->domains[i] = domain_question(&mapping->bias, &review->bias_domains[i]);
         mapping->supports[i] = support_question(definition, mapping->domains[i]);
@@ -119,6 +128,18 @@ const struct evd_imported_mapping *evd_imported_mapping_new(const struct evd_imp
 }
 
 /* Values. */
+
+struct evd_text evd_imported_outcome_name(const struct evd_imported_mapping *mapping, struct evd_text name,
+                                          struct evd_arena *scratch) {
+    const struct evd_question *list = mapping->first[EVD_MEASURE_LISTED_OUTCOME];
+    if (list == NULL) return name;
+    const struct evd_arena_mark mark = evd_arena_mark(scratch);
+    const struct evd_question_option *listed = NULL;
+    if (evd_uuid_map_get(&mapping->options, option_key(list, name, scratch)) == NULL)
+        listed = evd_uuid_map_get(&mapping->options, plain_key(list, name, scratch));
+    evd_arena_rewind(scratch, mark);
+    return listed != NULL ? listed->label : name;
+}
 
 /* Beside a checklist, "High" may be a high quality or a high risk. There only an option's own name counts. */
 static bool takes_risk_names(const struct evd_bias_form *bias, const struct evd_question *question) {
@@ -132,6 +153,7 @@ static const struct evd_question_option *find_option(const struct evd_imported_m
                                                      const struct evd_question *question, struct evd_text text,
                                                      struct evd_arena *scratch) {
     const struct evd_question_option *found = evd_uuid_map_get(&mapping->options, option_key(question, text, scratch));
+    if (found == NULL) found = evd_uuid_map_get(&mapping->options, plain_key(question, text, scratch));
     const enum evd_judgement judgement = takes_risk_names(&mapping->bias, question)
                                              ? evd_judgement_of(&(struct evd_question_option){.label = text})
                                              : EVD_JUDGEMENT_NONE;

@@ -24,6 +24,10 @@ struct evd_imported_mapping {
     struct evd_uuid_map options;
 };
 
+/** The form's label for a listed outcome that the file spells otherwise, as `m²` for `m2`. Else the name itself. */
+struct evd_text evd_imported_outcome_name(const struct evd_imported_mapping *mapping, struct evd_text name,
+                                          struct evd_arena *scratch);
+
 /** The value of a text as an answer to a question. False if it is no valid answer, or is out of range. */
 bool evd_imported_value_of(const struct evd_imported_mapping *mapping, const struct evd_question *question,
                            struct evd_text text, struct evd_arena *arena, struct evd_answer_value *ret_value)

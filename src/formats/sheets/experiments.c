@@ -3,6 +3,7 @@
  * which any form with outcome tables can hold. A result without arms becomes a subgroup.
  */
 #include "formats/sheets/sheets.h"
+#include "formats/sheets/spellings.h"
 
 enum { MOST_EXPERIMENTS = 200, WORD_BITS = 64 };
 
@@ -106,8 +107,12 @@ static void doubt_order(struct evd_sheet_reader *reader, const struct evd_sheet_
 
 static uint64_t *experiments_with_result(struct evd_sheet_reader *reader, const struct evd_sheet_place *place) {
     const struct evd_text names[] = {
-        place->sheet->name, place->label,  evd_sheet_outcome_spelling(reader, place->outcome),
-        place->time,        place->suffix, evd_sheet_joined(reader, place, EVD_HOLDS_SUBGROUP)};
+        place->sheet->name,
+        place->label,
+        evd_sheet_outcome_spelling(reader, place->outcome),
+        evd_sheet_first_spelling(reader, "time", place->time),
+        place->suffix,
+        evd_sheet_first_spelling(reader, "subgroup", evd_sheet_joined(reader, place, EVD_HOLDS_SUBGROUP))};
     size_t *at = evd_sheet_position(reader, "experimentRows", names, sizeof names / sizeof *names);
     if (*at == EVD_IMPORTED_NONE) {
         *at = reader->experiment_set_count;

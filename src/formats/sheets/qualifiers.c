@@ -1,8 +1,8 @@
 /* The columns that say what a row's numbers mean: its scale, direction, spread, time, baseline or exclusion. */
 #include "evidenced/domain/analysis/follow_up.h"
-#include "evidenced/domain/imported/unit.h"
 #include "evidenced/domain/results/control_name.h"
 #include "formats/sheets/sheets.h"
+#include "formats/sheets/spellings.h"
 
 enum { MOST_VALUES = 20, VALUE_BYTES = 80 };
 
@@ -187,29 +187,12 @@ static struct evd_text subgroup_of(const struct evd_sheet_reader *reader, const 
                                                  EVD_TEXT_ARG(place->suffix), EVD_TEXT_ARG(named)));
 }
 
-/* A unit that the file has both as `kg/m2` and as `kg/m²` gets the earlier spelling. */
-static struct evd_text unit_of(struct evd_sheet_reader *reader, const struct evd_sheet_place *place) {
-    const struct evd_text unit = evd_sheet_joined(reader, place, EVD_HOLDS_UNIT);
-    if (unit.size_bytes == 0) return unit;
-    size_t *own = evd_sheet_position(reader, "unit", &unit, 1);
-    if (*own == EVD_IMPORTED_NONE) {
-        const struct evd_text plain = evd_imported_unit_plain(unit, reader->arena);
-        size_t *first = evd_sheet_position(reader, "plainUnit", &plain, 1);
-        if (*first == EVD_IMPORTED_NONE) {
-            *first = reader->spelling_count;
-            *EVD_SHEET_APPEND(reader, reader->spellings, reader->spelling_count) = unit;
-        }
-        *own = *first;
-    }
-    return evd_text_equal_ignoring_case(unit, reader->spellings[*own]) ? unit : reader->spellings[*own];
-}
-
 void evd_sheet_qualify(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                        struct evd_sheet_result *result) {
     const struct evd_sheet_column *const *by_role = place->sheet->by_role;
-    result->outcome.unit = unit_of(reader, place);
-    result->result.subgroup = subgroup_of(reader, place);
-    result->result.time = time_of(reader, place);
+    result->outcome.unit = evd_sheet_first_spelling(reader, "unit", evd_sheet_joined(reader, place, EVD_HOLDS_UNIT));
+    result->result.subgroup = evd_sheet_first_spelling(reader, "subgroup", subgroup_of(reader, place));
+    result->result.time = evd_sheet_first_spelling(reader, "time", time_of(reader, place));
     const struct evd_text direction = meaning_in(reader, place, by_role[EVD_HOLDS_DIRECTION]);
     if (equals(direction, "lower")) result->outcome.better = EVD_BENEFIT_LOWER;
     if (equals(direction, "higher")) result->outcome.better = EVD_BENEFIT_HIGHER;

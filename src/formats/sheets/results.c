@@ -1,6 +1,7 @@
 /* The results in one block of one row. */
 #include "evidenced/domain/imported/origin.h"
 #include "formats/sheets/sheets.h"
+#include "formats/sheets/spellings.h"
 
 #include <math.h>
 
@@ -57,6 +58,7 @@ static struct evd_sheet_result describe(struct evd_sheet_reader *reader, const s
     if (name->size_bytes == 0 && place->sheet->block_count > 1)
         *name = evd_imported_name_fit(block->outcome, EVD_SHEET_NAME_BYTES, reader->arena);
     if (name->size_bytes == 0) *name = outcome_of_sheet(reader, place->sheet, block->outcome);
+    *name = evd_sheet_first_spelling(reader, "outcome", *name);
     evd_sheet_qualify(reader, place, &common);
     return common;
 }
@@ -362,6 +364,10 @@ size_t evd_sheet_read_block(struct evd_sheet_reader *reader, const struct evd_sh
                             struct evd_sheet_result ret_results[EVD_SHEET_GROUPS]) {
     const struct evd_sheet_result common = describe(reader, place, block);
     const size_t count = read_groups(reader, place, block, common, ret_results);
+    for (struct evd_sheet_result *result = ret_results; result < ret_results + count; result++) {
+        result->arm = evd_sheet_first_spelling(reader, "arm", result->arm);
+        result->comparator = evd_sheet_first_spelling(reader, "arm", result->comparator);
+    }
     bool is_filled = false;
     for (size_t group = 0; group <= place->sheet->group_count && !is_filled; group++)
         is_filled = has_value(place, block->columns[group]);

@@ -1,5 +1,23 @@
-/* Outcomes whose names differ by a slip of typing, such as "Pain" and "Pain.", would be pooled apart. */
-#include "formats/sheets/sheets.h"
+/* Names that differ in raised text, or by a slip of typing such as "Pain" and "Pain.", would be pooled apart. */
+#include "formats/sheets/spellings.h"
+
+#include "evidenced/domain/imported/spelling.h"
+
+struct evd_text evd_sheet_first_spelling(struct evd_sheet_reader *reader, const char *what, struct evd_text name) {
+    if (name.size_bytes == 0) return name;
+    const struct evd_text kind = evd_text_from(what);
+    size_t *own = evd_sheet_position(reader, "writtenName", (struct evd_text[]){kind, name}, 2);
+    if (*own == EVD_IMPORTED_NONE) {
+        const struct evd_text plain = evd_imported_spelling_plain(name, reader->arena);
+        size_t *first = evd_sheet_position(reader, "plainName", (struct evd_text[]){kind, plain}, 2);
+        if (*first == EVD_IMPORTED_NONE) {
+            *first = reader->spelling_count;
+            *EVD_SHEET_APPEND(reader, reader->spellings, reader->spelling_count) = name;
+        }
+        *own = *first;
+    }
+    return evd_text_equal_ignoring_case(name, reader->spellings[*own]) ? name : reader->spellings[*own];
+}
 
 /* Without final punctuation, and without a space or hyphen before a letter. "CD4-" and "1-2" keep theirs. */
 static struct evd_text bare_name(struct evd_text name, struct evd_arena *arena) {
@@ -31,9 +49,10 @@ static bool ask_if_same(struct evd_sheet_reader *reader, struct evd_text name, s
 
 struct evd_text evd_sheet_outcome_spelling(struct evd_sheet_reader *reader, struct evd_text name) {
     if (name.size_bytes == 0) return name;
+    name = evd_sheet_first_spelling(reader, "outcome", name);
     size_t *own = evd_sheet_position(reader, "spelling", &name, 1);
     if (*own != EVD_IMPORTED_NONE) return reader->spellings[*own];
-    const struct evd_text bare = bare_name(name, reader->arena);
+    const struct evd_text bare = bare_name(evd_imported_spelling_plain(name, reader->arena), reader->arena);
     size_t *first = evd_sheet_position(reader, "bareSpelling", &bare, 1);
     if (*first == EVD_IMPORTED_NONE)
         *first = reader->spelling_count;

@@ -122,6 +122,25 @@ START_TEST(the_listed_unit_is_inherited_however_its_exponent_is_written) {
 }
 END_TEST
 
+START_TEST(a_listed_outcome_is_found_however_its_raised_text_is_written) {
+    static const char form[] = "[{'id':'arm','kind':'unit','measures':'arm'},"
+                               "{'id':'outcome','kind':'unit','unit':'arm','measures':'outcome'},"
+                               "{'id':'listed','kind':'choice','unit':'outcome','measures':'listedOutcome','options':["
+                               "{'id':'o1','label':'BMI (kg/m2)','outcome':{'type':'events'}},"
+                               "{'id':'o2','label':'Over 109','outcome':{'type':'events'}},{'id':'other'}]},"
+                               "{'id':'events','kind':'integer','unit':'outcome','measures':'events'},"
+                               "{'id':'n','kind':'integer','unit':'outcome','measures':'participants'}]";
+    const struct evd_imported_outcome former = death;
+    begin();
+    death = (struct evd_imported_outcome){.name = EVD_TEXT("BMI (kg/m²)"), .format = EVD_REPORTED_AS_EVENTS};
+    ck_assert_ptr_nonnull(strstr(shown(answers_to(form)), "outcome=BMI (kg/m2) listed=o1 events=5 "));
+    death.name = EVD_TEXT("Over 10⁹");
+    ck_assert_ptr_nonnull(strstr(shown(answers_to(form)), "outcome=Over 10⁹ listed=other events=5 "));
+    death = former;
+    end();
+}
+END_TEST
+
 START_TEST(a_form_that_nests_outcomes_in_arms_takes_the_same_numbers) {
     begin();
     ck_assert_str_eq(shown(answers_to(outcomes_in_arms)), "arm=Walking control=no arm=Rest control=yes "
@@ -195,6 +214,7 @@ END_TEST
 EVD_TEST_MAIN("imported answers", tables_get_the_names_that_a_reviewer_would_type_and_inherit_the_listed_direction,
               an_unlisted_outcome_is_another_outcome_and_states_its_direction,
               the_listed_unit_is_inherited_however_its_exponent_is_written,
+              a_listed_outcome_is_found_however_its_raised_text_is_written,
               a_form_that_nests_outcomes_in_arms_takes_the_same_numbers,
               characteristics_and_judgements_find_their_questions_and_options,
               high_in_a_file_is_not_taken_for_a_low_quality, what_the_form_would_refuse_or_does_not_ask_is_an_omission,

@@ -504,8 +504,10 @@ END_TEST
 START_TEST(an_exponent_after_a_letter_is_one_unit_in_both_spellings) {
     static const char file[] =
         "Study,Unit,Mean,SD,N\nA 2001,kg/m²,4,1,9\nB 2002,kg/m2,4,1,9\nC 2003,kg/m³,4,1,9\n"
-        "D 2004,min-1,4,1,9\nE 2005,min⁻¹,4,1,9\nF 2006,×10⁹/L,4,1,9\nG 2007,×10⁶/L,4,1,9\nH 2008,×109/L,4,1,9";
-    static const char *const units[] = {"kg/m²", "kg/m²", "kg/m³", "min-1", "min-1", "×10⁹/L", "×10⁶/L", "×109/L"};
+        "D 2004,min-1,4,1,9\nE 2005,min⁻¹,4,1,9\nF 2006,×10⁹/L,4,1,9\nG 2007,×10⁶/L,4,1,9\nH 2008,×109/L,4,1,9\n"
+        "I 2009,x10⁹/L,4,1,9\nJ 2010,×10^9/L,4,1,9\nK 2011,ᵒC,4,1,9\nL 2012,oC,4,1,9";
+    static const char *const units[] = {"kg/m²",  "kg/m²",  "kg/m³",  "min-1",  "min-1", "×10⁹/L",
+                                        "×10⁶/L", "×109/L", "×10⁹/L", "×10⁹/L", "ᵒC",    "ᵒC"};
     struct evd_imported_review review;
     struct evd_table_refusal refusal;
     evd_arena_init(&arena, 192 * EVD_MIB);
@@ -515,6 +517,35 @@ START_TEST(an_exponent_after_a_letter_is_one_unit_in_both_spellings) {
         ck_assert_str_eq(evd_text_copy(&arena, review.outcomes[review.studies[i].results[0].outcome].unit).bytes,
                          units[i]);
     evd_arena_done(&arena);
+}
+END_TEST
+
+START_TEST(names_that_differ_only_in_raised_text_are_one) {
+    static const char *const same[][2] = {
+        {"BMI (kg/m²)", "BMI (kg/m2)"},       {"CD4+", "CD4⁺"},          {"Ca²⁺", "Ca2+"},
+        {"¹⁸F-FDG uptake", "18F-FDG uptake"}, {"ApoE-/-", "ApoE^(-/-)"}, {"CD56ᵈⁱᵐ", "CD56dim"},
+        {"Flow min–1", "Flow min⁻¹"}};
+    static const char *const apart[][2] = {{"Cells 10⁹", "Cells 10⁶"},
+                                           {"Cells 10⁹", "Cells 109"},
+                                           {"Dose 10⁻³", "Dose 10-3"},
+                                           {"CD4⁺", "CD4⁻"},
+                                           {"Area m²", "Area m³"}};
+    static const char layout[] = "Study,Outcome,Mean,SD,N\nLund 2020,%s,21.4,6.2,40\nBerg 2019,%s,22,6,50";
+    char file[EVD_KIB], parts[EVD_KIB];
+    for (size_t i = 0; i < sizeof same / sizeof *same; i++) {
+        (void)snprintf(file, sizeof file, layout, same[i][0], same[i][1]);
+        (void)snprintf(parts, sizeof parts, "Berg 2019: %s meanSd All participants n=50 22 6;", same[i][0]);
+        expect(file, "", parts);
+    }
+    for (size_t i = 0; i < sizeof apart / sizeof *apart; i++) {
+        (void)snprintf(file, sizeof file, layout, apart[i][0], apart[i][1]);
+        (void)snprintf(parts, sizeof parts, "Berg 2019: %s meanSd", apart[i][1]);
+        expect(file, "", parts);
+    }
+    expect("Study,Outcome,Time,Subgroup,Arm,Events,N\nLund 2020,Death,T⁰,CD4⁺,Ca²⁺,5,40\nLund "
+           "2020,Death,T0,CD4+,Placebo,9,40\n"
+           "Berg 2019,Death,T0,CD4+,Ca2+,4,50\nBerg 2019,Death,T0,CD4+,Placebo,8,50",
+           "column:Subgroup=subgroup", "Berg 2019: Death at T⁰ in CD4⁺ events Ca²⁺ n=50 4;\n!T0\n!CD4+");
 }
 END_TEST
 
@@ -543,4 +574,4 @@ EVD_TEST_MAIN("formats: layouts of sheets", an_estimate_that_the_arms_cannot_giv
               a_power_of_ten_is_a_number_or_is_asked_about, powers_of_ten_in_headings_name_different_outcomes,
               an_outcome_in_a_heading_keeps_its_powers, a_squared_spread_is_asked_about,
               a_chosen_column_of_units_keeps_its_raised_text, an_exponent_after_a_letter_is_one_unit_in_both_spellings,
-              a_formula_without_a_saved_value_is_listed)
+              names_that_differ_only_in_raised_text_are_one, a_formula_without_a_saved_value_is_listed)
