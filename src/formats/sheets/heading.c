@@ -155,9 +155,18 @@ static bool is_lower(char c) {
     return c >= 'a' && c <= 'z';
 }
 
+static bool begins_square_or_cube(struct evd_text text) {
+    return begins(text, "²") || begins(text, "³") || begins(text, "^2") || begins(text, "^3");
+}
+
+/* The micro sign is a letter only in `µm²`. Forms list the outcome of "Dose µg mean" as "Dose g". */
+static bool begins_micro_power(struct evd_text text) {
+    return consume(&text, "\u00b5") && span_letters(text) == 1 && begins_square_or_cube(tail(text, 1));
+}
+
 /* Bytes of other scripts count as letters, except in the punctuation and signs that headings have. */
 static size_t separator_bytes(struct evd_text text) {
-    if (begins(text, "\xC2")) return 2;
+    if (begins(text, "\xC2")) return begins_micro_power(text) ? 0 : 2;
     if (begins(text, "\xE2\x80") || begins(text, "\xE2\x88")) return 3;
     char c = char_at(text, 0);
     return !is_letter(c) && !is_digit(c) && (c & 0x80) == 0;
@@ -333,6 +342,20 @@ static bool is_in_lettered_name(const struct words *words, size_t at, struct evd
     return is_arm_letter(words, at) && (context.has_arm_b || (at > 0 && is_listed(words->items[at - 1], lettered)));
 }
 
+/* In "Area m² mean" and "Area in² SD", another word names the number, so `m` and `in` are units. */
+static bool is_unit_with_power(const struct words *words, size_t at) {
+    const struct evd_text word = words->items[at];
+    if (!begins_square_or_cube(words->exponents[at]) ||
+        !(evd_text_equal(word, EVD_TEXT("m")) || evd_text_equal(word, EVD_TEXT("in"))))
+        return false;
+    for (size_t next = 0; next < words->count;) {
+        const size_t from = next;
+        const struct term *term = take_term(words, (struct evd_heading_context){0}, &next);
+        if (from != at && term != NULL && evd_holds_number(term->role)) return true;
+    }
+    return false;
+}
+
 static bool has_percent_first(struct evd_text text) {
     const size_t bracket = find_any(text, "([");
     const struct evd_text before = head(text, bracket), inside = strip(tail(text, bracket + 1));
@@ -425,8 +448,8 @@ struct evd_heading evd_heading_read(struct evd_text text, struct evd_heading_con
         struct evd_text word = words.items[at];
         const struct term *term = take_term(&words, context, &at);
         if (context.has_metafor_table && equals(text, "ci")) term = &control_events;
-        if (at == from + 1 &&
-            (is_prose(&words, from) || is_in_arm_name(&words, from) || is_in_lettered_name(&words, from, context)))
+        if (at == from + 1 && (is_prose(&words, from) || is_in_arm_name(&words, from) ||
+                               is_in_lettered_name(&words, from, context) || is_unit_with_power(&words, from)))
             term = NULL;
         if (at == from + 1 && words.count > 1 && (measured_word(word) & context.measured_words) != 0) {
             term = NULL;

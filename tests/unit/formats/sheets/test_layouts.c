@@ -549,6 +549,24 @@ START_TEST(names_that_differ_only_in_raised_text_are_one) {
 }
 END_TEST
 
+START_TEST(a_unit_in_a_heading_keeps_its_power_whatever_its_letters) {
+    static const char *const units[] = {"\u00b5m", "\u03bcm", "in", "m"};
+    char file[EVD_KIB], parts[EVD_KIB];
+    for (size_t i = 0; i < sizeof units / sizeof *units; i++) {
+        const char *unit = units[i];
+        (void)snprintf(file, sizeof file,
+                       "Study,N,Area %s² mean,Area %s² SD,Area %s³ mean,Area %s³ SD\nEk 2019,20,4,1,5,2", unit, unit,
+                       unit, unit);
+        (void)snprintf(
+            parts, sizeof parts,
+            "Area %s² meanSd All participants n=20 4 1;\nArea %s³ meanSd All participants n=20 5 2;\n!raised", unit,
+            unit);
+        expect(file, "", parts);
+    }
+    expect("Study,n,m²,sd\nEk 2019,20,4,1", "", "meanSd All participants n=20 4 1;\nwithout its raised mark");
+}
+END_TEST
+
 START_TEST(a_formula_without_a_saved_value_is_listed) {
     expect_workbook(MOE(NUMBER(2) "<c r='C3'><f>5+5</f><v/></c>"), "",
                     "row 3: Column 3 (N) has a formula without a saved value\n!? ");
@@ -574,4 +592,5 @@ EVD_TEST_MAIN("formats: layouts of sheets", an_estimate_that_the_arms_cannot_giv
               a_power_of_ten_is_a_number_or_is_asked_about, powers_of_ten_in_headings_name_different_outcomes,
               an_outcome_in_a_heading_keeps_its_powers, a_squared_spread_is_asked_about,
               a_chosen_column_of_units_keeps_its_raised_text, an_exponent_after_a_letter_is_one_unit_in_both_spellings,
-              names_that_differ_only_in_raised_text_are_one, a_formula_without_a_saved_value_is_listed)
+              names_that_differ_only_in_raised_text_are_one, a_unit_in_a_heading_keeps_its_power_whatever_its_letters,
+              a_formula_without_a_saved_value_is_listed)
