@@ -1,9 +1,10 @@
 /*
  * Decides which cells are read without their footnote marks, and lists each of them.
  *
- * Headings and roles are found without the marks. After that, a unit always gets its raised text back. Other words are
- * in doubt: `Lund 2020ᵃ` may refer to a note, or be another paper than `Lund 2020ᵇ`.
+ * Headings and roles are found without the marks. After that, a unit gets back what may be a power. Other raised text
+ * is in doubt: `Lund 2020ᵃ` may refer to a note, or be another paper than `Lund 2020ᵇ`.
  */
+#include "formats/input/superscript.h"
 #include "formats/sheets/sheets.h"
 
 enum { SHOWN_BYTES = 60, MOST_QUOTED_CELLS = 20, ROWS_IN_A_LINE = 40 };
@@ -43,15 +44,32 @@ static bool has_words(const struct evd_result_sheet *sheet, size_t at, const str
            !evd_text_equal(text, evd_sheet_text(&sheet->rows[sheet->first_data_row - 1], column));
 }
 
+/* Does the first mark start with one digit from 2 to 9, as in `inch²` and `m^(2,a)`? */
+static bool may_be_power(struct evd_text marked, struct evd_text bare) {
+    size_t at = 0;
+    while (at < bare.size_bytes && char_at(marked, at) == bare.bytes[at])
+        at++;
+    while (at > 0 && (char_at(marked, at) & 0xC0) == 0x80)
+        at--;
+    struct evd_text mark = tail(marked, at);
+    if (consume(&mark, "^(")) return span_digits(mark) == 1 && !is_among(mark.bytes[0], "01");
+    return is_listed(head(mark, evd_superscript_span_exponent(mark)), "²|³|⁴|⁵|⁶|⁷|⁸|⁹");
+}
+
 static void restore_words(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet,
                           const struct evd_sheet_column *column) {
     const struct evd_text chosen = evd_sheet_chosen_meaning(reader, sheet, column);
-    bool keeps = chosen.size_bytes > 0 ? equals(chosen, "unit") : column->role == EVD_HOLDS_UNIT;
+    const bool is_unit = chosen.size_bytes > 0 ? equals(chosen, "unit") : column->role == EVD_HOLDS_UNIT;
+    bool is_asked = false, keeps = false;
     for (size_t at = 0; at < sheet->row_count; at++) {
         struct evd_sheet_row *row = &sheet->rows[at];
         if (marked_text(row, column).size_bytes == 0 || !has_words(sheet, at, column)) continue;
-        keeps = keeps || asks_to_keep(reader, sheet, row, column);
-        if (!keeps) return;
+        const bool is_power = is_unit && may_be_power(marked_text(row, column), evd_sheet_text(row, column));
+        if (!is_power && !is_asked) {
+            keeps = asks_to_keep(reader, sheet, row, column);
+            is_asked = true;
+        }
+        if (!is_power && !keeps) continue;
         row->cells[column->index].text = marked_text(row, column);
         row->marked_texts[column->index] = EVD_TEXT("");
     }

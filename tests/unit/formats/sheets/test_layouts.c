@@ -567,6 +567,18 @@ START_TEST(a_unit_in_a_heading_keeps_its_power_whatever_its_letters) {
 }
 END_TEST
 
+START_TEST(a_mark_after_a_unit_that_is_no_power_is_asked_about) {
+    expect_workbook(MEANS(MARKED("g", "a"), NUMBER(5)), "", "“gᵃ” as “g”\ndoubt raised:Falls:2 proposes marks");
+    expect_workbook(MEANS(MARKED("g", "*"), NUMBER(5)), "", "“g*” as “g”\ndoubt raised:Falls:2");
+    expect_workbook(MEANS(MARKED("g", "1"), NUMBER(5)), "", "“g¹” as “g”\ndoubt raised:Falls:2");
+    expect_workbook(MEANS(MARKED("g", "23"), NUMBER(5)), "", "“g²³” as “g”\ndoubt raised:Falls:2");
+    expect_workbook(MEANS(MARKED("g", "a"), NUMBER(5)), "raised=keep", "!raised");
+    expect_workbook(MEANS(MARKED("cm", "5"), NUMBER(5)), "", "!raised");
+    expect_workbook(MEANS(MARKED("cm", "2,a"), NUMBER(5)), "", "!raised");
+    expect_workbook(MEANS(RUNS(0, RUN("inch") RAISED("2") RUN("·s")), NUMBER(5)), "", "!raised");
+}
+END_TEST
+
 START_TEST(a_formula_without_a_saved_value_is_listed) {
     expect_workbook(MOE(NUMBER(2) "<c r='C3'><f>5+5</f><v/></c>"), "",
                     "row 3: Column 3 (N) has a formula without a saved value\n!? ");
@@ -593,4 +605,4 @@ EVD_TEST_MAIN("formats: layouts of sheets", an_estimate_that_the_arms_cannot_giv
               an_outcome_in_a_heading_keeps_its_powers, a_squared_spread_is_asked_about,
               a_chosen_column_of_units_keeps_its_raised_text, an_exponent_after_a_letter_is_one_unit_in_both_spellings,
               names_that_differ_only_in_raised_text_are_one, a_unit_in_a_heading_keeps_its_power_whatever_its_letters,
-              a_formula_without_a_saved_value_is_listed)
+              a_mark_after_a_unit_that_is_no_power_is_asked_about, a_formula_without_a_saved_value_is_listed)
