@@ -23,12 +23,18 @@ static bool is_ordinal(struct part part) {
     return is_digit(last_of(part.before)) && is_listed(part.raised, "st|nd|rd|th");
 }
 
-/* The 10 of `110` and of `2.10` is no number of its own. */
+static bool ends_with_times(struct evd_text text) {
+    return ends(text, "×") || ends(text, "*") || ends(text, "·") || ends(text, "⋅") ||
+           (ends(text, "x") && !is_letter(char_at(text, text.size_bytes - strlen("x") - 1)));
+}
+
+/* The 10 of `110` and of `2.10` is no number of its own. A lone 10¹ is 10 on either reading, so it counts as marked. */
 static bool is_power_of_ten(struct part part) {
     const size_t size = part.before.size_bytes;
     const char outer = char_at(part.before, size - strlen("10") - 1);
     const bool is_fraction = is_among(outer, ".,") && is_digit(char_at(part.before, size - strlen(".10") - 1));
-    return ends(part.before, "10") && !is_digit(outer) && !is_fraction && is_digit(part.raised.bytes[0]);
+    if (!ends(part.before, "10") || is_digit(outer) || is_fraction || !is_digit(part.raised.bytes[0])) return false;
+    return !equals(part.raised, "1") || ends_with_times(strip(head(part.before, size - strlen("10"))));
 }
 
 /* As in m², χ² and SEM². "et al" and the headings N, SD and SE are as short, and often have a footnote. */

@@ -12,7 +12,7 @@
  * bare    lacks what may be a footnote's mark, and is otherwise the same
  *
  * In a cell of numbers, any short text is a mark. Among words, only letters, numbers and signs such as `a`, `1,2` and †
- * are. The exponent of a 10 is never a mark, nor is that of a unit's symbol such as m².
+ * are. The exponent of a 10 is no mark, except in a lone 10¹. Nor is that of a unit's symbol such as m².
  */
 void evd_raised_text_read(struct evd_text text, struct evd_buffer *whole, struct evd_buffer *bare);
 

@@ -579,6 +579,16 @@ START_TEST(a_mark_after_a_unit_that_is_no_power_is_asked_about) {
 }
 END_TEST
 
+START_TEST(ten_with_a_raised_one_is_ten) {
+    static const char timed[] = "<w>" ROW(TEXT("Study") TEXT("Time") TEXT("Cases") TEXT("N"))
+        ROW(TEXT("Ek 2019") MARKED("10", "1") NUMBER(1) NUMBER(30))
+            ROW(TEXT("Moe 2020") NUMBER(10) NUMBER(2) NUMBER(20)) "</w>";
+    expect_workbook(timed, "", "Ek 2019: Falls at 10 \n“10¹” as “10”");
+    expect_workbook(MOE(NUMBER(2) MARKED("10", "1")), "", "n=10 2;\n“10¹” as “10”\n!unreadable");
+    expect_workbook(MEANS(TEXT("g"), MARKED("2.14×10", "1")), "", "n=20 21.4 1;\n!raised");
+}
+END_TEST
+
 START_TEST(a_formula_without_a_saved_value_is_listed) {
     expect_workbook(MOE(NUMBER(2) "<c r='C3'><f>5+5</f><v/></c>"), "",
                     "row 3: Column 3 (N) has a formula without a saved value\n!? ");
@@ -605,4 +615,5 @@ EVD_TEST_MAIN("formats: layouts of sheets", an_estimate_that_the_arms_cannot_giv
               an_outcome_in_a_heading_keeps_its_powers, a_squared_spread_is_asked_about,
               a_chosen_column_of_units_keeps_its_raised_text, an_exponent_after_a_letter_is_one_unit_in_both_spellings,
               names_that_differ_only_in_raised_text_are_one, a_unit_in_a_heading_keeps_its_power_whatever_its_letters,
-              a_mark_after_a_unit_that_is_no_power_is_asked_about, a_formula_without_a_saved_value_is_listed)
+              a_mark_after_a_unit_that_is_no_power_is_asked_about, ten_with_a_raised_one_is_ten,
+              a_formula_without_a_saved_value_is_listed)
