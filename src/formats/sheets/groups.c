@@ -5,6 +5,7 @@
  * as in "Walking SD".
  */
 #include "evidenced/base/ascii.h"
+#include "formats/sheets/heading_units.h"
 #include "formats/sheets/sheets.h"
 
 size_t evd_sheet_group(struct evd_result_sheet *sheet, struct evd_text key, struct evd_arena *arena) {
@@ -245,16 +246,17 @@ static bool pair_means(struct evd_sheet_reader *reader, struct evd_result_sheet 
 }
 
 /* In "Intervention (walking) mean" and "Control (usual care) mean", the other words name no outcome. */
-static void take_arm_names(struct evd_result_sheet *sheet, struct evd_arena *arena) {
+static void take_arm_names(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet) {
     EACH_COLUMN(column, sheet)
     if (column->group != 0 && evd_holds_arm_value(column->role) &&
         evd_sheet_count_groups_with_values(sheet, column) > 1)
         return;
+    if (evd_sheet_arms_differ_in_unit(reader, sheet)) return;
     EACH_COLUMN(column, sheet) {
         if (column->group == 0 || column->heading.rest.size_bytes == 0 || column->role == EVD_HOLDS_ARM) continue;
         if (evd_holds_arm_value(column->role))
             sheet->groups[column->group].name =
-                evd_imported_name_fit(column->heading.rest, EVD_SHEET_NAME_BYTES, arena);
+                evd_imported_name_fit(column->heading.rest, EVD_SHEET_NAME_BYTES, reader->arena);
         column->heading.rest = EVD_TEXT("");
     }
 }
@@ -359,7 +361,7 @@ static void find_groups(struct evd_sheet_reader *reader, struct evd_result_sheet
         name_groups(sheet, reader->arena);
     bool is_wide = evd_sheet_count_groups_with_values(sheet, NULL) > 1;
     bool names_pair = count_role(sheet, EVD_HOLDS_ARM) == 2 && count_role(sheet, EVD_HOLDS_ESTIMATE) > 0;
-    if (is_wide) take_arm_names(sheet, reader->arena);
+    if (is_wide) take_arm_names(reader, sheet);
     EACH_COLUMN(column, sheet) {
         if (column->role != EVD_HOLDS_ARM && column->role != EVD_HOLDS_IS_CONTROL) continue;
         const struct evd_text key = key_of(&column->heading);

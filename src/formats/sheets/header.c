@@ -1,4 +1,5 @@
 /* Finds the rows of headings, below any title, and joins them into one name for each column. */
+#include "formats/sheets/heading_units.h"
 #include "formats/sheets/sheets.h"
 
 #include <assert.h>
@@ -243,6 +244,7 @@ bool evd_sheet_find_header(struct evd_sheet_reader *reader, struct evd_result_sh
     for (size_t at = last; at > first; at--)
         prefix_row(reader, sheet, &sheet->rows[at - 1]);
     const struct evd_heading_context context = read_headings(reader, sheet);
+    evd_sheet_match_heading_units(reader, sheet, context);
     if (last > first) mark_unclear_columns(sheet);
     evd_sheet_lower_title(sheet, first);
     evd_sheet_apply_formatting(reader, sheet);

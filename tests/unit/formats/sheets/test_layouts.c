@@ -589,6 +589,23 @@ START_TEST(ten_with_a_raised_one_is_ten) {
 }
 END_TEST
 
+START_TEST(arms_with_different_powers_in_their_headings_are_not_compared_unasked) {
+#define WITH_UNITS(treatment, control)                                                                                 \
+    "Study,Intervention mean (" treatment "),Intervention SD,Intervention N,Control mean (" control                    \
+    "),Control SD,Control N\nLund 2020,21.4,6.2,40,25,6.8,41"
+    expect(WITH_UNITS("×10⁹/L", "×10⁶/L"), "", "? brackets");
+    expect(WITH_UNITS("×10⁹/L", "×10⁶/L"), "brackets=units",
+           "×10⁹ L meanSd Intervention n=40 21.4 6.2;\n×10⁶ L meanSd Control* n=41 25 6.8;\n!? brackets");
+    expect(WITH_UNITS("10⁹ CFU", "10⁶ CFU"), "brackets=arms",
+           "meanSd 10⁹ CFU n=40 21.4 6.2;\nmeanSd 10⁶ CFU* n=41 25 6.8;");
+    expect(WITH_UNITS("10⁹ CFU", "placebo"), "", "meanSd 10⁹ CFU n=40 21.4 6.2;\n!? brackets");
+    expect(WITH_UNITS("kg/m²", "kg/m2"), "",
+           "kg m² meanSd Intervention n=40 21.4 6.2; kg m² meanSd Control* n=41 25 6.8;\n!? brackets");
+    expect(WITH_UNITS("kg/m2", "kg/m²"), "",
+           "kg m² meanSd Intervention n=40 21.4 6.2; kg m² meanSd Control* n=41 25 6.8;\n!? brackets");
+}
+END_TEST
+
 START_TEST(a_formula_without_a_saved_value_is_listed) {
     expect_workbook(MOE(NUMBER(2) "<c r='C3'><f>5+5</f><v/></c>"), "",
                     "row 3: Column 3 (N) has a formula without a saved value\n!? ");
@@ -616,4 +633,5 @@ EVD_TEST_MAIN("formats: layouts of sheets", an_estimate_that_the_arms_cannot_giv
               a_chosen_column_of_units_keeps_its_raised_text, an_exponent_after_a_letter_is_one_unit_in_both_spellings,
               names_that_differ_only_in_raised_text_are_one, a_unit_in_a_heading_keeps_its_power_whatever_its_letters,
               a_mark_after_a_unit_that_is_no_power_is_asked_about, ten_with_a_raised_one_is_ten,
+              arms_with_different_powers_in_their_headings_are_not_compared_unasked,
               a_formula_without_a_saved_value_is_listed)
