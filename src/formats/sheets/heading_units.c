@@ -66,10 +66,10 @@ static bool ask_if_arms(struct evd_sheet_reader *reader, const struct evd_result
     const struct evd_text first = evd_sheet_where(reader, sheet, NULL, a),
                           second = evd_sheet_where(reader, sheet, NULL, b);
     const struct evd_imported_question question = {
-        .id = evd_sheet_question_id(reader, "brackets", sheet->name),
+        .id = evd_sheet_question_id(reader, "powers", sheet->name),
         .topic = EVD_IMPORTED_ASKS_OTHER,
         .text = evd_text_print(reader->arena,
-                               EVD_TEXT_FMT " and " EVD_TEXT_FMT " differ in their brackets. What do these hold?",
+                               EVD_TEXT_FMT " and " EVD_TEXT_FMT " differ in words with a power. What are these?",
                                EVD_TEXT_ARG(first), EVD_TEXT_ARG(second)),
         .options = options,
         .option_count = sizeof options / sizeof *options};
@@ -80,20 +80,27 @@ static bool is_arm_value(const struct evd_sheet_column *column) {
     return column->group != 0 && evd_holds_arm_value(column->role);
 }
 
+/* As in "Mean (×10⁹/L)" beside "Mean (G/L)". */
+static bool differs_only_in_brackets(const struct evd_sheet_column *value, const struct evd_sheet_column *other,
+                                     struct evd_arena *scratch) {
+    const struct evd_arena_mark mark = evd_arena_mark(scratch);
+    const struct evd_text outcome = rest_of(before_brackets(value->name), scratch);
+    const bool differs = !evd_text_equal_ignoring_case(other->heading.rest, outcome) &&
+                         evd_text_equal_ignoring_case(rest_of(before_brackets(other->name), scratch), outcome);
+    evd_arena_rewind(scratch, mark);
+    return differs;
+}
+
 bool evd_sheet_arms_differ_in_unit(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet) {
     EACH_COLUMN(value, sheet) {
-        if (!is_arm_value(value) || !ends_with_power(value)) continue;
-        const struct evd_text outcome = rest_of(before_brackets(value->name), reader->arena);
+        if (!is_arm_value(value) || !has_exponent(value->heading.rest)) continue;
         EACH_COLUMN(other, sheet) {
             if (!is_arm_value(other) || other->group == value->group ||
-                evd_text_equal_ignoring_case(other->heading.rest, value->heading.rest) ||
-                evd_text_equal_ignoring_case(other->heading.rest, outcome))
+                evd_text_equal_ignoring_case(other->heading.rest, value->heading.rest))
                 continue;
-            const struct evd_arena_mark mark = evd_arena_mark(reader->arena);
-            const bool has_same_outcome =
-                evd_text_equal_ignoring_case(rest_of(before_brackets(other->name), reader->arena), outcome);
-            evd_arena_rewind(reader->arena, mark);
-            if (has_same_outcome) return !ask_if_arms(reader, sheet, value, other);
+            if (has_exponent(other->heading.rest) ||
+                (ends_with_power(value) && differs_only_in_brackets(value, other, reader->arena)))
+                return !ask_if_arms(reader, sheet, value, other);
         }
     }
     return false;

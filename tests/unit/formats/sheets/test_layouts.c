@@ -593,16 +593,21 @@ START_TEST(arms_with_different_powers_in_their_headings_are_not_compared_unasked
 #define WITH_UNITS(treatment, control)                                                                                 \
     "Study,Intervention mean (" treatment "),Intervention SD,Intervention N,Control mean (" control                    \
     "),Control SD,Control N\nLund 2020,21.4,6.2,40,25,6.8,41"
-    expect(WITH_UNITS("×10⁹/L", "×10⁶/L"), "", "? brackets");
-    expect(WITH_UNITS("×10⁹/L", "×10⁶/L"), "brackets=units",
-           "×10⁹ L meanSd Intervention n=40 21.4 6.2;\n×10⁶ L meanSd Control* n=41 25 6.8;\n!? brackets");
-    expect(WITH_UNITS("10⁹ CFU", "10⁶ CFU"), "brackets=arms",
+    expect(WITH_UNITS("×10⁹/L", "×10⁶/L"), "", "? powers");
+    expect(WITH_UNITS("×10⁹/L", "×10⁶/L"), "powers=units",
+           "×10⁹ L meanSd Intervention n=40 21.4 6.2;\n×10⁶ L meanSd Control* n=41 25 6.8;\n!? powers");
+    expect(WITH_UNITS("10⁹ CFU", "10⁶ CFU"), "powers=arms",
            "meanSd 10⁹ CFU n=40 21.4 6.2;\nmeanSd 10⁶ CFU* n=41 25 6.8;");
-    expect(WITH_UNITS("10⁹ CFU", "placebo"), "", "meanSd 10⁹ CFU n=40 21.4 6.2;\n!? brackets");
+    expect(WITH_UNITS("×10⁹/L", "×109/L"), "", "? powers");
+    expect("Study,WBC (×10⁹/L) Intervention mean,Intervention SD,Intervention N,WBC (×10⁶/L) Control mean,Control "
+           "SD,Control N\n"
+           "Lund 2020,21.4,6.2,40,25,6.8,41",
+           "", "? powers");
+    expect(WITH_UNITS("10⁹ CFU", "placebo"), "", "meanSd 10⁹ CFU n=40 21.4 6.2;\n!? powers");
     expect(WITH_UNITS("kg/m²", "kg/m2"), "",
-           "kg m² meanSd Intervention n=40 21.4 6.2; kg m² meanSd Control* n=41 25 6.8;\n!? brackets");
+           "kg m² meanSd Intervention n=40 21.4 6.2; kg m² meanSd Control* n=41 25 6.8;\n!? powers");
     expect(WITH_UNITS("kg/m2", "kg/m²"), "",
-           "kg m² meanSd Intervention n=40 21.4 6.2; kg m² meanSd Control* n=41 25 6.8;\n!? brackets");
+           "kg m² meanSd Intervention n=40 21.4 6.2; kg m² meanSd Control* n=41 25 6.8;\n!? powers");
 }
 END_TEST
 
