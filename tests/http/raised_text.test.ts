@@ -36,6 +36,18 @@ test('units that differ in a raised exponent are not pooled as one, and each dro
   assert.ok(Math.abs(Number(pooled!.estimate) + 1) < 1e-9, 'both trials have a difference of −1');
 });
 
+test('an outcome that is written once raised and once plain is pooled as one', async () => {
+  const text = [
+    'Study,Outcome,Unit,Intervention mean,Intervention SD,Intervention N,Control mean,Control SD,Control N',
+    'Lund 2020,BMI (kg/m²),kg/m²,21.4,6.2,40,25,6.8,41',
+    'Berg 2019,BMI (kg/m2),kg/m2,22,6,50,26,7,51',
+  ].join('\n');
+  const imported = await importFile(daemon, Buffer.from(text), { direction: 'lower' });
+  const results = await imported.results();
+  assert.equal(results.length, 1);
+  assert.equal(Number(results[0]!.pooled!.estimate).toFixed(2), '-3.82');
+});
+
 test('a list of losses that is cut off says how many entries it lacks', async () => {
   const rows = Array.from({ length: 1200 }, (_, at) => `Trial ${at} 2020,10⁵,1,20`);
   const readable = Array.from({ length: 1300 }, (_, at) => `Other ${at} 2020,4,1,20`);
