@@ -24,7 +24,8 @@ function expectDoubleClick(): void {
   state.presses = 0;
 }
 
-export async function doubleEveryClick(browser: Browser): Promise<void> {
+/** Call the result when the file ends: the files that follow in this process share Playwright. */
+export async function doubleEveryClick(browser: Browser): Promise<() => void> {
   const page = await browser.newPage(),
     locator = Object.getPrototypeOf(page.locator('body'));
   const single = locator.click;
@@ -34,4 +35,5 @@ export async function doubleEveryClick(browser: Browser): Promise<void> {
     return single.call(this, { ...options, clickCount: 2, delay: 20 });
   };
   await page.close();
+  return () => void (locator.click = single);
 }

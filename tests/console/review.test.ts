@@ -38,14 +38,16 @@ const PAPERS = [
 ];
 
 let browser: Browser;
+let clickOnceAgain: (() => void) | undefined;
 /** Audits a page. The second story sees the same pages, and skips this. */
 let look: (page: Page, name: string, pictureHeight?: number) => Promise<void>;
 
 before(async () => {
   if (skip) return;
   browser = await launch();
-  await doubleEveryClick(browser);
+  clickOnceAgain = await doubleEveryClick(browser);
 });
+after(() => clickOnceAgain?.());
 after(() => browser?.close());
 
 const shownTitle = (page: Page) => page.locator('article h2').innerText();

@@ -78,9 +78,8 @@ export async function nameArms(page: Page, ...arms: string[]): Promise<void> {
 export async function countActions(page: Page): Promise<() => Promise<number>> {
   const counter = await page.evaluateHandle(() => {
     const state = { count: 0, last: null as unknown };
-    // At the window, Playwright stops a click whose target has moved, and then repeats it. That is one action.
     for (const type of ['pointerdown', 'input', 'paste'])
-      (type === 'pointerdown' ? document : window).addEventListener(
+      addEventListener(
         type,
         ({ target }) => {
           if (type === 'pointerdown' || target !== state.last) state.count++;

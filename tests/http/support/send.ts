@@ -11,7 +11,7 @@ function headersOf({ rawHeaders }: IncomingMessage): Headers {
   return headers;
 }
 
-/** Of an event stream, which is endless, the result has the first event. A response that breaks off is an error. */
+/** A connection that fails or breaks off gives a TypeError, as with fetch. Of an event stream, the result has the first event. */
 export function send(
   url: string,
   method: string,
@@ -19,6 +19,7 @@ export function send(
   body?: string | Uint8Array,
 ): Promise<Answer> {
   return new Promise((resolve, reject) => {
+    const fail = (cause: Error) => reject(new TypeError(`${method} failed: ${cause.message}`, { cause }));
     const length = body === undefined ? {} : { 'Content-Length': Buffer.byteLength(body) };
     const sent = request(url, { method, headers: { ...length, ...headers }, agent }, (response) => {
       const pieces: Buffer[] = [];
@@ -28,7 +29,7 @@ export function send(
           headers: headersOf(response),
           text: decoder.decode(Buffer.concat(pieces)),
         });
-      response.on('error', reject).on('end', finish);
+      response.on('error', fail).on('end', finish);
       response.on('data', (piece) => {
         pieces.push(piece);
         if (response.headers['content-type'] !== 'text/event-stream') return;
@@ -36,6 +37,6 @@ export function send(
         response.destroy();
       });
     });
-    sent.on('error', reject).end(body);
+    sent.on('error', fail).end(body);
   });
 }
