@@ -233,7 +233,9 @@ START_TEST(a_client_that_leaves_in_mid_upload_leaves_nothing_in_the_spool) {
     ck_assert(evd_raw_send(&client, large_file(), LARGE / 2));
     await_held(LARGE + 1);
     evd_raw_close(&client);
-    await_held(0);
+    /* As in the daemon, the reaper finds a close that arrived together with the last bytes. */
+    while (evd_spool_held_bytes(fixture.spool) != 0)
+        evd_http_server_reap(fixture.servers[EVD_DOOR_API]);
     evd_edge_fixture_close(&fixture);
 }
 END_TEST
