@@ -47,6 +47,7 @@ struct evd_form_version evd_form_version_of(struct evd_call *call, const struct 
                                      .digest = {(const char *)digest->bytes, sizeof digest->bytes},
                                      .published_by = call->caller,
                                      .published_at = call->now_ms,
+                                     .keeps_ids = true,
                                      .questions = {draft->questions.items, draft->questions.count}};
 }
 
