@@ -22,7 +22,7 @@ $(DEPLOY)/compiled: $(NPM_PACKAGES) $(DEPLOY_SRCS)
 
 # check-deploy: do the units, images, manifests, the chart, alerts and docs/operating/operating.md fit the daemon and what reads them?
 check-deploy: $(DEPLOY)/compiled $(DEPLOY_TOOLS)/made $(PROGRAMS) manual \
-              $(RELEASES_DIR)/$(NEWEST)/evidenced $(RELEASES_DIR)/$(LOWER_LEVEL)/evidenced
+              $(RELEASES_DIR)/$(NEWEST)/evidenced $(RELEASES_DIR)/$(FLOOR_LEVEL)/evidenced
 	@$(MAKE) --no-print-directory install PREFIX=$(abspath $(DEPLOY))/installed >$(DEPLOY)/install.log
 	@RELEASES_DIR=$(abspath $(RELEASES_DIR)) $(RUN_NODE) $(DEPLOY)/deploy
 

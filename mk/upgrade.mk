@@ -4,8 +4,8 @@
 # tests/http/support/upgrade.ts lists the same versions.
 OLDER        = 0.1.0 0.2.0 0.3.0 0.4.0 0.5.0 0.6.0
 NEWEST       = 0.7.0
-# The newest release of the level before this build's. Only it shows what an activation must hold back.
-LOWER_LEVEL  = 0.6.0
+# The oldest release that runs beside this build. Only it shows that what needs the level above its own waits.
+FLOOR_LEVEL  = 0.6.0
 COMMIT_0.1.0 = cc44b13
 COMMIT_0.2.0 = dd30511
 COMMIT_0.3.0 = e72987c2
@@ -56,9 +56,9 @@ check-upgrade check-upgrade-mongodb check-mixed-fleet: $(UPGRADE_FROM:%=$(RELEAS
 check-upgrade:
 	$(call upgrade-tests,upgrade)
 
-# check-activation: the tests that begin before the activation, from the release that it shuts out (PROFILE=test)
-check-activation check-activation-mongodb: UPGRADE_FROM = $(LOWER_LEVEL)
-check-activation check-activation-mongodb: $(RELEASES_DIR)/$(LOWER_LEVEL)/evidenced $(CLIENT)/compiled $(PROGRAMS)
+# check-activation: the tests that begin before the activation, from the oldest release that it shuts out (PROFILE=test)
+check-activation check-activation-mongodb: UPGRADE_FROM = $(FLOOR_LEVEL)
+check-activation check-activation-mongodb: $(RELEASES_DIR)/$(FLOOR_LEVEL)/evidenced $(CLIENT)/compiled $(PROGRAMS)
 check-activation:
 	$(call upgrade-tests,upgrade,UPGRADE_ONLY=level)
 

@@ -32,19 +32,21 @@ struct evd_arena *evd_edge_reply_arena(struct evd_edge_request *request) {
     return request->is_overdue ? &request->overdue_arena : &request->exchange->arena;
 }
 
+static struct evd_text number_text(struct evd_edge_request *request, unsigned number) {
+    return evd_text_print(evd_edge_reply_arena(request), "%u", number);
+}
+
 struct evd_edge_reply *evd_edge_reply_new(struct evd_edge_request *request, unsigned status) {
     struct evd_edge_reply *reply = EVD_NEW(evd_edge_reply_arena(request), struct evd_edge_reply);
     reply->response = (struct evd_http_response){.status = status, .headers = reply->headers};
     evd_edge_cors(request, reply);
     const struct evd_runtime *runtime = request->edge->runtime;
-    const bool is_activated = runtime != NULL && evd_runtime_level(runtime) == EVD_RECORDS_LEVEL;
-    if (runtime != NULL)
-        evd_edge_reply_header(reply, "Upgrade-Status", is_activated ? EVD_TEXT("activated") : EVD_TEXT("pending"));
+    if (runtime == NULL) return reply;
+    const int level = evd_runtime_level(runtime);
+    evd_edge_reply_header(reply, "Upgrade-Status",
+                          level == EVD_RECORDS_LEVEL ? EVD_TEXT("activated") : EVD_TEXT("pending"));
+    evd_edge_reply_header(reply, "Store-Level", number_text(request, (unsigned)level));
     return reply;
-}
-
-static struct evd_text number_text(struct evd_edge_request *request, unsigned number) {
-    return evd_text_print(evd_edge_reply_arena(request), "%u", number);
 }
 
 struct evd_edge_reply *evd_edge_problem(struct evd_edge_request *request, const struct evd_outcome *outcome,

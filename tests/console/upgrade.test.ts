@@ -15,6 +15,7 @@ async function withoutStatus(route: Route, unknown: object): Promise<void> {
   const response = await route.fetch({ postData: { ...route.request().postDataJSON(), ...unknown } });
   const headers = response.headers();
   delete headers['upgrade-status'];
+  delete headers['store-level'];
   await route.fulfill({ response, headers });
 }
 

@@ -8,7 +8,7 @@ import { dump, load } from './support/dump.js';
 import { ctl, dataOf, restore } from './support/integrity.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
-import { level, onMongoDB, stop, unusedDatabase, upgradeOf } from './support/upgrade.js';
+import { floor, level, onMongoDB, stop, unusedDatabase, upgradeOf } from './support/upgrade.js';
 
 const active = { activated: true, storeLevel: level, supportedLevel: level, heldAt: null, olderDaemons: [] };
 
@@ -34,11 +34,11 @@ test('a new store is activated, and cannot be held any more', async (context) =>
 test('a hold outlasts a start without the option, and only the operator ends it', async (context) => {
   const daemon = await start(context, { activation: 'hold' });
   const held = await upgradeOf(daemon);
-  assert.deepEqual(held, { ...active, activated: false, storeLevel: level - 1, heldAt: held.heldAt });
+  assert.deepEqual(held, { ...active, activated: false, storeLevel: floor, heldAt: held.heldAt });
   await stop(daemon);
   await daemon.restart({}, { activation: 'automatic', 'activation-delay-seconds': '0' });
   assert.deepEqual(await body(asOperator(daemon, 'POST', '/v1/operator/upgrade/hold')), held);
-  assert.equal(await metric(daemon, 'store_level'), level - 1);
+  assert.equal(await metric(daemon, 'store_level'), floor);
   assert.equal(await metric(daemon, 'supported_level'), level);
   assert.ok(
     Math.abs((await metric(daemon, 'activation_held_timestamp_seconds')) - Date.parse(held.heldAt!) / 1000) < 1,

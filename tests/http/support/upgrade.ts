@@ -18,14 +18,16 @@ export const since = (first: Release) => releases.slice(releases.indexOf(first))
 export const before = (end: Release) => releases.slice(0, releases.indexOf(end));
 
 /** The level of this build, once it is activated. */
-export const level = 7;
+export const level = 8;
+/** The lowest level at which this build writes. A new store with a hold has it. */
+export const floor = 6;
+/** Of a store that the release has activated. */
+export const levelOf = (release: Release) => releases.indexOf(release) + 1;
 
-/** These have the level at which this build writes before its activation, which shuts them out. */
-export const previousLevel: readonly Release[] = ['0.6.0'];
-/** These have this build's level, so no activation shuts them out. */
-export const sameLevel = since('0.7.0');
-/** These run beside this build, and one can go back to them. */
-export const compatible = [...previousLevel, ...sameLevel];
+/** These have the floor's level, so only they show that what needs level 7 waits. */
+export const floorLevel: readonly Release[] = ['0.6.0'];
+/** These run beside this build, and one can go back to them, until the activation. */
+export const compatible = since('0.6.0');
 export const incompatible = releases.filter((release) => !compatible.includes(release));
 
 /** No other test has used this database, so it has none of this build's indexes. */
@@ -41,15 +43,17 @@ export function unusedDatabase(): { database: string; store: string } {
 type Start = { daemon: Daemon; release: Release; database: string; context: TestContext };
 type Options = {
   from?: readonly Release[];
-  /** The test begins before the activation, so a release of `sameLevel` starts with a hold. */
+  /** The test begins before the activation, so it is repeated from the release of the floor's level. */
   pending?: boolean;
+  /** The release, 0.7.0 or later, starts with a hold, so its store has the floor's level. */
+  held?: boolean;
   skip?: boolean;
   timeout?: number;
 };
 
 /**
  * UPGRADE_ONLY=level omits what a run from the newest release covers. It keeps the tests that do not run from it, and the
- * pending ones, because only a release of `previousLevel` fails on what is written too early.
+ * pending ones, because only a release of `floorLevel` fails on a record of level 7.
  */
 function isSelected(from: readonly Release[], pending: boolean): boolean {
   return process.env['UPGRADE_ONLY'] !== 'level' || pending || !from.includes(releases.at(-1)!);
@@ -58,7 +62,7 @@ function isSelected(from: readonly Release[], pending: boolean): boolean {
 /** Defines one test for each release in `from`, by default all. UPGRADE_FROM narrows them for a run. */
 export function testUpgrade(
   name: string,
-  { from = releases, pending = false, skip = false, ...options }: Options,
+  { from = releases, pending = false, held = false, skip = false, ...options }: Options,
   run: (start: Start) => Promise<void>,
 ): void {
   if (!isSelected(from, pending)) return;
@@ -68,8 +72,7 @@ export function testUpgrade(
     const missing = !existsSync(join(directory, 'evidenced')) && `release ${release} is not built`;
     test(`${name} (from ${release})`, { ...options, skip: skip || missing }, async (context) => {
       const { database, store } = unusedDatabase();
-      const isHeld = pending && sameLevel.includes(release);
-      const daemon = await Daemon.start({ store, ...(isHeld && { activation: 'hold' }) }, {}, directory);
+      const daemon = await Daemon.start({ store, ...(held && { activation: 'hold' }) }, {}, directory);
       context.after(() => daemon.done());
       await run({ daemon, release, database, context });
     });

@@ -1,21 +1,23 @@
-// Going back to a release, with one daemon at a time. The activation ends that for a release of a lower level.
+// Going back to a release, with one daemon at a time. The activation ends that.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { activate } from '../support/activation.js';
 import type { Daemon } from '../support/daemon.js';
 import { deleteProject, dump, load } from '../support/dump.js';
 import { checked, confirmAccess, ctl, dataOf } from '../support/integrity.js';
 import { Review } from '../support/review.js';
 import { body } from '../support/screening.js';
 import {
-  before,
+  buildIndexes,
   compatible,
+  floor,
   level,
+  levelOf,
   onMongoDB,
-  previousLevel,
   replace,
-  sameLevel,
+  since,
   stop,
   testUpgrade,
   unusedDatabase,
@@ -46,7 +48,7 @@ testUpgrade(
     const released = daemon.released!;
     const review = await Review.ready(daemon, 20);
     await upgrade(daemon);
-    assert.equal((await upgradeOf(daemon)).storeLevel, level - 1);
+    assert.equal((await upgradeOf(daemon)).storeLevel, levelOf(release));
     ctl(['upgrade', 'hold', '--control', daemon.control]);
     const held = await upgradeOf(daemon);
     await save(review);
@@ -60,14 +62,11 @@ testUpgrade(
     assert.equal((await verified(review))['versions'], 1);
     ctl(['upgrade', 'activate', '--control', daemon.control]);
     assert.equal((await verified(review))['studies'], 21);
-    if (previousLevel.includes(release)) return assertShutOut(daemon, released);
-    await replace(daemon, released);
-    assert.equal((await upgradeOf(daemon)).storeLevel, level);
-    assert.equal((await verified(review))['studies'], 21);
+    await assertShutOut(daemon, released);
   },
 );
 
-testUpgrade('without a hold, the store is activated after the delay', { from: before('0.7.0') }, async ({ daemon }) => {
+testUpgrade('without a hold, the store is activated after the delay', { pending: true }, async ({ daemon }) => {
   const released = daemon.released!;
   const review = await Review.ready(daemon, 3);
   await upgrade(daemon);
@@ -96,7 +95,7 @@ testUpgrade(
 
 testUpgrade(
   'the release restores a backup that was made before the activation, and no later one',
-  { from: previousLevel, skip: onMongoDB },
+  { from: compatible, pending: true, skip: onMongoDB },
   async ({ daemon }) => {
     const released = daemon.released!;
     const data = dataOf(daemon);
@@ -120,25 +119,39 @@ testUpgrade(
 );
 
 testUpgrade(
-  'an activated store needs no activation, and the release restores its backup',
-  { from: sameLevel, skip: onMongoDB },
+  'a release that was never activated keeps its level and its hold',
+  { from: since('0.7.0'), held: true },
   async ({ daemon }) => {
     const released = daemon.released!;
-    const data = dataOf(daemon);
     const review = await Review.ready(daemon, 3);
-    await replace(daemon, null, { activation: 'hold' });
-    const { activated, storeLevel, heldAt } = await upgradeOf(daemon);
-    assert.deepEqual([activated, storeLevel, heldAt], [true, level, null]);
-    await save(review);
-    ctl(['backup', `${data}/active`, '--control', daemon.control]);
+    const { heldAt } = await upgradeOf(daemon);
     await stop(daemon);
-    rmSync(`${data}/store`, { recursive: true });
+    if (onMongoDB) buildIndexes(daemon);
+    daemon.released = null;
+    await daemon.restart({}, { activation: 'automatic', 'activation-delay-seconds': '0' });
+    const held = { activated: false, storeLevel: floor, supportedLevel: level, heldAt, olderDaemons: [] };
+    assert.deepEqual(await upgradeOf(daemon), held);
+    await save(review);
 
-    assert.equal(run(released, '--check-backup', `${data}/active`), 'The backup is whole.\n');
-    run(released, '--restore', `${data}/active`, '--data', data);
-    daemon.released = released;
-    await daemon.restart();
+    await replace(daemon, released);
+    assert.equal((await upgradeOf(daemon)).storeLevel, floor);
     assert.equal((await verified(review))['versions'], 1);
+  },
+);
+
+testUpgrade(
+  'responses give the level of the store',
+  { from: compatible, pending: true },
+  async ({ daemon, release }) => {
+    const { admin, path } = await Review.create(daemon);
+    const stated = async () => {
+      const { headers } = await admin.get(path);
+      return [headers.get('upgrade-status'), Number(headers.get('store-level'))];
+    };
+    await upgrade(daemon);
+    assert.deepEqual(await stated(), ['pending', levelOf(release)]);
+    await activate(daemon);
+    assert.deepEqual(await stated(), ['activated', level]);
   },
 );
 

@@ -10,7 +10,7 @@ import { Review } from '../support/review.js';
 import { importFile, revManFile } from '../support/revman.js';
 import { body } from '../support/screening.js';
 import { TRIAL_QUESTIONS, trialWith } from '../support/trials.js';
-import { previousLevel, replace, since, testUpgrade, upgrade, verified } from '../support/upgrade.js';
+import { floorLevel, replace, since, testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
 testUpgrade(
   'gold of a release is pooled without extracting again',
@@ -79,7 +79,7 @@ testUpgrade(
 
 testUpgrade(
   'a role waits for the activation, because an edit through the release would drop it',
-  { from: previousLevel, timeout: 120_000 },
+  { from: floorLevel, timeout: 120_000 },
   async ({ daemon }) => {
     const released = daemon.released;
     const file = revManFile([{ drug: 'Drug', name: 'Death', rows: { Ames: [1, 3], Berg: [9, 14] } }]);
@@ -114,7 +114,7 @@ testUpgrade(
 
 testUpgrade(
   'a GLMM waits for the activation, because the release would pool by another model',
-  { from: previousLevel, timeout: 120_000 },
+  { from: floorLevel, timeout: 120_000 },
   async ({ daemon }) => {
     await upgrade(daemon);
     const { review, get } = await importFile(

@@ -32,3 +32,16 @@ testUpgrade('a release below minLevel does not import the file', { from: ['0.6.0
   await upgrade(daemon);
   assert.equal((await send()).json.report.counts.included, 1);
 });
+
+testUpgrade(
+  'release 0.7.0 does not import a file that this build previewed',
+  { from: ['0.7.0'] },
+  async ({ daemon }) => {
+    const { admin } = await Review.create(daemon);
+    const file = { text: 'Study,Cases,N\nLund 2020,3,18\n', headers: { 'Content-Type': 'application/octet-stream' } };
+    const send = () => admin.ask('POST', '/v1/project-imports?minLevel=8', file);
+    assert.equal((await send()).status, 400);
+    await upgrade(daemon);
+    assert.equal((await send()).json.report.counts.included, 1);
+  },
+);

@@ -7,13 +7,13 @@ import { counts, Meanings, type Listed } from '../support/meaning.js';
 import { settled } from '../support/publishing.js';
 import { Review } from '../support/review.js';
 import { body } from '../support/screening.js';
-import { compatible, previousLevel, replace, testUpgrade, upgrade, verified } from '../support/upgrade.js';
+import { compatible, floorLevel, replace, testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
 const statusOf = async ({ admin, path }: Review) => (await admin.get(path)).headers.get('upgrade-status');
 
 testUpgrade(
   'events, ranks and settings wait for the activation, but a rename, which the release accepts, does not',
-  { from: previousLevel, timeout: 120_000 },
+  { from: floorLevel, timeout: 120_000 },
   async ({ daemon }) => {
     const released = daemon.released;
     await upgrade(daemon);

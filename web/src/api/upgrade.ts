@@ -1,7 +1,9 @@
 // What the server's responses say about an upgrade that is under way.
 
 /** The level that the daemons of this console's release support. */
-export const RELEASE_LEVEL = 7;
+export const RELEASE_LEVEL = 8;
+/** Outcomes' events, roles and the other settings that release 0.6.0 would lose need this level. */
+const MEANINGS_LEVEL = 7;
 
 /** A balancer that takes turns then reaches a newer daemon. */
 const MOST_TRIES = 12;
@@ -15,19 +17,26 @@ const UNKNOWN_NAME = ['This request has no member of that name.', 'This resource
 const NOT_SAVED =
   'The server is being upgraded, and its older release cannot save this. Nothing was changed. Try again in a moment.';
 
-let status: string | undefined;
+/** The highest that a response has shown. A store's level never falls. */
+let storeLevel: number | undefined;
 let hasOlderResponse = false;
 export const upgradeListeners = new Set<() => void>();
 
-/** Until the activation, the server refuses what the last release would lose. */
-export const isUpgradePending = (): boolean => status === 'pending';
+/** Does the server refuse what needs this level? An upgrade from 0.7.0 takes nothing away that worked before. */
+export const isUpgradePending = (level = MEANINGS_LEVEL): boolean => storeLevel !== undefined && storeLevel < level;
 
 /** Has a request of this page failed because it reached only daemons of the last release? */
 export const hasMetOlderRelease = (): boolean => hasOlderResponse;
 
-/** A proxy's own response has no request id. */
+/** A proxy's own response has no request id. Release 0.7.0 says only whether it is activated, and 0.6.0 nothing. */
+function noteLevel({ headers }: Response): void {
+  if (!headers.has('X-Request-Id')) return;
+  const implied = headers.get('Upgrade-Status') === 'activated' ? MEANINGS_LEVEL : MEANINGS_LEVEL - 1;
+  storeLevel = Math.max(storeLevel ?? 0, Number(headers.get('Store-Level') ?? implied));
+}
+
 const isOlder = ({ headers }: Response) =>
-  status !== 'activated' && headers.has('X-Request-Id') && !headers.has('Upgrade-Status');
+  isUpgradePending(RELEASE_LEVEL) && headers.has('X-Request-Id') && !headers.has('Store-Level');
 
 /** A page would crash on the members that such a response lacks, or show an error that has since been corrected. */
 function isForDisplay(url: string, { method = 'GET' }: RequestInit): boolean {
@@ -60,14 +69,12 @@ async function explained(response: Response): Promise<Response> {
   return new Response(JSON.stringify({ ...problem, detail: NOT_SAVED }), { status: 400, headers: response.headers });
 }
 
-/** `fetch`, which asks again when a daemon of the last release responds. */
+/** `fetch`, which asks again when a daemon of an older release responds. */
 export async function fetchFromNewest(url: RequestInfo | URL, request: RequestInit = {}): Promise<Response> {
   for (let tries = 1; ; tries++) {
     const response = await fetch(url, request);
-    if (status !== 'activated') status = response.headers.get('Upgrade-Status') ?? status;
-    if (!isOlder(response)) return response;
-    status = 'pending';
-    if (!needsNewer(response, request)) return response;
+    noteLevel(response);
+    if (!isOlder(response) || !needsNewer(response, request)) return response;
     if (tries === MOST_TRIES) {
       hasOlderResponse = true;
       upgradeListeners.forEach((listener) => listener());

@@ -1,16 +1,19 @@
 // This build and a release on one MongoDB database.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Review } from '../../support/review.js';
 import { body as accepted } from '../../support/screening.js';
-import { buildIndexes, incompatible, compatible, stop, testUpgrade, verified } from '../../support/upgrade.js';
-
-const levels = { '0.1.0': 1, '0.2.0': 2, '0.3.0': 3, '0.4.0': 4, '0.5.0': 5, '0.6.0': 6, '0.7.0': 7 };
-const writerFloor = Number(
-  /EVD_RECORDS_FLOOR = (\d+)/.exec(readFileSync('include/evidenced/records/level.h', 'utf8'))![1],
-);
+import {
+  buildIndexes,
+  incompatible,
+  compatible,
+  floor,
+  levelOf,
+  stop,
+  testUpgrade,
+  verified,
+} from '../../support/upgrade.js';
 
 function mongodb(database: string, command: object): any {
   const tool = join(process.env['EVIDENCED_BIN']!, 'tests/support/mongodb');
@@ -53,7 +56,7 @@ testUpgrade(
     for (const caller of [ada, ben, review.admin]) caller.moveTo(current);
     assert.equal((await ada.get(review.session())).json.versionId, saved.json.versionId);
 
-    if (writerFloor > levels[release]) {
+    if (floor > levelOf(release)) {
       const { status, headers, json } = await ben.post(path, body);
       assert.deepEqual([status, json.outcome, json.reason, json.retryable], [409, 'Refused', 'writerFloor', true]);
       assert.equal(headers.get('retry-after'), '5');
@@ -72,7 +75,7 @@ testUpgrade(
     assert.ok((await ada.post(path, change(review, 3, changed.json))).status >= 400);
     assert.equal((await verified(review))['versions'], 3);
 
-    if (levels[release] >= 3) return;
+    if (levelOf(release) >= 3) return;
     // This release knows no revision packs either, and must not show less.
     const baseVersion = (await ben.get(review.session())).json.versionId;
     const { versionId } = (
@@ -93,7 +96,7 @@ testUpgrade(
   'the last release writes beside this build, and alone afterwards',
   { from: compatible },
   async ({ daemon: released, release, context }) => {
-    assert.ok(levels[release] >= writerFloor);
+    assert.ok(levelOf(release) >= floor);
     const review = await Review.ready(released);
     const ada = await review.member('reviewer');
     const path = `${review.session()}/save`;

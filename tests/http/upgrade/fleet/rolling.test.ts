@@ -8,8 +8,10 @@ import { body } from '../../support/screening.js';
 import {
   buildIndexes,
   compatible,
+  floor,
   level,
-  previousLevel,
+  levelOf,
+  since,
   stop,
   testUpgrade,
   upgradeOf,
@@ -59,7 +61,6 @@ testUpgrade(
   { from: compatible, pending: true, timeout: 240_000 },
   async ({ daemon: first, release, context }) => {
     const released = first.released!;
-    const isOlder = previousLevel.includes(release);
     const second = await first.beside({}, released);
     context.after(() => second.done());
     const review = await Review.ready(first, 2);
@@ -88,16 +89,14 @@ testUpgrade(
     buildIndexes(first);
     await replace(first, null, eager);
     const { activated, olderDaemons } = await upgradeOf(first);
-    assert.deepEqual([activated, olderDaemons.map(({ version }) => version)], [false, isOlder ? [release] : []]);
-    if (isOlder) {
-      const early = await asOperator(first, 'POST', '/v1/operator/upgrade/activation');
-      assert.deepEqual([early.status, early.json.reason], [409, 'writerFloor']);
-    }
+    assert.deepEqual([activated, olderDaemons.map(({ version }) => version)], [false, [release]]);
+    const early = await asOperator(first, 'POST', '/v1/operator/upgrade/activation');
+    assert.deepEqual([early.status, early.json.reason], [409, 'writerFloor']);
 
     await replace(first, null, { activation: 'hold' });
     await replace(second, null, eager);
     const held = await upgradeOf(second);
-    assert.deepEqual([held.storeLevel, held.olderDaemons], [level - 1, []]);
+    assert.deepEqual([held.storeLevel, held.olderDaemons], [levelOf(release), []]);
 
     await replace(first, released);
     await replace(second, released);
@@ -121,14 +120,14 @@ testUpgrade(
 
     await stop(second);
     second.released = released;
-    await Promise.all([second.restart(), isOlder && second.logged('instance-too-old')]);
-    assert.equal((await fetch(`${second.admin}/readyz`)).status, isOlder ? 503 : 200);
+    await Promise.all([second.restart(), second.logged('instance-too-old')]);
+    assert.equal((await fetch(`${second.admin}/readyz`)).status, 503);
   },
 );
 
 testUpgrade(
   'without a hold, the activation follows the last older daemon',
-  { from: previousLevel },
+  { from: compatible, pending: true },
   async ({ daemon: released, context }) => {
     buildIndexes(released);
     const current = await released.beside({ 'activation-delay-seconds': '0' });
@@ -136,5 +135,24 @@ testUpgrade(
     assert.equal((await upgradeOf(current)).activated, false);
     await Promise.all([current.logged('upgrade-activated'), stop(released)]);
     assert.equal((await upgradeOf(current)).storeLevel, level);
+  },
+);
+
+testUpgrade(
+  'when the release is activated beside this build, both write at its level',
+  { from: since('0.7.0'), held: true },
+  async ({ daemon: released, release, context }) => {
+    buildIndexes(released);
+    const current = await released.beside();
+    context.after(() => current.done());
+    const { admin, path } = await Review.create(released);
+    admin.moveTo(current);
+    const writtenLevel = async () => Number((await admin.get(path)).headers.get('store-level'));
+    assert.equal(await writtenLevel(), floor);
+
+    await body(asOperator(released, 'POST', '/v1/operator/upgrade/activation'));
+    while ((await writtenLevel()) === floor); // until its next heartbeat
+    assert.equal(await writtenLevel(), levelOf(release));
+    assert.equal((await upgradeOf(current)).activated, false);
   },
 );
