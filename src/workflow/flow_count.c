@@ -3,6 +3,7 @@
  * and never half of a merge. Each page is freed before the next is read.
  */
 #include "evidenced/workflow/flow_count.h"
+#include "evidenced/workflow/printed_labels.h"
 
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/list.h"
@@ -123,6 +124,7 @@ static struct evd_outcome read_earlier(struct evd_flow_walk *walk, evd_uuid id) 
 }
 
 static struct evd_outcome read_previous(struct evd_flow_walk *walk) {
+    enum { EXPECTED_LABELS = 256 };
     struct evd_call *call = walk->call;
     const evd_uuid id = evd_previous_version_id(call, walk->time.searches);
     const struct evd_flow_report *report;
@@ -136,7 +138,11 @@ static struct evd_outcome read_previous(struct evd_flow_walk *walk) {
     if (!had_happened(walk, evd_flow_report_end_ms(report)))
         return evd_flow_malformed(call, &evd_parameter_previous,
                                   "The previous version is later than the time asked for.");
-    evd_flow_set_previous(walk->tally, report, previous.entries);
+    struct evd_label_register *labels = EVD_NEW(walk->arena, struct evd_label_register);
+    const struct evd_outcome outcome =
+        evd_label_register_read(call, evd_version_cut(report), EXPECTED_LABELS, walk->arena, labels);
+    if (outcome.code != EVD_OK) return outcome;
+    evd_flow_set_previous(walk->tally, report, previous.entries, labels);
     walk->previous_end_ms = evd_flow_report_end_ms(report);
     return read_earlier(walk, report->flow->previous);
 }

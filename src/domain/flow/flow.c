@@ -242,7 +242,9 @@ void evd_flow_add_study(struct evd_flow_tally *tally, const struct evd_study *st
     if (study->removed != NULL) counted->merged_into = study->removed->merged_into;
     if (study->origin != NULL) counted->origin = study->origin->status.value;
     if ((counted->past & WAS_INCLUDED) != 0 || (counted->past != 0 && result.key == EVD_FLOW_INCLUDED))
-        counted->name = evd_study_label(study, tally->arena);
+        counted->name = tally->previous.labels != NULL
+                            ? evd_study_printed_label(tally->previous.labels, study, tally->arena)
+                            : evd_study_label(study, tally->arena);
     counted->is_as_imported = evd_study_is_as_imported(study);
     tally->has_imported |= study->origin != NULL;
     tally->is_from_review |= study->origin != NULL && study->origin->has_analyses;

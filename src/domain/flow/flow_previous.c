@@ -45,9 +45,10 @@ void evd_flow_add_earlier(struct evd_flow_tally *tally, struct evd_text entries)
     }
 }
 
-void evd_flow_set_previous(struct evd_flow_tally *tally, const struct evd_flow_report *report,
-                           struct evd_text entries) {
+void evd_flow_set_previous(struct evd_flow_tally *tally, const struct evd_flow_report *report, struct evd_text entries,
+                           struct evd_label_register *labels) {
     tally->previous.report = report;
+    tally->previous.labels = labels;
     evd_uuid_map_init(&tally->previous.pasts, tally->arena, EXPECTED_STUDIES);
     tally->previous.studies = evd_flow_studies_of(entries, EVD_FLOW_TOTAL_STUDIES, tally->arena);
     tally->previous.reports = evd_flow_studies_of(entries, EVD_FLOW_TOTAL_REPORTS, tally->arena);

@@ -61,6 +61,7 @@ struct evd_flow_tally {
     bool is_importing;
     struct {
         const struct evd_flow_report *report; /* NULL: this is no update */
+        struct evd_label_register *labels;    /* with those that it printed */
         struct evd_uuid_map pasts;            /* by study: an enum past, from the newest version that reports it */
         struct evd_uuids studies, reports;    /* that it lists as included */
         int64_t reopened;                     /* its records that are counted again */

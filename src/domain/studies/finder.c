@@ -100,7 +100,12 @@ static uint64_t take_stem(struct evd_text *key) {
 static struct evd_text label_of(const struct evd_study *study, const char *name) {
     for (size_t i = 0; i < study->labels.count; i++)
         if (evd_text_equal(study->labels.items[i].name, evd_text_from(name))) return study->labels.items[i].value;
-    return study->origin != NULL && strcmp(name, EVD_LABEL_STUDY_NAME) == 0 ? study->origin->label : EVD_TEXT("");
+    return EVD_TEXT("");
+}
+
+struct evd_text evd_study_given_name(const struct evd_study *study) {
+    const struct evd_text name = label_of(study, EVD_LABEL_STUDY_NAME);
+    return name.size_bytes == 0 && study->origin != NULL ? study->origin->label : name;
 }
 
 static struct evd_text authors_in(struct evd_text name) {
@@ -123,7 +128,7 @@ static bool may_follow_year(struct evd_text name, size_t from) {
 }
 
 bool evd_finder_read_name(struct evd_study *study, struct evd_arena *scratch) {
-    const struct evd_text label = label_of(study, EVD_LABEL_STUDY_NAME), name = evd_title_key(label, scratch);
+    const struct evd_text label = evd_study_given_name(study), name = evd_title_key(label, scratch);
     enum { FIRST_YEAR = 1800, LAST_YEAR = 2100 };
     for (size_t at = 2; at + YEAR_DIGITS <= name.size_bytes; at++) {
         int64_t year;
@@ -140,11 +145,11 @@ void evd_finder_join_name_and_year(struct evd_study *row, struct evd_arena *scra
     struct evd_study named = {.labels = row->labels};
     (void)evd_finder_read_name(&named, scratch);
     if (named.year == 0 && row->year != 0 && row->authors.size_bytes == 0 && row->title.size_bytes == 0)
-        row->authors = label_of(row, EVD_LABEL_STUDY_NAME);
+        row->authors = evd_study_given_name(row);
 }
 
 struct evd_text evd_finder_describe_row(const struct evd_study *row, struct evd_arena *arena) {
-    const struct evd_text name = label_of(row, EVD_LABEL_STUDY_NAME);
+    const struct evd_text name = evd_study_given_name(row);
     if (row->title.size_bytes > 0) return row->title;
     if ((name.size_bytes > 0 && !evd_text_equal(name, row->authors)) || row->year == 0) return name;
     return evd_text_print(arena, EVD_TEXT_FMT " %lld", EVD_TEXT_ARG(row->authors), (long long)row->year);
@@ -152,7 +157,7 @@ struct evd_text evd_finder_describe_row(const struct evd_study *row, struct evd_
 
 static struct entry entry_of(const struct evd_study *given, struct evd_arena *scratch) {
     struct evd_study study = *given;
-    struct evd_text name = evd_title_key(label_of(given, EVD_LABEL_STUDY_NAME), scratch);
+    struct evd_text name = evd_title_key(evd_study_given_name(given), scratch);
     bool has_year_letter = evd_finder_read_name(&study, scratch);
     const struct evd_reference_features features = evd_reference_features_of(&study, scratch);
     uint64_t covidence = number_hash(label_of(given, EVD_LABEL_COVIDENCE));

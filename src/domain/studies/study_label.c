@@ -164,17 +164,9 @@ static struct evd_text shortened(struct evd_text name) {
     return evd_text_trim(evd_text_cut(name, end > 0 ? end : NAME_BYTES));
 }
 
-/* What the file called a study that was moved in. Otherwise empty. */
-static struct evd_text given_name(const struct evd_study *study) {
-    for (size_t i = 0; i < study->labels.count; i++)
-        if (evd_text_equal(study->labels.items[i].name, EVD_TEXT(EVD_LABEL_STUDY_NAME)))
-            return study->labels.items[i].value;
-    return EVD_TEXT("");
-}
-
 /* Authors that were taken from a name such as "Garcia Lopez 2020" are surnames already. */
 static bool has_authors_from_name(const struct evd_study *study) {
-    return evd_text_starts_with(given_name(study), study->authors);
+    return evd_text_starts_with(evd_study_given_name(study), study->authors);
 }
 
 struct evd_text evd_study_short_name(const struct evd_study *study) {
@@ -210,8 +202,9 @@ static bool ends_in_year(struct evd_text name, int64_t year) {
     return at > 0 && at + YEAR_DIGITS == name.size_bytes;
 }
 
-char evd_study_own_letter(const struct evd_study *study, struct evd_text label) {
-    struct evd_text name = given_name(study);
+/* The letter of a study that was moved in as "Lund 2020b", unless `label` ends in one already. Otherwise 0. */
+static char given_letter(const struct evd_study *study, struct evd_text label) {
+    struct evd_text name = evd_study_given_name(study);
     size_t end = name.size_bytes;
     while (end > 0 && strchr("0123456789[](),. -", name.bytes[end - 1]) != NULL)
         end--;
@@ -226,10 +219,7 @@ char evd_study_own_letter(const struct evd_study *study, struct evd_text label) 
     return letter;
 }
 
-struct evd_text evd_study_label(const struct evd_study *study, struct evd_arena *arena) {
-    if (study->origin != NULL) return evd_text_copy(arena, study->origin->label);
-    if (study->authors.size_bytes == 0 && has_words_after_year(given_name(study), study->year))
-        return evd_text_copy(arena, shortened(given_name(study)));
+static struct evd_text name_and_year(const struct evd_study *study, struct evd_arena *arena) {
     struct evd_text name = evd_study_short_name(study);
     size_t at = year_position(name, study->year);
     if (at > 0) {
@@ -240,6 +230,19 @@ struct evd_text evd_study_label(const struct evd_study *study, struct evd_arena 
     }
     if (study->year == 0) return evd_text_print(arena, EVD_TEXT_FMT " n.d.", EVD_TEXT_ARG(name));
     return evd_text_print(arena, EVD_TEXT_FMT " %d", EVD_TEXT_ARG(name), (int)study->year);
+}
+
+static bool keeps_given_name(const struct evd_study *study) {
+    return study->origin == NULL && study->authors.size_bytes == 0 &&
+           has_words_after_year(evd_study_given_name(study), study->year);
+}
+
+struct evd_text evd_study_label(const struct evd_study *study, struct evd_arena *arena) {
+    if (study->origin != NULL) return evd_text_copy(arena, study->origin->label);
+    if (keeps_given_name(study)) return evd_text_copy(arena, shortened(evd_study_given_name(study)));
+    const struct evd_text label = name_and_year(study, arena);
+    const char letter = given_letter(study, label);
+    return letter == 0 ? label : evd_text_print(arena, EVD_TEXT_FMT "%c", EVD_TEXT_ARG(label), letter);
 }
 
 static int lower(char c) {
@@ -269,28 +272,84 @@ static int compare_studies(const void *left, const void *right) {
         if (lower(a->label.bytes[i]) != lower(b->label.bytes[i]))
             return lower(a->label.bytes[i]) - lower(b->label.bytes[i]);
     if (a->label.size_bytes != b->label.size_bytes) return a->label.size_bytes < b->label.size_bytes ? -1 : 1;
-    return (a->order > b->order) - (a->order < b->order);
+    if (a->order != b->order) return a->order < b->order ? -1 : 1;
+    return a->is_lettered - b->is_lettered;
 }
 
-static struct evd_text lettered(struct evd_text label, size_t number, struct evd_arena *arena) {
-    char letters[16] = "";
-    size_t start = sizeof letters - 1;
-    for (number++; number > 0; number = (number - 1) / LETTERS)
-        letters[--start] = (char)('a' + (number - 1) % LETTERS);
-    return evd_text_print(arena, EVD_TEXT_FMT "%s", EVD_TEXT_ARG(label), letters + start);
+/* Where a label's letters stand, or would stand. */
+struct letters {
+    size_t start, count;
+};
+
+static bool is_digit_at(struct evd_text label, size_t at) {
+    return at < label.size_bytes && label.bytes[at] >= '0' && label.bytes[at] <= '9';
 }
 
-/* One way to read a printed label: "Lund 2020b" is number 1 of "Lund 2020", and number 0 of "Lund 2020b". */
+static bool is_letter_at(struct evd_text label, size_t at) {
+    return at < label.size_bytes && lower(label.bytes[at]) >= 'a' && lower(label.bytes[at]) <= 'z';
+}
+
+static bool ends_year_at(struct evd_text label, size_t end) {
+    enum { FIRST_YEAR = 1800, LAST_YEAR = 2100 };
+    int64_t year;
+    assert(end > YEAR_DIGITS);
+    return is_digit_at(label, end - 1) && !is_digit_at(label, end - YEAR_DIGITS - 1) &&
+           evd_text_to_i64((struct evd_text){label.bytes + end - YEAR_DIGITS, YEAR_DIGITS}, &year) &&
+           year >= FIRST_YEAR && year <= LAST_YEAR;
+}
+
+/* After the last year that at most `most` letters follow, as in "Lund 2020b left". Without one, none at the end. */
+static struct letters letters_after_year(struct evd_text label, size_t most) {
+    for (size_t start = label.size_bytes; start > YEAR_DIGITS; start--) {
+        if (!ends_year_at(label, start)) continue;
+        size_t end = start;
+        while (is_letter_at(label, end))
+            end++;
+        if (end - start <= most && !is_digit_at(label, end)) return (struct letters){start, end - start};
+    }
+    return (struct letters){label.size_bytes, 0};
+}
+
+static struct evd_text with_letters(struct evd_text label, struct letters old, const char *letters,
+                                    struct evd_arena *arena) {
+    return evd_text_print(arena, "%.*s%s" EVD_TEXT_FMT, (int)old.start, label.bytes, letters,
+                          EVD_TEXT_ARG(after(label, old.start + old.count)));
+}
+
+/* 0 if the label has none. */
+static char own_letter_of(struct evd_text label) {
+    const struct letters own = letters_after_year(label, 1);
+    return (char)(own.count == 0 ? 0 : label.bytes[own.start]);
+}
+
+/* What namesakes have in common. */
+static struct evd_text without_own_letter(struct evd_text label, struct evd_arena *arena) {
+    const struct letters own = letters_after_year(label, 1);
+    return own.count == 0 ? label : with_letters(label, own, "", arena);
+}
+
+/* One way to read a label that a study has: "Lund 2020b" is number 1 of "Lund 2020", and number 0 of "Lund 2020b". */
 struct evd_taken_letter {
     evd_uuid name, study;
     uint32_t number;
     bool is_lettered;
+    bool is_at_end; /* up to release 0.7.0, a version printed "Lund 2020 leftb" */
+};
+
+/* A study's wish for the label that it came with. Of those that wish for the same, the first of the best rank wins. */
+struct evd_label_claim {
+    struct evd_label_claim *next;
+    struct evd_taken_letter wanted;
+    enum evd_label_rank rank;
+    bool is_lost;
+    uint32_t order; /* once it is lost */
 };
 
 struct evd_namesakes {
-    uint32_t counts[EVD_LABEL_GONE + 1];  /* by rank, without those that keep a printed label */
+    uint32_t counts[EVD_LABEL_GONE + 1];  /* by rank, without those that keep a label */
     const struct evd_taken_letter *taken; /* by number */
     size_t taken_count;
+    struct evd_label_claim *claims; /* those that hold */
 };
 
 static evd_uuid key_of(struct evd_text label, struct evd_arena *scratch) {
@@ -305,14 +364,12 @@ static evd_uuid key_of(struct evd_text label, struct evd_arena *scratch) {
 
 static size_t letters_at_end(struct evd_text label) {
     size_t count = 0;
-    for (; count < MOST_LETTERS && count + 1 < label.size_bytes; count++) {
-        const int last = lower(label.bytes[label.size_bytes - 1 - count]);
-        if (last < 'a' || last > 'z') break;
-    }
+    while (count < MOST_LETTERS && count + 1 < label.size_bytes && is_letter_at(label, label.size_bytes - 1 - count))
+        count++;
     return count;
 }
 
-/* The inverse of `lettered`. */
+/* 0 for "a" or none, 26 for "aa". */
 static uint32_t number_of(struct evd_text letters) {
     uint32_t number = 0;
     for (size_t i = 0; i < letters.size_bytes; i++)
@@ -327,23 +384,35 @@ static int compare_taken(const void *left, const void *right) {
     return order != 0 ? order : a->is_lettered - b->is_lettered;
 }
 
+static void add_reading(struct evd_label_register *labels, const struct evd_printed_label *printed,
+                        struct letters letters, struct evd_arena *arena) {
+    const struct evd_text label = printed->label;
+    const struct evd_arena_mark mark = evd_arena_mark(arena);
+    labels->taken[labels->taken_count++] =
+        (struct evd_taken_letter){.name = key_of(with_letters(label, letters, "", arena), arena),
+                                  .study = printed->study,
+                                  .number = number_of((struct evd_text){label.bytes + letters.start, letters.count}),
+                                  .is_lettered = letters.count > 0,
+                                  .is_at_end = letters.start + letters.count == label.size_bytes};
+    evd_arena_rewind(arena, mark);
+}
+
 void evd_label_register_init(struct evd_label_register *labels, const struct evd_printed_labels *printed,
                              size_t expected_count, struct evd_arena *arena) {
     size_t capacity = 0;
     for (size_t i = 0; i < printed->labels.count; i++)
-        capacity += 1 + letters_at_end(printed->labels.items[i].label);
+        capacity += 2 + letters_at_end(printed->labels.items[i].label);
     *labels = (struct evd_label_register){.taken = EVD_NEW_ARRAY(arena, struct evd_taken_letter, capacity)};
     evd_uuid_map_init(&labels->namesakes, arena, expected_count);
     for (size_t i = 0; i < printed->labels.count; i++) {
-        const struct evd_text label = printed->labels.items[i].label;
-        for (size_t end = label.size_bytes - letters_at_end(label); end <= label.size_bytes; end++)
-            labels->taken[labels->taken_count++] =
-                (struct evd_taken_letter){.name = key_of((struct evd_text){label.bytes, end}, arena),
-                                          .study = printed->labels.items[i].study,
-                                          .number = number_of(after(label, end)),
-                                          .is_lettered = end < label.size_bytes};
+        const struct evd_printed_label *each = &printed->labels.items[i];
+        const size_t size_bytes = each->label.size_bytes;
+        const struct letters inner = letters_after_year(each->label, MOST_LETTERS);
+        if (inner.count > 0 && inner.start + inner.count < size_bytes) add_reading(labels, each, inner, arena);
+        for (size_t count = 0; count <= letters_at_end(each->label); count++)
+            add_reading(labels, each, (struct letters){size_bytes - count, count}, arena);
     }
-    if (capacity > 1) qsort(labels->taken, capacity, sizeof *labels->taken, compare_taken);
+    if (labels->taken_count > 1) qsort(labels->taken, labels->taken_count, sizeof *labels->taken, compare_taken);
 }
 
 static struct evd_namesakes *namesakes_of(struct evd_label_register *labels, evd_uuid name) {
@@ -366,57 +435,133 @@ static struct evd_namesakes *namesakes_of(struct evd_label_register *labels, evd
     return namesakes;
 }
 
-/* NULL if another study has it. The list is copied, because studies point into it. */
-static const struct evd_taken_letter *take_own_letter(struct evd_namesakes *namesakes,
-                                                      const struct evd_labelled_study *study, struct evd_arena *arena) {
-    const uint32_t number = number_of((struct evd_text){&study->own_letter, 1});
+static struct evd_namesakes *namesakes_under(struct evd_label_register *labels, struct evd_text label,
+                                             struct evd_arena *scratch) {
+    return namesakes_of(labels, key_of(without_own_letter(label, scratch), scratch));
+}
+
+static const struct evd_taken_letter *printed_letter(const struct evd_namesakes *namesakes, evd_uuid study) {
+    for (size_t i = 0; i < namesakes->taken_count; i++)
+        if (!evd_uuid_is_nil(study) && evd_uuid_equal(namesakes->taken[i].study, study)) return &namesakes->taken[i];
+    return NULL;
+}
+
+/* False if it is taken. The list is copied, because studies point into it. */
+static bool reserve(struct evd_namesakes *namesakes, const struct evd_taken_letter *wanted, struct evd_arena *arena) {
     size_t at = 0;
-    while (at < namesakes->taken_count && namesakes->taken[at].number < number)
-        at++;
-    if (at < namesakes->taken_count && namesakes->taken[at].number == number) return NULL;
+    for (; at < namesakes->taken_count && namesakes->taken[at].number <= wanted->number; at++)
+        if (namesakes->taken[at].number == wanted->number && namesakes->taken[at].is_lettered == wanted->is_lettered)
+            return false;
     struct evd_taken_letter *taken = EVD_NEW_ARRAY(arena, struct evd_taken_letter, namesakes->taken_count + 1);
     for (size_t i = 0; i < namesakes->taken_count; i++)
         taken[i < at ? i : i + 1] = namesakes->taken[i];
-    taken[at] = (struct evd_taken_letter){.study = study->id, .number = number, .is_lettered = true};
+    taken[at] = *wanted;
     namesakes->taken = taken;
     namesakes->taken_count++;
-    return &taken[at];
+    return true;
+}
+
+/* NULL if a version printed that label for another study, or a study of at least this rank has claimed it. */
+static const struct evd_label_claim *claim_label(struct evd_namesakes *namesakes,
+                                                 const struct evd_labelled_study *study, struct evd_arena *arena) {
+    const bool is_lettered = study->own_letter != 0;
+    const struct evd_taken_letter wanted = {.number = number_of((struct evd_text){&study->own_letter, is_lettered}),
+                                            .is_lettered = is_lettered};
+    struct evd_label_claim **link = &namesakes->claims;
+    while (*link != NULL && compare_taken(&(*link)->wanted, &wanted) != 0)
+        link = &(*link)->next;
+    struct evd_label_claim *rival = *link;
+    if (rival != NULL ? rival->rank <= study->rank : !reserve(namesakes, &wanted, arena)) return NULL;
+    *link = EVD_NEW(arena, struct evd_label_claim);
+    **link =
+        (struct evd_label_claim){.next = rival == NULL ? NULL : rival->next, .wanted = wanted, .rank = study->rank};
+    if (rival != NULL) {
+        rival->is_lost = true;
+        rival->order = namesakes->counts[rival->rank]++;
+    }
+    return *link;
 }
 
 void evd_study_label_count(struct evd_label_register *labels, struct evd_labelled_study *study,
                            struct evd_arena *scratch) {
-    struct evd_namesakes *namesakes = namesakes_of(labels, key_of(study->label, scratch));
+    struct evd_namesakes *namesakes = namesakes_under(labels, study->label, scratch);
+    study->own_letter = own_letter_of(study->label);
     study->namesakes = namesakes;
-    study->kept = NULL;
-    for (size_t i = 0; i < namesakes->taken_count && study->kept == NULL; i++)
-        if (evd_uuid_equal(namesakes->taken[i].study, study->id)) study->kept = &namesakes->taken[i];
-    if (study->kept == NULL && study->own_letter != 0 && study->rank != EVD_LABEL_GONE)
-        study->kept = take_own_letter(namesakes, study, labels->namesakes.arena);
-    study->order = study->kept == NULL ? namesakes->counts[study->rank]++ : 0;
+    study->printed = printed_letter(namesakes, study->id);
+    const bool claims = study->is_imported || (study->own_letter != 0 && study->rank != EVD_LABEL_GONE);
+    study->claim = study->printed == NULL && claims ? claim_label(namesakes, study, labels->namesakes.arena) : NULL;
+    study->order = study->printed == NULL && study->claim == NULL ? namesakes->counts[study->rank]++ : 0;
 }
 
-static uint32_t letter_number(const struct evd_labelled_study *study) {
+/* Release 0.6.0 labelled "Lund 2020 left" with a second year, which stays where a version has printed it. */
+static struct evd_text registered_label(struct evd_label_register *labels, const struct evd_study *study,
+                                        struct evd_arena *arena) {
+    if (!keeps_given_name(study)) return evd_study_label(study, arena);
+    const struct evd_text former = name_and_year(study, arena);
+    const bool is_printed = printed_letter(namesakes_under(labels, former, arena), study->base.id) != NULL;
+    return is_printed ? former : evd_study_label(study, arena);
+}
+
+struct evd_labelled_study evd_label_register_add(struct evd_label_register *labels, const struct evd_study *study,
+                                                 enum evd_label_rank rank, struct evd_arena *arena) {
+    struct evd_labelled_study labelled = {.id = study->base.id,
+                                          .label = registered_label(labels, study, arena),
+                                          .rank = rank,
+                                          .is_imported = study->origin != NULL};
+    evd_study_label_count(labels, &labelled, arena);
+    return labelled;
+}
+
+/* What a study keeps, or else the first letter that is free after those of its namesakes before it. */
+static struct evd_taken_letter letter_of(const struct evd_labelled_study *study) {
     const struct evd_namesakes *namesakes = study->namesakes;
-    if (study->kept != NULL) return study->kept->number;
-    uint32_t number = study->order;
+    if (study->printed != NULL) return *study->printed;
+    if (study->claim != NULL && !study->claim->is_lost) return study->claim->wanted;
+    uint32_t number = study->claim != NULL ? study->claim->order : study->order;
     assert(number < namesakes->counts[study->rank]);
     for (size_t rank = 0; rank < study->rank; rank++)
         number += namesakes->counts[rank];
     for (size_t i = 0; i < namesakes->taken_count && namesakes->taken[i].number <= number; i++)
         number += i == 0 || namesakes->taken[i].number != namesakes->taken[i - 1].number;
-    return number;
+    return (struct evd_taken_letter){.number = number, .is_lettered = number > 0 || namesakes->counts[study->rank] > 1};
+}
+
+/* `name` has no letter. A study's own keeps its case. */
+static struct evd_text lettered(struct evd_text name, struct evd_taken_letter letter, char own,
+                                struct evd_arena *arena) {
+    char letters[16] = "";
+    size_t start = sizeof letters - 1;
+    if (!letter.is_lettered) return name;
+    for (size_t number = (size_t)letter.number + 1; number > 0; number = (number - 1) / LETTERS)
+        letters[--start] = (char)('a' + (number - 1) % LETTERS);
+    if (letter.number < LETTERS && letters[start] == lower(own)) letters[start] = own;
+    const struct letters place = letter.is_at_end ? (struct letters){name.size_bytes, 0} : letters_after_year(name, 0);
+    return with_letters(name, place, letters + start, arena);
 }
 
 void evd_study_labels_make_unique(struct evd_labelled_study *studies, size_t count, struct evd_arena *arena) {
-    for (size_t i = 0; i < count; i++)
-        studies[i].order = letter_number(&studies[i]);
+    for (size_t i = 0; i < count; i++) {
+        struct evd_labelled_study *study = &studies[i];
+        const struct evd_taken_letter letter = letter_of(study);
+        study->label = without_own_letter(study->label, arena);
+        study->order = letter.number;
+        study->is_lettered = letter.is_lettered;
+    }
     if (count > 1) qsort(studies, count, sizeof *studies, compare_studies);
     for (size_t i = 0; i < count; i++) {
         struct evd_labelled_study *study = &studies[i];
-        bool is_lettered = study->kept != NULL ? study->kept->is_lettered
-                                               : study->order > 0 || study->namesakes->counts[study->rank] > 1;
-        if (is_lettered) study->label = lettered(study->label, study->order, arena);
+        const struct evd_taken_letter letter = {.number = study->order,
+                                                .is_lettered = study->is_lettered,
+                                                .is_at_end = study->printed != NULL && study->printed->is_at_end};
+        study->label = lettered(study->label, letter, study->own_letter, arena);
     }
+}
+
+struct evd_text evd_study_printed_label(struct evd_label_register *labels, const struct evd_study *study,
+                                        struct evd_arena *arena) {
+    const struct evd_text label = registered_label(labels, study, arena);
+    const struct evd_taken_letter *printed = printed_letter(namesakes_under(labels, label, arena), study->base.id);
+    return printed == NULL ? label : lettered(without_own_letter(label, arena), *printed, own_letter_of(label), arena);
 }
 
 void evd_printed_labels_add(struct evd_printed_labels *printed, const struct evd_labelled_study *studies, size_t count,

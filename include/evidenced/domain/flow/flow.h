@@ -72,12 +72,15 @@ bool evd_flow_counts_source(const struct evd_import_source *source);
 /** Is it a website, an organisation or citation searching? source: may be NULL. */
 bool evd_flow_is_other_method(const struct evd_import_source *source);
 
+struct evd_label_register;
+
 /* Counts records, added in the order of these functions. It copies what it needs. */
 struct evd_flow_tally;
 
 struct evd_flow_tally *evd_flow_tally_new(struct evd_arena *arena);
-/** Makes the flow an update of a frozen report, which has these packed entries. Borrows the report. */
-void evd_flow_set_previous(struct evd_flow_tally *tally, const struct evd_flow_report *report, struct evd_text entries);
+/** Makes the flow an update of a frozen report, which has these packed entries. Borrows the report and its labels. */
+void evd_flow_set_previous(struct evd_flow_tally *tally, const struct evd_flow_report *report, struct evd_text entries,
+                           struct evd_label_register *labels);
 /** If that report is itself an update: the entries of each version before it, newest first. */
 void evd_flow_add_earlier(struct evd_flow_tally *tally, struct evd_text entries);
 void evd_flow_add_source(struct evd_flow_tally *tally, const struct evd_import_source *source);

@@ -15,6 +15,9 @@
 #define EVD_LABEL_EXTERNAL_ID "External ID"
 #define EVD_LABEL_STUDY_NAME  "Study ID" /* such as "Lund 2020" */
 
+/** What the file called a study that was moved in, or imported with its review. Otherwise empty. Borrows. */
+struct evd_text evd_study_given_name(const struct evd_study *study);
+
 enum { EVD_FINDER_CANDIDATES = 5 };
 
 struct evd_finder {

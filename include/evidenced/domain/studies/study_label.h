@@ -12,12 +12,10 @@
 /**
  * The first author's surname and the year, or "n.d.", in the arena. Without authors, the custom id or the start of the
  * title stands in. A group's name is kept whole, and a name that ends in its year gets no second one. A study that
- * was imported with its review keeps the label that it had there.
+ * was imported with its review keeps the label that it had there, and one that was moved in as "Lund 2020b" its letter.
+ * Two studies can have the same. A register tells them apart.
  */
 struct evd_text evd_study_label(const struct evd_study *study, struct evd_arena *arena);
-
-/** The letter of a study that was moved in as "Lund 2020b", unless `label` ends in one already. Otherwise 0. */
-char evd_study_own_letter(const struct evd_study *study, struct evd_text label);
 
 /** The part of that label before the year. Borrows from the study. */
 struct evd_text evd_study_short_name(const struct evd_study *study);
@@ -32,11 +30,15 @@ struct evd_labelled_study {
     evd_uuid id, main_report; /* nil unless it is linked to one */
     struct evd_text label;
     enum evd_label_rank rank;
-    uint32_t order; /* among its namesakes of that rank that keep no printed label */
+    bool is_imported; /* so it keeps its label, unless a version or a study of a better rank has that */
+    uint8_t tag;      /* the caller's */
+    /* The rest is the register's. */
+    char own_letter; /* after the label's year; it keeps this if it is free; 0: none */
+    bool is_lettered;
+    uint32_t order; /* among its namesakes of that rank that keep no label */
     const struct evd_namesakes *namesakes;
-    const struct evd_taken_letter *kept; /* NULL unless a version printed this label, or it has its own letter */
-    char own_letter;                     /* which it keeps if that is free; 0: none */
-    uint8_t tag;                         /* the caller's */
+    const struct evd_taken_letter *printed; /* NULL unless a version printed its label */
+    const struct evd_label_claim *claim;    /* to the label that it came with; may be NULL */
 };
 
 /* The labels of one project. */
@@ -54,15 +56,24 @@ void evd_label_register_init(struct evd_label_register *labels, const struct evd
                              size_t expected_count, struct evd_arena *arena);
 
 /**
- * Count the study under its label, ignoring ASCII case, and set `order`, `namesakes` and `kept`. Call it for every
- * study of the project in the order they were added, so that a letter does not depend on which studies an export lists.
+ * Label the study in the arena, and count it under that label, ignoring ASCII case and its own letter. Call it for
+ * every study of the project in the order they were added, so that a letter does not depend on which studies an export
+ * lists.
  */
+struct evd_labelled_study evd_label_register_add(struct evd_label_register *labels, const struct evd_study *study,
+                                                 enum evd_label_rank rank, struct evd_arena *arena);
+
+/** The same for a study that has its id, label and rank. */
 void evd_study_label_count(struct evd_label_register *labels, struct evd_labelled_study *study,
                            struct evd_arena *scratch);
 
+/** Without counting: the label that a version printed for the study, or else its evd_study_label. In the arena. */
+struct evd_text evd_study_printed_label(struct evd_label_register *labels, const struct evd_study *study,
+                                        struct evd_arena *arena);
+
 /**
- * After that, give namesakes those of a, b, … z, aa that no version has printed, and sort any of the studies by label,
- * ignoring case and accents. An "a" is left out if its study is alone in its rank. New labels are in the arena.
+ * After that, give namesakes those of a, b, … z, aa that no study keeps, after their year. Sort any of the studies by
+ * label, ignoring case and accents. An "a" is left out if its study is alone in its rank. New labels are in the arena.
  */
 void evd_study_labels_make_unique(struct evd_labelled_study *studies, size_t count, struct evd_arena *arena);
 

@@ -2,11 +2,11 @@
 #include "commands/support.h"
 #include "evidenced/base/array.h"
 #include "evidenced/domain/references/retraction.h"
-#include "evidenced/domain/studies/study_label.h"
 #include "evidenced/runtime/result_cache.h"
 #include "evidenced/synthesis/commands/bodies.h"
 #include "evidenced/synthesis/formats/figures/figure_pages.h"
 #include "evidenced/synthesis/formats/figures/flow_write.h"
+#include "evidenced/workflow/printed_labels.h"
 #include "synthesis/commands/prisma/prisma.h"
 
 static const struct evd_parameter report_parameter = {.name = "report", .kind = EVD_PARAMETER_UUID};
@@ -125,6 +125,7 @@ struct listing {
     const struct listed_study *items;
     struct evd_page_scan page;
     const struct evd_record *studies[EVD_LIMIT_PAGE];
+    struct evd_label_register *labels; /* NULL: the list has none */
 };
 
 static const struct evd_page_order in_list = {.count = 2, .kinds = {EVD_VALUE_UUID, EVD_VALUE_I64}};
@@ -207,26 +208,35 @@ static void read_counted(struct evd_call *call, struct listing *state) {
         state->reads.outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT);
 }
 
+static void read_labels(struct evd_call *call, struct listing *state) {
+    struct evd_printed_labels printed = {0};
+    state->reads.outcome = evd_printed_labels_read(call, UINT64_MAX, &printed);
+    state->labels = EVD_NEW(evd_call_arena(call), struct evd_label_register);
+    evd_label_register_init(state->labels, &printed, state->page.count + 1, evd_call_arena(call));
+}
+
 static void studies_read(struct evd_call *call) {
     struct listing *state = EVD_CALL_STATE(call, listing);
-    if (read_cached(call, state)) return;
-    flow_read(call);
-    state->reads = *(const struct evd_flow_reads *)call->state;
-    call->state = state;
-    if (state->reads.outcome.code == EVD_OK) read_counted(call, state);
+    if (!read_cached(call, state)) {
+        flow_read(call);
+        state->reads = *(const struct evd_flow_reads *)call->state;
+        call->state = state;
+        if (state->reads.outcome.code == EVD_OK) read_counted(call, state);
+    }
+    if (state->reads.outcome.code == EVD_OK && wanted_entry(call).key == EVD_FLOW_DROPPED_STUDIES)
+        read_labels(call, state);
 }
 
 static void studies_derive(struct evd_call *call) {
     const struct listing *state = call->state;
     struct evd_flow_study *items = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_flow_study, state->page.count);
-    bool has_labels = wanted_entry(call).key == EVD_FLOW_DROPPED_STUDIES;
     for (size_t i = 0; i < state->page.count; i++) {
         const struct evd_study *study = (const struct evd_study *)state->studies[i];
         items[i] = (struct evd_flow_study){.study = state->items[i].id,
                                            .title = study->title,
                                            .is_retracted = evd_study_is_retracted(study),
                                            .records = state->items[i].records};
-        if (has_labels) items[i].label = evd_study_label(study, evd_call_arena(call));
+        if (state->labels != NULL) items[i].label = evd_study_printed_label(state->labels, study, evd_call_arena(call));
     }
     if (state->page.more) evd_result_cache_put(call, list_id(call, state->flow), state->counted);
     const struct evd_value next[] = {{.kind = EVD_VALUE_UUID, .uuid = state->flow},

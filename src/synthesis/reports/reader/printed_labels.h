@@ -4,10 +4,6 @@
 
 #include "synthesis/reports/reader/report.h"
 
-/** Those of the versions that had been saved at the stamp, in the attempt's arena. Fetches. StoreCorrupt. */
-struct evd_outcome evd_printed_labels_read(struct evd_call *call, evd_stamp stamp,
-                                           struct evd_printed_labels *ret_printed);
-
 /** The file that a version of this report stores: the earlier labels and the report's. Fetches. StoreCorrupt. */
 struct evd_outcome evd_printed_labels_file(struct evd_call *call, const struct evd_report *report,
                                            struct evd_text *ret_file);

@@ -5,11 +5,11 @@
 #include "evidenced/workflow/flow_cache.h"
 #include "evidenced/workflow/flow_profiles.h"
 #include "evidenced/workflow/merge.h"
+#include "evidenced/workflow/printed_labels.h"
 #include "evidenced/workflow/screening_history.h"
 #include "synthesis/reports/analyses/analyses.h"
 #include "synthesis/reports/counts_themes_outside/syntheses.h"
 #include "synthesis/reports/reader/checks.h"
-#include "synthesis/reports/reader/printed_labels.h"
 #include "synthesis/reports/versions/retractions.h"
 #include "synthesis/reports/versions/versions.h"
 
@@ -80,11 +80,8 @@ static struct evd_cut_study read_study(struct walk *walk, const struct evd_study
                                   .facts = evd_position_facts_at(walk->call, report->workflow, stored, stamp),
                                   .flow.key = EVD_FLOW_NONE,
                                   .main_report = evd_link_main_at(stored, stamp)};
-    study.labelled = (struct evd_labelled_study){.id = stored->base.id,
-                                                 .label = evd_study_label(stored, arena),
-                                                 .rank = rank_of(report->workflow, &study.facts, arena)};
-    study.labelled.own_letter = evd_study_own_letter(stored, study.labelled.label);
-    evd_study_label_count(&walk->labels, &study.labelled, arena);
+    study.labelled =
+        evd_label_register_add(&walk->labels, stored, rank_of(report->workflow, &study.facts, arena), arena);
     if (!has_any(report, EVD_REPORT_LISTS | EVD_REPORT_METHODS | EVD_REPORT_CHECKS)) return study;
     study.screened = evd_screened_study_at(walk->call, report->workflow, stored, stamp);
     if (report->rules != NULL && evd_study_exists(stored) && !evd_study_is_merged(study.screened))
@@ -163,15 +160,6 @@ static struct evd_outcome begin_flow(struct walk *walk) {
     return evd_flow_walk_begin(&walk->flow);
 }
 
-static struct evd_outcome begin_labels(struct walk *walk) {
-    struct evd_printed_labels printed = {0};
-    struct evd_reader_scope scope = evd_reader_scope_begin(walk->call);
-    const struct evd_outcome outcome = evd_printed_labels_read(walk->call, walk->report->request.stamp, &printed);
-    evd_label_register_init(&walk->labels, &printed, EXPECTED_LABELS, walk->report->totals);
-    evd_reader_scope_end(walk->call, &scope);
-    return outcome;
-}
-
 static struct evd_outcome read_protocol(struct evd_call *call, struct evd_report *report) {
     struct evd_protocol *protocol = EVD_NEW(evd_call_arena(call), struct evd_protocol);
     unsigned parts =
@@ -194,7 +182,8 @@ static struct evd_outcome read_records(struct evd_call *call, struct evd_report 
         outcome = evd_report_syntheses_read(call, report);
     if (outcome.code == EVD_OK && has_any(report, EVD_REPORT_STUDIES) && !has_any(report, EVD_REPORT_NO_TABLES))
         outcome = evd_report_renames_read(call, report);
-    if (outcome.code == EVD_OK) outcome = begin_labels(&walk);
+    if (outcome.code == EVD_OK)
+        outcome = evd_label_register_read(call, report->request.stamp, EXPECTED_LABELS, report->totals, &walk.labels);
     if (outcome.code != EVD_OK) return outcome;
     if (report->form_count > 0) evd_report_gold_heads_read(call, report);
     if (has_any(report, EVD_REPORT_LISTS)) evd_report_lists_begin(report);

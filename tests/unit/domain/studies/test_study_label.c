@@ -1,5 +1,6 @@
 #include "../forms.h"
 #include "evidenced/base/array.h"
+#include "evidenced/domain/studies/finder.h"
 #include "evidenced/domain/studies/study_label.h"
 
 START_TEST(a_label_is_the_first_surname_and_the_year) {
@@ -114,8 +115,12 @@ START_TEST(a_printed_label_stays_with_its_study_and_passes_to_no_other) {
         {{NULL, "Li 2020"}, {"LI 2020", "Li 2020"}, "Li 2020=2, LI 2020b=1"},
         {{"Li 2020"}, {"Li 2021", "Li 2020"}, "Li 2020b=2, Li 2021=1"}, /* the year was corrected */
         /* An imported review's labels have their letters already. */
-        {{"Li 2020b"}, {"Li 2020b", "Li 2020", "Li 2020"}, "Li 2020a=2, Li 2020c=3, Li 2020b=1"},
-        {{"Li 2020", "Li 2020"}, {"Li 2020", "Li 2020", "Li 2020a"}, "Li 2020a=1, Li 2020b=2, Li 2020ab=3"},
+        {{"Li 2020b"}, {"Li 2020b", "Li 2020", "Li 2020"}, "Li 2020a=2, Li 2020b=1, Li 2020c=3"},
+        {{"Li 2020", "Li 2020"}, {"Li 2020", "Li 2020", "Li 2020a"}, "Li 2020a=1, Li 2020b=2, Li 2020c=3"},
+        /* A letter follows the year. */
+        {{"Li 2020 left", "Li 2020 left"}, {NULL, "Li 2020 left", "Li 2020 left"}, "Li 2020b left=2, Li 2020c left=3"},
+        {{"Li 2020 left", "Li 2020a left"}, {"Li 2020 left", "Li 2020a left"}, "Li 2020a left=2, Li 2020b left=1"},
+        {{"Li n.d.", "Li n.d."}, {NULL, "Li n.d."}, "Li n.d.b=2"},
     };
     begin();
     for (size_t i = 0; i < EVD_COUNT_OF(cases); i++) {
@@ -145,11 +150,12 @@ START_TEST(a_study_that_was_moved_in_keeps_its_letter_and_its_words) {
     evd_label_register_init(&labels, &(struct evd_printed_labels){0}, CASES, &arena);
     for (size_t i = 0; i < CASES; i++) {
         struct evd_study_label name = {.name = EVD_TEXT("Study ID"), .value = evd_text_from(cases[i].name)};
-        const struct evd_study study = {.authors = evd_text_from(cases[i].authors), .year = 2020, .labels = {&name, 1}};
-        studies[i] = (struct evd_labelled_study){
-            .id.bytes = {(uint8_t)(i + 1)}, .label = evd_study_label(&study, &arena), .tag = (uint8_t)i};
-        studies[i].own_letter = evd_study_own_letter(&study, studies[i].label);
-        evd_study_label_count(&labels, &studies[i], &arena);
+        const struct evd_study study = {.base.id.bytes = {(uint8_t)(i + 1)},
+                                        .authors = evd_text_from(cases[i].authors),
+                                        .year = 2020,
+                                        .labels = {&name, 1}};
+        studies[i] = evd_label_register_add(&labels, &study, EVD_LABEL_IN_FORM, &arena);
+        studies[i].tag = (uint8_t)i;
     }
     evd_study_labels_make_unique(studies, CASES, &arena);
     for (size_t i = 0; i < CASES; i++)
@@ -158,7 +164,93 @@ START_TEST(a_study_that_was_moved_in_keeps_its_letter_and_its_words) {
 }
 END_TEST
 
+/* `name` is the study's in its file, which was imported with the review or else moved in. */
+struct named_study {
+    const char *name;
+    bool is_imported;
+    enum evd_label_rank rank;
+    const char *printed, *expected;
+};
+
+static struct evd_study study_named(const struct named_study *named, size_t at) {
+    struct evd_study study = {.base.id.bytes = {(uint8_t)(at + 1)}, .title = evd_text_from(named->name), .year = 2020};
+    const struct evd_study_origin origin = {.label = study.title};
+    const struct evd_study_label name = {.name = EVD_TEXT("Study ID"), .value = study.title};
+    if (named->is_imported) {
+        study.origin = evd_arena_copy(&arena, &origin, sizeof origin);
+        return study;
+    }
+    study.labels.items = evd_arena_copy(&arena, &name, sizeof name);
+    study.labels.count = 1;
+    (void)evd_finder_read_name(&study, &arena);
+    return study;
+}
+
+static void expect_labels(const struct named_study named[MOST_STUDIES]) {
+    struct evd_printed_label printed[MOST_STUDIES];
+    struct evd_labelled_study studies[MOST_STUDIES];
+    struct evd_label_register labels;
+    size_t count = 0, printed_count = 0;
+    for (; count < MOST_STUDIES && named[count].name != NULL; count++)
+        if (named[count].printed != NULL)
+            printed[printed_count++] = (struct evd_printed_label){.study.bytes = {(uint8_t)(count + 1)},
+                                                                  .label = evd_text_from(named[count].printed)};
+    evd_label_register_init(&labels, &(struct evd_printed_labels){.labels = {printed, printed_count}}, count, &arena);
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_study study = study_named(&named[i], i);
+        if (named[i].printed != NULL)
+            ck_assert_str_eq(evd_study_printed_label(&labels, &study, &arena).bytes, named[i].printed);
+        studies[i] = evd_label_register_add(&labels, &study, named[i].rank, &arena);
+        studies[i].tag = (uint8_t)i;
+    }
+    evd_study_labels_make_unique(studies, count, &arena);
+    for (size_t i = 0; i < count; i++)
+        ck_assert_str_eq(studies[i].label.bytes, named[studies[i].tag].expected);
+}
+
+START_TEST(imported_and_moved_in_studies_never_share_a_label) {
+    static const struct named_study cases[][MOST_STUDIES] = {
+        {{"Lund 2020a", .is_imported = true, .expected = "Lund 2020a"},
+         {"Lund 2020b", .is_imported = true, .expected = "Lund 2020b"},
+         {"Lund 2020b", .expected = "Lund 2020c"}},
+        {{"Lund 2020b", .is_imported = true, .expected = "Lund 2020b"},
+         {"Lund 2020", .expected = "Lund 2020a"},
+         {"Lund 2020", .expected = "Lund 2020c"}},
+        {{"Lund 2020", .is_imported = true, .expected = "Lund 2020"},
+         {"Lund 2020A", .is_imported = true, .expected = "Lund 2020A"},
+         {"Lund 2020", .expected = "Lund 2020b"}},
+        /* A further report has the label of its study, and may come first. */
+        {{"Lund 2020a", .is_imported = true, .rank = EVD_LABEL_OTHER, .expected = "Lund 2020b"},
+         {"Lund 2020a", .is_imported = true, .expected = "Lund 2020a"}},
+        {{"Lund 2020b", .is_imported = true, .rank = EVD_LABEL_GONE, .expected = "Lund 2020b"}},
+        {{"Lund 2020 left", .expected = "Lund 2020a left"}, {"Lund 2020 left", .expected = "Lund 2020b left"}},
+    };
+    begin();
+    for (size_t i = 0; i < EVD_COUNT_OF(cases); i++)
+        expect_labels(cases[i]);
+    end();
+}
+END_TEST
+
+START_TEST(a_label_that_an_earlier_release_printed_stays) {
+    static const struct named_study cases[][MOST_STUDIES] = {
+        {{"Lund 2020 left", .printed = "Lund 2020 left 2020", .expected = "Lund 2020 left 2020"},
+         {"Lund 2020 right", .expected = "Lund 2020 right"}},
+        {{"Lund 2020 left knee", .printed = "Lund 2020 left 2020a", .expected = "Lund 2020 left 2020a"},
+         {"Lund 2020 left hip", .printed = "Lund 2020 left 2020b", .expected = "Lund 2020 left 2020b"}},
+        {{"Lund 2020 left", .printed = "Lund 2020 lefta", .expected = "Lund 2020 lefta"},
+         {"Lund 2020 left", .printed = "Lund 2020 leftb", .expected = "Lund 2020 leftb"},
+         {"Lund 2020 left", .expected = "Lund 2020c left"}},
+    };
+    begin();
+    for (size_t i = 0; i < EVD_COUNT_OF(cases); i++)
+        expect_labels(cases[i]);
+    end();
+}
+END_TEST
+
 EVD_TEST_MAIN("domain: study labels", a_label_is_the_first_surname_and_the_year,
               namesakes_are_lettered_and_studies_that_are_not_included_come_last,
               a_printed_label_stays_with_its_study_and_passes_to_no_other,
-              a_study_that_was_moved_in_keeps_its_letter_and_its_words)
+              a_study_that_was_moved_in_keeps_its_letter_and_its_words,
+              imported_and_moved_in_studies_never_share_a_label, a_label_that_an_earlier_release_printed_stays)
