@@ -262,6 +262,7 @@ types:
     members:
       paper: The methods and the main results.
       supplement: The rest, as numbered appendices. Its tables and figures are labelled S1, S2 and so on, and it has its own references.
+      correction: Only of a saved version. It says which error of the release that saved it may affect it. Show it with both parts.
   manuscript_cut:
     description: The state of a project that a manuscript shows.
     members:

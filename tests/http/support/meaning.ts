@@ -64,7 +64,7 @@ export const hazardRatio = (outcome: Tree, estimate: number, more: Tree = {}): T
 export class Meanings {
   private formVersion = 1;
 
-  private constructor(
+  constructor(
     readonly review: Review,
     readonly reviewer: Caller,
     private readonly judged?: object[],

@@ -2,8 +2,10 @@ import assert from 'node:assert/strict';
 import { pooled } from '../support/analyses.js';
 import type { Schemas } from '../support/caller.js';
 import { expectFlow } from '../support/flow.js';
+import { hazardRatio, Meanings, questionsOf, type Listed } from '../support/meaning.js';
 import { Rated } from '../support/rated.js';
-import { since, testUpgrade, upgrade, verified } from '../support/upgrade.js';
+import { Review } from '../support/review.js';
+import { compatible, since, testUpgrade, upgrade, verified } from '../support/upgrade.js';
 import { labels, Published, stepsOf } from '../support/versions.js';
 
 testUpgrade(
@@ -67,6 +69,39 @@ testUpgrade(
     );
     assert.equal(change!.beforeText, `${statement ?? 'An important favourable difference.'} High certainty.`);
     assert.deepEqual(await files(), saved);
+    assert.doesNotMatch(await published.text(`versions/${id}/review.html`), /later release/);
     await verified(published.review);
+  },
+);
+
+testUpgrade(
+  'a hazard ratio that 0.6.0 saved keeps its bytes, and its page and parts say that it may be reversed',
+  { from: compatible, pending: true, timeout: 120_000 },
+  async ({ daemon, release }) => {
+    const review = await Review.create(daemon);
+    const survival: Listed = { id: 'os', label: 'Survival', outcome: { type: 'estimate', direction: 'higher' } };
+    await review.addForm({ target: 1 }, questionsOf([survival]));
+    const meanings = new Meanings(review, await review.member('reviewer'));
+    // Release 0.6.0 cannot write a manuscript without a judged result.
+    const more = { assessed: { instances: [{ assessed: 'Survival', biasOverall: 'Low' }] } };
+    await meanings.add([{ arms: ['Drug', 'Placebo'], tables: [hazardRatio({ listed: 'os' }, 0.6)], more }]);
+    await meanings.sortArms(['Drug'], ['Placebo']);
+    await meanings.analyse('Survival', 'HR');
+    const save = async (name: string): Promise<string> => `versions/${(await meanings.post('versions', { name })).id}`;
+    const text = async (path: string) => (await review.admin.get(`${review.path}/${path}`)).text;
+    const old = await save('Published');
+    const files = () => Promise.all([text(`${old}/content`), text(`${old}/manuscript.md`)]);
+    const saved = await files();
+    await upgrade(daemon);
+
+    const notice = /A later release corrected an error.* call a benefit harmful/;
+    const noticesOf = async (version: string) => [
+      notice.test(await text(`${version}/review.html`)),
+      notice.test((await meanings.get(`${version}/manuscript-parts.json`)).correction ?? ''),
+    ];
+    assert.deepEqual(await noticesOf(old), [release === '0.6.0', release === '0.6.0']);
+    assert.deepEqual(await noticesOf(await save('Corrected')), [false, false]);
+    assert.deepEqual(await files(), saved);
+    await verified(review);
   },
 );

@@ -1,5 +1,6 @@
 /* The frame of the reader's page: its head, notices, contents and the order of its parts. */
 #include "evidenced/synthesis/domain/manuscript/page_notices.h"
+#include "evidenced/synthesis/domain/versions/release_errors.h"
 #include "evidenced/synthesis/domain/wording/dates.h"
 #include "synthesis/formats/reader/writer.h"
 
@@ -50,6 +51,9 @@ static void write_header(const struct evd_page_writer *writer, struct evd_text a
     else
         evd_html_markup(out, "Working copy, not a saved version");
     evd_html_text(out, " · As recorded in evidenced on ", evd_day_in_words(content->as_of, writer->arena), "</p>\n");
+    if (evd_version_may_reverse_hazards(content))
+        evd_html_markup(out, "<p class=\"notice alert\"><strong>" EVD_NOTICE_HAZARDS_LEAD
+                             "</strong> " EVD_NOTICE_HAZARDS "</p>\n");
     write_marks(writer, true);
     write_marks(writer, false);
     if (evd_page_is_unfinished(writer->manuscript))

@@ -3,8 +3,10 @@
 #include "evidenced/records/bson.h"
 #include "evidenced/records/json.h"
 #include "evidenced/runtime/seal.h"
+#include "evidenced/synthesis/domain/manuscript/page_notices.h"
 #include "evidenced/synthesis/domain/manuscript/parts.h"
 #include "evidenced/synthesis/domain/versions/blinding.h"
+#include "evidenced/synthesis/domain/versions/release_errors.h"
 #include "evidenced/synthesis/formats/markdown/manuscript.h"
 #include "evidenced/synthesis/reports/stored/version_view.h"
 #include "evidenced/synthesis/reports/versions/version.h"
@@ -208,7 +210,7 @@ static void content_read(struct evd_call *call, const struct evd_export_stream *
 }
 
 /* NULL if the call's file has a refusal. */
-static const struct evd_manuscript *read_stored_manuscript(struct evd_call *call) {
+static const struct evd_version_content *read_stored_content(struct evd_call *call) {
     struct evd_version_content content = {0};
     evd_call_arena(call)->cap_bytes = EVD_LIMIT_DRIVEN_ARENA_BYTES;
     read_file(call, EVD_VERSION_CONTENT, false);
@@ -219,7 +221,7 @@ static const struct evd_manuscript *read_stored_manuscript(struct evd_call *call
         file->outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT);
         return NULL;
     }
-    return content.manuscript;
+    return evd_arena_copy(evd_call_arena(call), &content, sizeof content);
 }
 
 static void markdown_read(struct evd_call *call, const struct evd_export_stream *stream) {
@@ -228,20 +230,22 @@ static void markdown_read(struct evd_call *call, const struct evd_export_stream 
         read_file(call, EVD_VERSION_MARKDOWN, false);
         return;
     }
-    const struct evd_manuscript *manuscript = read_stored_manuscript(call);
-    if (manuscript == NULL) return;
+    const struct evd_version_content *content = read_stored_content(call);
+    if (content == NULL) return;
     struct evd_whole_file *file = call->state;
     struct evd_buffer out;
     evd_buffer_init(&out, evd_call_arena(call), 64 * EVD_KIB);
-    evd_manuscript_write_markdown(evd_manuscript_requested(call, manuscript), &out);
+    evd_manuscript_write_markdown(evd_manuscript_requested(call, content->manuscript), &out);
     file->content = evd_buffer_text(&out);
 }
 
 static void parts_read(struct evd_call *call, const struct evd_export_stream *stream) {
-    const struct evd_manuscript *manuscript = read_stored_manuscript(call);
+    const struct evd_version_content *content = read_stored_content(call);
     (void)stream;
-    if (manuscript == NULL) return;
-    const struct evd_manuscript_parts parts = evd_manuscript_split(manuscript, evd_call_arena(call));
+    if (content == NULL) return;
+    struct evd_manuscript_parts parts = evd_manuscript_split(content->manuscript, evd_call_arena(call));
+    if (evd_version_may_reverse_hazards(content))
+        parts.correction = EVD_TEXT(EVD_NOTICE_HAZARDS_LEAD " " EVD_NOTICE_HAZARDS);
     struct evd_whole_file *file = call->state;
     struct evd_buffer out;
     evd_buffer_init(&out, evd_call_arena(call),

@@ -44,8 +44,13 @@ export async function markdownArchive(sections: Section[], texts: Record<string,
 }
 
 /** A file for each page of each figure, named by the figure's number. */
-export async function figuresArchive(sections: Section[], type: ImageType, onProgress?: Progress): Promise<Blob> {
-  const files: ArchiveFiles = {};
+export async function figuresArchive(
+  sections: Section[],
+  type: ImageType,
+  onProgress?: Progress,
+  correction?: string,
+): Promise<Blob> {
+  const files: ArchiveFiles = correction ? { 'correction.txt': new TextEncoder().encode(correction) } : {};
   for (const { file, svg, figure, count } of pagesOf(sections)) {
     onProgress?.(figure, count);
     files[file.replace(/svg$/, type)] = await bytesOf(await imageOf(svg, type));

@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 import { madeFrom } from '../exports/archive';
 import { savedName } from '../exports/downloads';
 import { IMAGE_TYPES } from '../exports/figure-files';
+import { withCorrection } from './correction';
 import { figuresArchive, wordFile, type Progress } from './downloads';
 import { figuresOf, sectionsOf, type Manuscript, type Parts } from './model';
 import { Download } from '../../ui/controls';
@@ -21,7 +22,7 @@ export function ManuscriptDownloads({ parts, source, whole, markdown, versionNam
   const [progress, setProgress] = useState<string>();
   const report: Progress = (figure, count) => setProgress(`Drawing figure ${figure} of ${count}…`);
   const drawn = async (file: Promise<Blob>) => madeFrom(source, await file.finally(() => setProgress(undefined)));
-  const word = (document: Manuscript) => drawn(wordFile(document, undefined, report));
+  const word = (document: Manuscript) => drawn(wordFile(withCorrection(document, parts.correction), undefined, report));
   const named = (title: string, type: string) => savedName([parts.paper.title, versionName, title], type);
   const sections = sectionsOf(parts);
   return (
@@ -40,7 +41,7 @@ export function ManuscriptDownloads({ parts, source, whole, markdown, versionNam
           IMAGE_TYPES.map((type) => (
             <Download
               name={named(`Figures as ${type.toUpperCase()}`, 'zip')}
-              load={() => drawn(figuresArchive(sections, type, report))}
+              load={() => drawn(figuresArchive(sections, type, report, parts.correction))}
             >
               Figures ({type.toUpperCase()})
             </Download>

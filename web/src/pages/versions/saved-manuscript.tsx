@@ -1,11 +1,12 @@
 import type { Schemas } from '@evidenced/client';
 import { useProject } from '../../api/context';
 import { useRead } from '../../api/query';
+import { markdownWithCorrection } from '../../components/manuscript/correction';
 import { markdownArchive } from '../../components/manuscript/downloads';
 import { ManuscriptDownloads } from '../../components/manuscript/manuscript-downloads';
 import { sectionsOf, type Parts } from '../../components/manuscript/model';
 import { PartsView } from '../../components/manuscript/parts-view';
-import { Loaded } from '../../ui/layout';
+import { Loaded, Note } from '../../ui/layout';
 
 /** Only for a version that has a manuscript. */
 export function SavedManuscript({ version, name }: { version: string; name: string }) {
@@ -20,19 +21,21 @@ export function SavedManuscript({ version, name }: { version: string; name: stri
     const { manuscript }: Schemas['VersionContent'] = JSON.parse(await source.text());
     return manuscript!;
   }
-  const text = (part?: keyof Parts) => api.file('/versions/{version}/manuscript.md', { version }, { part });
+  const text = async ({ correction }: Parts, part?: 'paper' | 'supplement') =>
+    markdownWithCorrection(await api.file('/versions/{version}/manuscript.md', { version }, { part }), correction);
   const markdown = async (parts: Parts, of: 'parts' | 'whole') =>
     of === 'whole'
-      ? markdownArchive((await whole()).sections, { 'manuscript.md': await text() })
+      ? markdownArchive((await whole()).sections, { 'manuscript.md': await text(parts) })
       : markdownArchive(sectionsOf(parts), {
-          'paper.md': await text('paper'),
-          'supplement.md': await text('supplement'),
+          'paper.md': await text(parts, 'paper'),
+          'supplement.md': await text(parts, 'supplement'),
         });
   const content = useRead(['version manuscript', version], read, { meta: { isSnapshot: true } });
   return (
     <Loaded from={content}>
       {({ source, parts }) => (
         <>
+          {parts.correction && <Note tone="warn">{parts.correction}</Note>}
           <ManuscriptDownloads
             parts={parts}
             source={source}

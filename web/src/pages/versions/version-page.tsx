@@ -5,12 +5,11 @@ import { FlowDiagram } from '../../components/prisma/flow-diagram';
 import { FlowDownloads } from '../../components/prisma/flow-downloads';
 import { Card, Loaded, Note, Page } from '../../ui/layout';
 import { SavedManuscript } from './saved-manuscript';
-import { RECOMPUTED, releaseWarning, versionFacts } from './wording';
+import { RECOMPUTED, versionFacts } from './wording';
 
 export function VersionPage({ id }: { id: string }) {
   const { link } = useProject();
   const version = useGet('/versions/{version}', { version: id });
-  const warning = releaseWarning(version.value?.softwareVersion);
   const project = useGet('', {});
   const report = useGet('/prisma', {}, { report: id, diagram: true });
   return (
@@ -27,7 +26,6 @@ export function VersionPage({ id }: { id: string }) {
         {({ name, recomputed, softwareVersion }) => (
           <>
             {recomputed && <Note>{RECOMPUTED}</Note>}
-            {warning && !recomputed && <Note tone="warn">{warning}</Note>}
             <Card>
               <details open={recomputed || undefined}>
                 <summary>PRISMA diagram</summary>

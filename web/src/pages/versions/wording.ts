@@ -13,9 +13,3 @@ export const reopenedText = (stageNames: string[]): string =>
   stageNames.length === 0
     ? 'No stage had to be reopened.'
     : `${count(stageNames.length, 'stage was', 'stages were')} reopened: ${stageNames.join(', ')}.`;
-
-/** A saved manuscript is never rewritten, so it keeps the errors of the release that saved it. */
-export const releaseWarning = (softwareVersion = ''): string | undefined =>
-  softwareVersion.startsWith('0.6.')
-    ? 'This version is shown as release 0.6 saved it. That release could reverse the “Favours” labels and the conclusion of a hazard ratio. Compare any with the current analysis before you share it.'
-    : undefined;

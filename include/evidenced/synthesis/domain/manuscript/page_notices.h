@@ -13,6 +13,11 @@
 #define EVD_NOTICE_RECOMPUTED                                                                                          \
     "Only this version's flow diagram was stored. The rest comes from the data of that time and the software named "   \
     "below, and may differ from what was published."
+#define EVD_NOTICE_HAZARDS_LEAD "A later release corrected an error that may affect this version."
+#define EVD_NOTICE_HAZARDS                                                                                                \
+    "It is shown as evidenced 0.6 saved it. That release could reverse the “Favours” labels and the conclusion of a " \
+    "hazard ratio, and so call a benefit harmful. The estimates are not affected. A ratio below 1 means that the "        \
+    "event, such as death, was less frequent with the intervention."
 #define EVD_NOTICE_CALCULATED_LATER "This was calculated from the version's data after it was saved."
 #define EVD_NOTICE_OUTDATED_RATING  "The rating of certainty is outdated: the result has changed since it was rated."
 
