@@ -473,8 +473,7 @@ static bool read_results(const struct parser *parser, const struct evd_loaded_st
         reject(parser, SIZE_MAX, EVD_ERROR_UNUSABLE_COLUMN)->message = evd_text_cut(
             evd_text_print(parser->arena,
                            EVD_TEXT_FMT ": " EVD_TEXT_FMT
-                                        " To leave out what it does not take, answer unreadable=skip. A result that is "
-                                        "left out counts as not reported.",
+                                        " To leave out what it does not take, answer unreadable=skip.",
                            EVD_TEXT_ARG(answers.omissions->where), EVD_TEXT_ARG(answers.omissions->reason)),
             EVD_PROBLEM_BYTES);
     if (answers.count > EVD_LIMIT_PINS) (void)reject(parser, SIZE_MAX, EVD_ERROR_TOO_MANY_VALUES);
@@ -483,6 +482,8 @@ static bool read_results(const struct parser *parser, const struct evd_loaded_st
         add_value(parser, SIZE_MAX, reviewer, &answers.items[i]);
     if (parser->row->problem == NULL && patch->external.count == 0) return false;
     if (parser->row->problem != NULL) patch->external.count = 0;
+    if (patch->external.count > 0)
+        evd_external_value_add_untaken(load->values, answers.untaken, answers.untaken_count, parser->arena);
     /* A deep copy, because the values borrow from the attempt, and a retried part keeps its chunk. */
     patch->external.items = load->values;
     const struct evd_image image = evd_bson_encode(&evd_type_study_patch, patch, parser->arena);

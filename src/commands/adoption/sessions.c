@@ -219,6 +219,8 @@ void evd_adopted_session_write(const struct evd_adoption *adoption, const struct
     struct evd_call *call = adoption->call;
     const struct evd_adopted_session *session = adopted->sessions;
     struct evd_adopted_content content = evd_adopted_content_of(adoption, session);
+    for (size_t i = 0; i < session->count; i++)
+        evd_study_adopt_untaken(study, &session->values[i], adoption->state->form, call->now_ms, evd_call_arena(call));
     evd_adopted_values_remove(adoption, study, session->values->reviewer);
     if (evd_adopted_session_has_version(session) && content.count == 0) return;
     for (size_t i = 0; i < content.count; i++)

@@ -66,6 +66,50 @@ struct evd_answer evd_external_answer(const struct evd_external_value *value, st
     return (struct evd_answer){.question = value->question, .path = path, .path_count = count, .value = &value->value};
 }
 
+static bool is_same_outcome(const struct evd_untaken_outcome *a, const struct evd_untaken_outcome *b) {
+    return evd_uuid_equal(a->form, b->form) && evd_text_equal(a->option, b->option) && evd_text_equal(a->name, b->name);
+}
+
+/* The union, in the arena. Returns its size. */
+static size_t unite(struct evd_untaken_outcome **items, size_t count, const struct evd_untaken_outcome *added,
+                    size_t added_count, struct evd_arena *arena) {
+    if (added_count == 0) return count;
+    struct evd_untaken_outcome *all = EVD_NEW_ARRAY(arena, struct evd_untaken_outcome, count + added_count);
+    for (size_t i = 0; i < count; i++)
+        all[i] = (*items)[i];
+    for (size_t i = 0; i < added_count && count < EVD_UNTAKEN_OUTCOMES; i++) {
+        size_t at = 0;
+        while (at < count && !is_same_outcome(&all[at], &added[i]))
+            at++;
+        if (at == count) all[count++] = added[i];
+    }
+    *items = all;
+    return count;
+}
+
+void evd_external_value_add_untaken(struct evd_external_value *value, const struct evd_untaken_outcome *outcomes,
+                                    size_t count, struct evd_arena *arena) {
+    value->untaken.count = unite(&value->untaken.items, value->untaken.count, outcomes, count, arena);
+}
+
+void evd_study_adopt_untaken(struct evd_study *study, const struct evd_external_value *value, evd_uuid form,
+                             int64_t now_ms, struct evd_arena *arena) {
+    if (value->untaken.count == 0) return;
+    struct evd_untaken_outcome *adopted = EVD_NEW_ARRAY(arena, struct evd_untaken_outcome, value->untaken.count);
+    for (size_t i = 0; i < value->untaken.count; i++) {
+        adopted[i] = value->untaken.items[i];
+        adopted[i].form = form;
+        adopted[i].adopted_at = now_ms;
+    }
+    study->untaken.count = unite(&study->untaken.items, study->untaken.count, adopted, value->untaken.count, arena);
+}
+
+static bool have_same_untaken(const struct evd_external_value *a, const struct evd_external_value *b) {
+    for (size_t i = 0; i < a->untaken.count && i < b->untaken.count; i++)
+        if (!is_same_outcome(&a->untaken.items[i], &b->untaken.items[i])) return false;
+    return a->untaken.count == b->untaken.count;
+}
+
 static int compare_paths(const struct evd_external_value *a, const struct evd_external_value *b) {
     int order = evd_uuid_compare(a->stage, b->stage);
     if (order == 0) order = evd_uuid_compare(a->reviewer, b->reviewer);
@@ -100,7 +144,10 @@ void evd_external_values_patch(struct evd_study *study, const struct evd_study_p
         size_t start = lower_bound(all, count, edit), end = start, added = edit->removes ? 0 : 1;
         while (end < count && (evd_uuid_is_nil(edit->digest) ? compare_paths : compare_values)(&all[end], edit) == 0)
             end++;
-        if (added > 0 && end > start) continue;
+        if (added > 0 && end > start) {
+            evd_external_value_add_untaken(&all[start], edit->untaken.items, edit->untaken.count, arena);
+            continue;
+        }
         memmove(all + start + added, all + end, (count - end) * sizeof *all);
         count = count + added - (end - start);
         if (added > 0) all[start] = *edit;
@@ -118,11 +165,12 @@ void evd_external_values_diff(const struct evd_study *from, const struct evd_stu
     for (size_t i = 0, j = 0; i < old_count || j < wanted_count;) {
         int order = i == old_count ? 1 : -1;
         if (i < old_count && j < wanted_count) order = compare_values(&old[i], &wanted[j]);
-        if (order != 0) {
-            struct evd_external_value *edit = &patch->external.items[patch->external.count++];
-            *edit = order < 0 ? old[i] : wanted[j];
-            edit->removes = order < 0;
+        const bool is_replaced = order == 0 && !have_same_untaken(&old[i], &wanted[j]);
+        if (order < 0 || is_replaced) {
+            patch->external.items[patch->external.count] = old[i];
+            patch->external.items[patch->external.count++].removes = true;
         }
+        if (order > 0 || is_replaced) patch->external.items[patch->external.count++] = wanted[j];
         i += order <= 0;
         j += order >= 0;
     }

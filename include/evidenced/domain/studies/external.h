@@ -11,6 +11,7 @@
 enum {
     EVD_EXTERNAL_VALUES = 2000, /* of one study */
     EVD_EXTERNAL_BYTES = EVD_MIB,
+    EVD_UNTAKEN_OUTCOMES = 2000, /* of one value or study */
     EVD_CAPTURE_ENTRIES = 32,
     EVD_CAPTURE_BYTES = 48 * EVD_KIB,
     EVD_ADOPTED_STAGES = 256 /* of one project */
@@ -32,6 +33,17 @@ struct evd_external_value evd_external_value_of(evd_uuid stage, evd_uuid reviewe
 
 /** The inverse. Borrows. */
 struct evd_answer evd_external_answer(const struct evd_external_value *value, struct evd_arena *arena);
+
+/**
+ * Note on a value the outcomes whose results its row could not load. They are no values of their own, because release
+ * 0.7.0 would take those for ids or answers. Borrows the texts.
+ */
+void evd_external_value_add_untaken(struct evd_external_value *value, const struct evd_untaken_outcome *outcomes,
+                                    size_t count, struct evd_arena *arena);
+
+/** Keep those of a value in a mutable copy of its study, when the value becomes an answer to the form. */
+void evd_study_adopt_untaken(struct evd_study *study, const struct evd_external_value *value, evd_uuid form,
+                             int64_t now_ms, struct evd_arena *arena);
 
 /** Apply the patch's additions and removals, in order, to a mutable copy of a study. */
 void evd_external_values_patch(struct evd_study *study, const struct evd_study_patch *patch, struct evd_arena *arena);

@@ -91,6 +91,9 @@ static struct evd_obstacle lack_of_outcome(const struct search *search) {
     /* An estimate that is not kept may have arms that are not listed. */
     if (study->arm_count >= 2 && !may_compare(search))
         return (struct evd_obstacle){.reason = EVD_UNPOOLED_OTHER_COMPARISON};
+    for (size_t i = 0; i < study->untaken_outcome_count; i++)
+        if (evd_analysis_has_outcome(search->rules, study->id, study->untaken_outcomes[i]))
+            return (struct evd_obstacle){.reason = EVD_UNPOOLED_NOT_TAKEN};
     for (size_t i = 0; i < study->typed_outcome_count; i++)
         if (!evd_sorted_name_find(&search->rules->names.outcomes, study->id, study->typed_outcomes[i]).is_sorted)
             evd_obstacle_add_name(&unsorted, study->typed_outcomes[i], search->rules->arena);

@@ -134,6 +134,8 @@ static void add_study(struct evd_data_digests *digests, const struct evd_form_da
     add_traits(shared, study->traits, form->moderator_count);
     add_array(shared, study->waiting_traits, form->moderator_count * sizeof *study->waiting_traits);
     add_terms(shared, study->typed_outcomes, study->typed_outcome_count);
+    add_terms(shared, study->untaken_outcomes, study->untaken_outcome_count);
+    rest.untaken_outcomes = NULL;
     rest.next = NULL;
     rest.arms = NULL;
     rest.results = NULL;

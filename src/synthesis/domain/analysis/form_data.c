@@ -477,6 +477,18 @@ const struct evd_study_data *evd_study_data_of(struct evd_review_data *data, con
     return copy;
 }
 
+static struct evd_term untaken_term(const struct evd_result_form *form, const struct evd_untaken_outcome *untaken,
+                                    struct evd_arena *arena) {
+    const struct evd_form_version *version = evd_definition_version(form->definition);
+    struct evd_text name = untaken->name;
+    for (size_t i = 0; i < version->questions.count && untaken->option.size_bytes > 0; i++) {
+        const struct evd_question *question = &version->questions.items[i];
+        const struct evd_question_option *option = evd_question_find_option(question, untaken->option);
+        if (option != NULL && evd_question_measure(question) == EVD_MEASURE_LISTED_OUTCOME) name = option->label;
+    }
+    return evd_term_of(evd_text_copy(arena, name), arena);
+}
+
 void evd_review_data_append(struct evd_review_data *data, const struct evd_result_form *form,
                             const struct evd_result_study *study, const struct evd_study_data *summary) {
     if (summary == NULL || data->item_count > EVD_MOST_ANALYSED_ITEMS) return;
@@ -485,6 +497,10 @@ void evd_review_data_append(struct evd_review_data *data, const struct evd_resul
     if (is_new(data, study->study)) copy->new_since = evd_text_copy(data->arena, data->previous_name);
     if (study->answered_seq != 0) copy->form_seq = study->answered_seq;
     copy->is_retracted = study->is_retracted;
+    if (study->untaken_count > 0)
+        copy->untaken_outcomes = EVD_NEW_ARRAY(data->arena, struct evd_term, study->untaken_count);
+    for (size_t i = 0; i < study->untaken_count; i++)
+        copy->untaken_outcomes[copy->untaken_outcome_count++] = untaken_term(form, &study->untaken[i], data->arena);
     *(to->last_study == NULL ? &to->studies : &to->last_study->next) = copy;
     to->last_study = copy;
     to->study_count++;

@@ -38,6 +38,7 @@ struct entry {
     struct place root;
     struct evd_uuid_map values; /* by context */
     struct evd_buffer answers, omissions;
+    struct evd_buffer untaken; /* of struct evd_untaken_outcome */
     size_t count;
 };
 
@@ -321,7 +322,23 @@ static const struct place *enter(struct entry *entry, const struct evd_question 
     return place;
 }
 
-static void add_result(struct entry *entry, const struct evd_imported_result *result) {
+static void add_untaken(struct entry *entry, struct evd_text name) {
+    const struct evd_question *list = entry->mapping->first[EVD_MEASURE_LISTED_OUTCOME];
+    const struct evd_untaken_outcome *known = (const void *)entry->untaken.bytes;
+    struct evd_untaken_outcome outcome = {.name = evd_text_cut(evd_text_trim(name), EVD_LIMIT_RESULT_NAME_BYTES)};
+    struct evd_answer_value picked;
+    if (!has_text(name)) return;
+    if (list != NULL && evd_imported_value_of(entry->mapping, list, name, entry->arena, &picked) &&
+        evd_question_find_option(list, picked.text)->outcome != NULL)
+        outcome.option = picked.text;
+    const size_t count = entry->untaken.size_bytes / sizeof outcome;
+    for (size_t i = 0; i < count; i++)
+        if (evd_text_equal(known[i].name, outcome.name)) return;
+    if (count < EVD_IMPORTED_OUTCOMES) evd_buffer_add(&entry->untaken, &outcome, sizeof outcome);
+}
+
+/* False if it is left out, or lacks the number without which it is no result. */
+static bool add_result(struct entry *entry, const struct evd_imported_result *result) {
     const struct evd_imported_review *review = entry->mapping->review;
     assert(result->outcome < review->outcome_count);
     struct subject subject = {
@@ -330,11 +347,11 @@ static void add_result(struct entry *entry, const struct evd_imported_result *re
     const struct evd_question *question = entry->mapping->first[leading];
     if (subject.arm == NULL && evd_measure_is_in(leading, EVD_ARM_RESULTS)) {
         omit(entry, result, EVD_TEXT("The result names no arm."));
-        return;
+        return false;
     }
     if (question == NULL || enter(entry, question, &subject) == NULL) {
         omit(entry, result, EVD_TEXT("The form has no question for this kind of result."));
-        return;
+        return false;
     }
     const uint64_t wanted = NUMBERS | EVD_MEASURES(TIME) | EVD_MEASURES(SUBGROUP) | EVD_MEASURES(SCALE) |
                             EVD_MEASURES(ESTIMATE_TYPE) | EVD_MEASURES(CI_LEVEL) | EVD_MEASURES(ADJUSTED_FOR);
@@ -343,6 +360,7 @@ static void add_result(struct entry *entry, const struct evd_imported_result *re
         if (evd_measure_is_in(measure, wanted & ~subject.taken) && has_text(text))
             omit_value(entry, result, name_in(&evd_names_measure, measure), text);
     }
+    return evd_measure_is_in(leading, subject.taken) || !has_text(text_of(entry, &subject, leading));
 }
 
 /* Risk of bias. */
@@ -429,13 +447,19 @@ struct evd_imported_answers evd_imported_study_answers(const struct evd_imported
     evd_uuid_map_init(&entry.values, arena, expected < EVD_LIMIT_PINS ? expected : EVD_LIMIT_PINS);
     evd_buffer_init(&entry.answers, arena, 16 * sizeof(struct evd_answer));
     evd_buffer_init(&entry.omissions, arena, sizeof(struct evd_imported_omission));
+    evd_buffer_init(&entry.untaken, arena, sizeof(struct evd_untaken_outcome));
     add_description(&entry);
     for (size_t i = 0; i < study->result_count && entry.count <= EVD_LIMIT_PINS; i++)
-        add_result(&entry, &study->results[i]);
+        if (!add_result(&entry, &study->results[i]))
+            add_untaken(&entry, mapping->review->outcomes[study->results[i].outcome].name);
+    for (size_t i = 0; i < study->unread_outcome_count; i++)
+        add_untaken(&entry, study->unread_outcomes[i]);
     add_judgements(&entry);
     return (struct evd_imported_answers){
         .items = evd_arena_copy(arena, entry.answers.bytes, entry.answers.size_bytes),
         .count = entry.count,
         .omissions = evd_arena_copy(arena, entry.omissions.bytes, entry.omissions.size_bytes),
-        .omission_count = entry.omissions.size_bytes / sizeof(struct evd_imported_omission)};
+        .omission_count = entry.omissions.size_bytes / sizeof(struct evd_imported_omission),
+        .untaken = evd_arena_copy(arena, entry.untaken.bytes, entry.untaken.size_bytes),
+        .untaken_count = entry.untaken.size_bytes / sizeof(struct evd_untaken_outcome)};
 }

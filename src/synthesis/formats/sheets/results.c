@@ -360,6 +360,13 @@ static size_t read_groups(struct evd_sheet_reader *reader, const struct evd_shee
     return 1;
 }
 
+static void note_unread(struct evd_sheet_reader *reader, const struct evd_sheet_place *place, struct evd_text outcome) {
+    const size_t at = evd_sheet_study(reader, place, place->label, false);
+    if (at == EVD_IMPORTED_NONE) return;
+    struct evd_imported_study *study = &reader->review.studies[at];
+    *EVD_SHEET_APPEND(reader, study->unread_outcomes, study->unread_outcome_count) = outcome;
+}
+
 size_t evd_sheet_read_block(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                             const struct evd_sheet_block *block,
                             struct evd_sheet_result ret_results[EVD_SHEET_GROUPS]) {
@@ -373,6 +380,7 @@ size_t evd_sheet_read_block(struct evd_sheet_reader *reader, const struct evd_sh
     for (size_t group = 0; group <= place->sheet->group_count && !is_filled; group++)
         is_filled = has_value(place, block->columns[group]);
     if (is_filled) evd_sheet_enter(reader, place, common.outcome.name, ret_results, count);
+    if (is_filled && count == 0) note_unread(reader, place, common.outcome.name);
     if (count == 1) list_lone_arm(reader, place, block, ret_results);
     return count;
 }

@@ -62,4 +62,7 @@ void evd_report_checks_add(struct evd_call *call, struct evd_report_checks *read
 void evd_report_checks_add_citations(struct evd_call *call, struct evd_report_checks *reading,
                                      struct evd_records batch);
 
+/** Sets each study's `untaken` as of the stamp. Fetches only for studies that others were merged into. */
+void evd_gold_batch_add_untaken(struct evd_call *call, evd_stamp stamp, const struct evd_gold_batch *batch);
+
 #endif

@@ -245,6 +245,7 @@ static struct evd_gold_batch visit_batch(struct visit *visit, struct evd_gold_cu
     const bool is_analysed = evd_report_analyses_need(report, form),
                is_synthesised = evd_report_syntheses_need(report, form->id);
     if (is_analysed) evd_gold_batch_add_history(call, form, &batch);
+    if (is_analysed) evd_gold_batch_add_untaken(call, report->request.stamp, &batch);
     if (report->analyses != NULL) evd_gold_batch_date_names(call, &report->analyses->data.history, &batch);
     if (is_analysed || is_synthesised)
         evd_result_studies_mark_retracted(call, report, &visit->former_links, batch.studies, batch.count);

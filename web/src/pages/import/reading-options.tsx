@@ -38,7 +38,7 @@ export const questionsOf = (result: OperationResult): Question[] =>
 const UNREADABLE: Question = {
   id: 'unreadable',
   text: 'What about the numbers and answers that the form does not take?',
-  options: [{ value: 'skip', label: 'Skip them: such results will count as not reported' }],
+  options: [{ value: 'skip', label: 'Skip them: an analysis will list such results as not taken' }],
 };
 
 /** Learns a file's columns from the responses to its checks. */

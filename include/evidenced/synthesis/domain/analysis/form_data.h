@@ -118,6 +118,8 @@ struct evd_study_data {
     bool *waiting_traits;            /* by moderator: a reviewer has changed an answer since; may be NULL */
     struct evd_term *typed_outcomes; /* the names that the form does not offer, also of results that are not kept */
     size_t typed_outcome_count;
+    struct evd_term *untaken_outcomes; /* it reports these, but Move in left their results out */
+    size_t untaken_outcome_count;
     int64_t form_seq;      /* the version of the form that its reviewers answered */
     bool is_imported;      /* its first final answers came from a file */
     int year;              /* of publication, or 0 */

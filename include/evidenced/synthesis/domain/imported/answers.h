@@ -27,6 +27,8 @@ struct evd_imported_answers {
     size_t count;             /* above EVD_LIMIT_PINS: there are too many, and some are missing */
     struct evd_imported_omission *omissions;
     size_t omission_count;
+    struct evd_untaken_outcome *untaken; /* the outcomes of the results that are left out, each once */
+    size_t untaken_count;
 };
 
 /**

@@ -106,6 +106,8 @@ struct evd_imported_study {
     size_t arm_count;
     struct evd_imported_result *results;
     size_t result_count;
+    struct evd_text *unread_outcomes; /* a row has numbers for these that gave no result; may repeat */
+    size_t unread_outcome_count;
     struct evd_imported_judgement *judgements;
     size_t judgement_count;
     struct evd_text sheet; /* where a table first names it */

@@ -27,9 +27,11 @@ struct evd_result_study {
     struct evd_elements elements;
     const struct evd_waiting *waiting; /* of outdated gold, whose other parts are analysed; NULL: all of it waits */
     /* Read only for analyses. */
-    const struct evd_texts *former_names; /* of its arms, by element; may be NULL */
-    int64_t answered_seq;                 /* the newest version of the form that a reviewer answered; 0: unknown */
-    bool is_retracted;                    /* any of its reports, at the time of the data */
+    const struct evd_texts *former_names;      /* of its arms, by element; may be NULL */
+    int64_t answered_seq;                      /* the newest version of the form that a reviewer answered; 0: unknown */
+    bool is_retracted;                         /* any of its reports, at the time of the data */
+    const struct evd_untaken_outcome *untaken; /* whose results Move in left out of this form */
+    size_t untaken_count;
     /* These are empty unless the gold is current or has `waiting`. A judgement that waits counts as incomplete. */
     struct evd_effect_table effects;
     struct evd_bias_row *bias_rows;

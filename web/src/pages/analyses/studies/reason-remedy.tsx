@@ -21,7 +21,7 @@ const EDITS: Record<string, string> = {
 export function ReasonRemedy({ result: { analysis }, study }: StudyProps) {
   const { link } = useProject();
   const { id, reason = '', needsAttention, obstacles } = study;
-  const lacksAnswers = ['noGold', 'notJudged', 'notSought'].includes(reason);
+  const lacksAnswers = ['noGold', 'notJudged', 'notSought', 'notTaken'].includes(reason);
   const mayBeMisread =
     needsAttention && obstacles.length === 0 && !['needsChoice', 'tooMany', 'unknownChange'].includes(reason);
   return (
