@@ -85,7 +85,7 @@ struct evd_http_private {
     struct MHD_Connection *mhd;
     enum evd_http_step step;
     atomic_int handover; /* enum evd_http_handover */
-    atomic_int holds;    /* the application's; whoever takes it below 0 frees the exchange */
+    atomic_int holds;    /* the application's; the release that makes it negative frees the exchange */
     bool sent;           /* the response reached the kernel */
     bool counted;        /* in in_flight, and `ended` will be called */
     bool unread;         /* the client may still be sending when the response is out */

@@ -117,6 +117,10 @@ struct evd_writes {
     bool wakes_jobs_everywhere;
 };
 
+/** Starts the workers and the timer, unless the runtime has no workers. `stop` first lets them empty the queue. */
+void evd_threads_start(struct evd_runtime *runtime);
+void evd_threads_stop(struct evd_runtime *runtime);
+
 struct evd_activity *evd_activity_new(void);
 void evd_activity_free(struct evd_activity *activity);
 

@@ -1,5 +1,5 @@
 /*
- * Scheduling: workers, lanes, the waiting list.
+ * Scheduling: the queue, lanes, the waiting list. The threads that drive it are in threads.c.
  *
  * A call moves  posted → (worker) prepared → in its lanes → attempts → done.  Where it cannot go on it is parked in a
  * list and its thread goes on to other work; whoever makes it able to go on posts its task again. The mutex guards
@@ -10,18 +10,14 @@
 
 #include "evidenced/base/buffer.h"
 #include "evidenced/base/clock.h"
-#include "evidenced/base/condition.h"
 #include "evidenced/base/crash.h"
 #include "evidenced/base/limits.h"
 #include "evidenced/base/random.h"
 #include "evidenced/base/thread.h"
-#include "evidenced/index/study_index.h"
 #include "evidenced/records/json.h"
 #include "runtime/private.h"
 
 #include <assert.h>
-
-enum { TICK_MS = 20 };
 
 static void restart(struct evd_runtime *runtime, struct evd_call *call);
 static void finish_expired(struct evd_runtime *runtime, struct evd_call *call);
@@ -508,148 +504,4 @@ void evd_runtime_tick(struct evd_runtime *runtime) {
         finish_expired(runtime, expired);
         expired = next;
     }
-}
-
-static void *timer_main(void *self) {
-    struct evd_runtime *runtime = self;
-    (void)pthread_mutex_lock(&runtime->mutex);
-    while (!runtime->closing) {
-        int64_t wait_ms = evd_pacing_wait_ms_locked(runtime);
-        if (wait_ms > TICK_MS) wait_ms = TICK_MS;
-        if (runtime->waiting != NULL && runtime->waiting->due_ms - now_ms(runtime) < wait_ms)
-            wait_ms = runtime->waiting->due_ms - now_ms(runtime);
-        evd_condition_wait(&runtime->timer, &runtime->mutex, wait_ms);
-        (void)pthread_mutex_unlock(&runtime->mutex);
-        evd_runtime_tick(runtime);
-        (void)pthread_mutex_lock(&runtime->mutex);
-    }
-    (void)pthread_mutex_unlock(&runtime->mutex);
-    return NULL;
-}
-
-/* Workers. */
-
-/* Runs the next task. The mutex is held before and after, and not meanwhile. False: there is none. */
-static bool work_locked(struct evd_runtime *runtime) {
-    struct evd_task *task = evd_queue_take(&runtime->queue, now_ms(runtime));
-    if (task == NULL) return false;
-    runtime->running++;
-    (void)pthread_mutex_unlock(&runtime->mutex);
-    task->run(task);
-    (void)pthread_mutex_lock(&runtime->mutex);
-    runtime->running--;
-    return true;
-}
-
-bool evd_runtime_work(struct evd_runtime *runtime) {
-    (void)pthread_mutex_lock(&runtime->mutex);
-    bool worked = work_locked(runtime);
-    (void)pthread_mutex_unlock(&runtime->mutex);
-    return worked;
-}
-
-static void *worker_main(void *self) {
-    struct evd_runtime *runtime = self;
-    (void)pthread_mutex_lock(&runtime->mutex);
-    do {
-        while (runtime->queue.count == 0 && !runtime->closing)
-            (void)pthread_cond_wait(&runtime->work, &runtime->mutex);
-    } while (work_locked(runtime));
-    (void)pthread_mutex_unlock(&runtime->mutex);
-    return NULL;
-}
-
-static void start_threads(struct evd_runtime *runtime) {
-    unsigned count = runtime->options.workers;
-    if (count == 0) return;
-    runtime->workers = calloc(count, sizeof *runtime->workers);
-    if (runtime->workers == NULL) abort();
-    for (unsigned i = 0; i < count; i++)
-        if (pthread_create(&runtime->workers[i], NULL, worker_main, runtime) != 0) abort();
-    if (pthread_create(&runtime->timer_thread, NULL, timer_main, runtime) != 0) abort();
-}
-
-struct evd_runtime *evd_runtime_open(const struct evd_runtime_options *options) {
-    struct evd_runtime *runtime = calloc(1, sizeof *runtime);
-    if (runtime == NULL) abort();
-    runtime->options = *options;
-    runtime->level = options->level == 0 ? EVD_RECORDS_LEVEL : options->level;
-    evd_queue_init(&runtime->queue, options->queue, options->workers);
-    runtime->activity = evd_activity_new();
-    runtime->lanes = evd_lanes_new();
-    runtime->locks = evd_locks_new(options->clock);
-    runtime->in_flight = evd_inflight_new();
-    runtime->definitions = evd_definition_cache_new(EVD_DEFINITION_CACHE_BYTES);
-    runtime->results = evd_result_cache_new(options->budget);
-    runtime->study_index = evd_study_index_open(options->data_directory, options->free_bytes_floor);
-    size_t slots = options->workers < EVD_LIMIT_WORKERS_PER_SHARE ? 1 : options->workers / EVD_LIMIT_WORKERS_PER_SHARE;
-    evd_share_init(&runtime->long_reads, slots);
-    evd_share_init(&runtime->read_steps, slots);
-    (void)pthread_mutex_init(&runtime->hints.mutex, NULL);
-    (void)pthread_mutex_init(&runtime->overdue.mutex, NULL);
-    (void)pthread_mutex_init(&runtime->mutex, NULL);
-    (void)pthread_cond_init(&runtime->work, NULL);
-    evd_condition_init(&runtime->timer);
-    start_threads(runtime);
-    return runtime;
-}
-
-void evd_runtime_see(struct evd_runtime *runtime, int64_t epoch) {
-    runtime->revisions.epoch = epoch;
-    evd_definition_cache_see(runtime->definitions, epoch);
-    evd_inflight_see(runtime->in_flight, epoch);
-}
-
-int64_t evd_runtime_settled(struct evd_runtime *runtime) {
-    return evd_inflight_settled(runtime->in_flight);
-}
-
-void evd_runtime_figures(struct evd_runtime *runtime, struct evd_runtime_figures *ret_figures) {
-    (void)pthread_mutex_lock(&runtime->mutex);
-    *ret_figures = (struct evd_runtime_figures){.queued = runtime->queue.count, .running = runtime->running};
-    (void)pthread_mutex_unlock(&runtime->mutex);
-    evd_lanes_figures(runtime->lanes, &ret_figures->lanes, &ret_figures->parked);
-    ret_figures->in_flight = evd_inflight_count(runtime->in_flight);
-    ret_figures->reads_waiting = evd_share_waiting(&runtime->long_reads) + evd_share_waiting(&runtime->read_steps);
-    ret_figures->file_bytes_stored = runtime->file_bytes_stored;
-    ret_figures->file_bytes_freed = runtime->file_bytes_freed;
-    ret_figures->cache_hits = runtime->cache_hits;
-    struct evd_index_metrics index = evd_study_index_metrics(runtime->study_index);
-    ret_figures->index_bytes = index.size_bytes;
-    ret_figures->indexed_records = index.indexed_records;
-    ret_figures->damaged_indexes = index.damaged_files;
-}
-
-static void stop_threads(struct evd_runtime *runtime) {
-    (void)pthread_mutex_lock(&runtime->mutex);
-    runtime->closing = true;
-    (void)pthread_cond_broadcast(&runtime->work);
-    (void)pthread_cond_broadcast(&runtime->timer);
-    (void)pthread_mutex_unlock(&runtime->mutex);
-    for (unsigned i = 0; runtime->workers != NULL && i < runtime->options.workers; i++)
-        (void)pthread_join(runtime->workers[i], NULL);
-    if (runtime->workers != NULL) (void)pthread_join(runtime->timer_thread, NULL);
-    free(runtime->workers);
-}
-
-void evd_runtime_close(struct evd_runtime *runtime) {
-    if (runtime == NULL) return;
-    stop_threads(runtime);
-    assert(runtime->waiting == NULL && runtime->pacing.first == NULL && runtime->delays.first == NULL);
-    evd_queue_done(&runtime->queue);
-    evd_definition_cache_free(runtime->definitions);
-    evd_result_cache_free(runtime->results);
-    evd_study_index_close(runtime->study_index);
-    evd_share_done(&runtime->long_reads);
-    evd_share_done(&runtime->read_steps);
-    evd_inflight_free(runtime->in_flight);
-    evd_activity_free(runtime->activity);
-    evd_lanes_free(runtime->lanes);
-    evd_locks_free(runtime->locks);
-    (void)pthread_cond_destroy(&runtime->timer);
-    (void)pthread_cond_destroy(&runtime->work);
-    (void)pthread_mutex_destroy(&runtime->mutex);
-    (void)pthread_mutex_destroy(&runtime->overdue.mutex);
-    (void)pthread_mutex_destroy(&runtime->hints.mutex);
-    free(runtime);
 }

@@ -227,7 +227,7 @@ static struct evd_outcome read_after_seal(struct evd_call *call, const struct ev
 struct evd_outcome evd_change_feed_read(struct evd_call *call, const struct evd_feed_entry *after, size_t limit,
                                         struct evd_feed_batch *ret_batch) {
     assert(limit > 0 && call->command->commit == EVD_COMMIT_READ);
-    /* An attempt that asked for a seal is run again if its snapshot is not confirmed. Then it asks anew. */
+    /* If the snapshot of an attempt that requested a seal is not confirmed, the next attempt requests its own. */
     if (call->parts.state != NULL && !call->cut.is_requested) return read_after_seal(call, after, limit, ret_batch);
     call->cut = (struct evd_call_cut){0};
     call->parts.state = NULL;

@@ -73,8 +73,8 @@ struct evd_runtime *evd_runtime_open(const struct evd_runtime_options *options);
  * project's request on this thread. */
 bool evd_runtime_post(struct evd_runtime *runtime, struct evd_task *task) __attribute__((warn_unused_result));
 
-/** The same for a task of something that was let in before: it is never turned away or dropped. Whoever posts sees to
- * it that there are not many. */
+/** The same for a further task of an admitted request: it is never refused or dropped. The caller must limit the number
+ * of such tasks. */
 void evd_runtime_go_on(struct evd_runtime *runtime, struct evd_task *task);
 
 /** Run one waiting task on this thread; false when there is none. For runtimes without workers. */

@@ -1,0 +1,79 @@
+/* The runtime's threads: the workers, which run the queue's tasks, and the timer, which calls evd_runtime_tick. */
+#include "evidenced/base/clock.h"
+#include "evidenced/base/condition.h"
+#include "runtime/private.h"
+
+enum { TICK_MS = 20 };
+
+static int64_t now_ms(const struct evd_runtime *runtime) {
+    return evd_clock_monotonic_ms(runtime->options.clock);
+}
+
+static void *timer_main(void *self) {
+    struct evd_runtime *runtime = self;
+    (void)pthread_mutex_lock(&runtime->mutex);
+    while (!runtime->closing) {
+        int64_t wait_ms = evd_pacing_wait_ms_locked(runtime);
+        if (wait_ms > TICK_MS) wait_ms = TICK_MS;
+        if (runtime->waiting != NULL && runtime->waiting->due_ms - now_ms(runtime) < wait_ms)
+            wait_ms = runtime->waiting->due_ms - now_ms(runtime);
+        evd_condition_wait(&runtime->timer, &runtime->mutex, wait_ms);
+        (void)pthread_mutex_unlock(&runtime->mutex);
+        evd_runtime_tick(runtime);
+        (void)pthread_mutex_lock(&runtime->mutex);
+    }
+    (void)pthread_mutex_unlock(&runtime->mutex);
+    return NULL;
+}
+
+/* Runs the next task. The mutex is held before and after, and not meanwhile. False: there is none. */
+static bool work_locked(struct evd_runtime *runtime) {
+    struct evd_task *task = evd_queue_take(&runtime->queue, now_ms(runtime));
+    if (task == NULL) return false;
+    runtime->running++;
+    (void)pthread_mutex_unlock(&runtime->mutex);
+    task->run(task);
+    (void)pthread_mutex_lock(&runtime->mutex);
+    runtime->running--;
+    return true;
+}
+
+bool evd_runtime_work(struct evd_runtime *runtime) {
+    (void)pthread_mutex_lock(&runtime->mutex);
+    bool worked = work_locked(runtime);
+    (void)pthread_mutex_unlock(&runtime->mutex);
+    return worked;
+}
+
+static void *worker_main(void *self) {
+    struct evd_runtime *runtime = self;
+    (void)pthread_mutex_lock(&runtime->mutex);
+    do {
+        while (runtime->queue.count == 0 && !runtime->closing)
+            (void)pthread_cond_wait(&runtime->work, &runtime->mutex);
+    } while (work_locked(runtime));
+    (void)pthread_mutex_unlock(&runtime->mutex);
+    return NULL;
+}
+
+void evd_threads_start(struct evd_runtime *runtime) {
+    unsigned count = runtime->options.workers;
+    if (count == 0) return;
+    runtime->workers = calloc(count, sizeof *runtime->workers);
+    if (runtime->workers == NULL) abort();
+    for (unsigned i = 0; i < count; i++)
+        if (pthread_create(&runtime->workers[i], NULL, worker_main, runtime) != 0) abort();
+    if (pthread_create(&runtime->timer_thread, NULL, timer_main, runtime) != 0) abort();
+}
+
+void evd_threads_stop(struct evd_runtime *runtime) {
+    (void)pthread_mutex_lock(&runtime->mutex);
+    runtime->closing = true;
+    (void)pthread_cond_broadcast(&runtime->work);
+    (void)pthread_cond_broadcast(&runtime->timer);
+    (void)pthread_mutex_unlock(&runtime->mutex);
+    for (unsigned i = 0; runtime->workers != NULL && i < runtime->options.workers; i++)
+        (void)pthread_join(runtime->workers[i], NULL);
+    if (runtime->workers != NULL) (void)pthread_join(runtime->timer_thread, NULL);
+    free(runtime->workers);
+}
