@@ -122,15 +122,20 @@ static struct evd_edge_reply *verify(struct evd_edge_request *request, bool on_w
 }
 
 /* Only that this server issued it. The runtime checks the stored hash, the expiry and the scope. */
-static struct evd_edge_reply *verify_personal(struct evd_edge_request *request) {
+static enum evd_token_refusal identify_personal(struct evd_edge_request *request) {
     const struct evd_edge_sign_in *sign_in = atomic_load(&request->edge->sign_in);
-    if (sign_in == NULL) return reject(request, EVD_TOKEN_KEY_UNKNOWN);
+    if (sign_in == NULL) return EVD_TOKEN_KEY_UNKNOWN;
     struct evd_text secret;
     enum evd_token_refusal refusal = evd_personal_token_verify(sign_in->key, request->token, &secret);
-    if (refusal != EVD_TOKEN_NOT_REFUSED) return reject(request, refusal);
+    if (refusal != EVD_TOKEN_NOT_REFUSED) return refusal;
     request->call.caller = evd_secret_investigator(secret);
     request->call.personal_token = evd_secret_digest(request->token, EVD_TEXT(""));
-    return NULL;
+    return EVD_TOKEN_NOT_REFUSED;
+}
+
+static struct evd_edge_reply *verify_personal(struct evd_edge_request *request) {
+    enum evd_token_refusal refusal = identify_personal(request);
+    return refusal == EVD_TOKEN_NOT_REFUSED ? NULL : reject(request, refusal);
 }
 
 struct evd_edge_reply *evd_edge_refuse_token(struct evd_edge_request *request) {
@@ -143,29 +148,46 @@ struct evd_edge_reply *evd_edge_refuse_token(struct evd_edge_request *request) {
     return verify(request, false, &identity);
 }
 
+static void adopt_identity(struct evd_edge_request *request, const struct evd_identity *identity) {
+    struct evd_call *call = &request->call;
+    call->caller = identity->investigator;
+    call->token_expires_ms = identity->expires_ms;
+    call->sign_in.session = identity->session;
+    call->may_create_projects = identity->may_create_projects;
+    request->is_known = true;
+}
+
+static bool needs_token(const struct evd_edge_request *request) {
+    return !request->call.command->anonymous && request->ticket_call == NULL;
+}
+
+bool evd_edge_recall_caller(struct evd_edge_request *request) {
+    if (request->is_known || request->token.size_bytes == 0 || !needs_token(request)) return request->is_known;
+    struct evd_identity identity;
+    const int64_t now_ms = evd_clock_wall_ms(request->edge->options.clock);
+    if (evd_token_is_personal(request->token))
+        request->is_known = identify_personal(request) == EVD_TOKEN_NOT_REFUSED;
+    else if (evd_keyring_recall(evd_edge_keyring(request), request->token, now_ms, &identity))
+        adopt_identity(request, &identity);
+    return request->is_known;
+}
+
 static struct evd_edge_reply *authenticate(struct evd_edge_request *request) {
-    struct evd_edge *edge = request->edge;
     struct evd_call *call = &request->call;
     struct evd_identity identity;
-    request->is_known = true;
     if (request->door == EVD_DOOR_CONTROL && request->token.size_bytes == 0) {
-        call->caller = edge->operator_id;
-        call->is_operator = call->may_create_projects = true;
+        call->caller = request->edge->operator_id;
+        request->is_known = call->is_operator = call->may_create_projects = true;
         return NULL;
     }
-    if (evd_token_is_personal(request->token)) return verify_personal(request);
-    int64_t now_ms = evd_clock_wall_ms(edge->options.clock);
-    if (!evd_keyring_recall(evd_edge_keyring(request), request->token, now_ms, &identity)) {
-        request->is_known = false;
-        struct evd_edge_reply *refusal = verify(request, true, &identity);
-        if (refusal != NULL) return refusal;
-        request->is_known = true;
+    if (evd_edge_recall_caller(request)) return NULL;
+    if (evd_token_is_personal(request->token)) {
+        request->is_known = true; /* unless it is rejected */
+        return verify_personal(request);
     }
-    call->caller = identity.investigator;
-    call->token_expires_ms = identity.expires_ms;
-    call->sign_in.session = identity.session;
-    call->may_create_projects = identity.may_create_projects;
-    return NULL;
+    struct evd_edge_reply *refusal = verify(request, true, &identity);
+    if (refusal == NULL) adopt_identity(request, &identity);
+    return refusal;
 }
 
 /* May they now? The operator always may. */
@@ -210,7 +232,7 @@ static void prepare(void *self) {
     struct preparing *preparing = self;
     struct evd_edge_request *request = preparing->request;
     const struct evd_command *command = request->call.command;
-    if (!command->anonymous && request->ticket_call == NULL) preparing->refusal = authenticate(request);
+    if (needs_token(request)) preparing->refusal = authenticate(request);
     if (!command->anonymous && preparing->refusal == NULL) preparing->refusal = admit(request);
     if (preparing->refusal == NULL) preparing->refusal = evd_edge_take_sign_in(request);
     /* Waiters have their own limit. Counted here, they would keep their caller from using or releasing the lock. */

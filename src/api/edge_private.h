@@ -214,6 +214,12 @@ struct evd_edge_reply *evd_edge_take_lock_token(struct evd_edge_request *request
 /** Is the peer a trusted proxy, which speaks for many clients? */
 bool evd_edge_peer_is_proxy(const struct evd_edge_request *request);
 
+/**
+ * Authenticates the caller if that takes neither a public-key signature nor the store, and keeps the result in the
+ * request. Returns is_known. Rejects nothing: the worker does that.
+ */
+bool evd_edge_recall_caller(struct evd_edge_request *request);
+
 /** False once the peer has failed to authenticate too often. `failed` counts one more failure. */
 bool evd_edge_peer_may_try(struct evd_edge_request *request, bool failed);
 

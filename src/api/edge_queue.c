@@ -6,31 +6,10 @@
  */
 #include "edge_private.h"
 
-#include "evidenced/auth/keyring.h"
-#include "evidenced/auth/personal_token.h"
-#include "evidenced/domain/people/account.h"
 #include "evidenced/runtime/runtime.h"
 
 /* No project has these ids, which lack a UUID's version. */
 static const evd_uuid turn_of_strangers = {{1}}, turn_of_excess = {{2}};
-
-/* Nil if it would take a signature or the store to tell. Rejects nothing: the worker does that. */
-static evd_uuid known_caller(struct evd_edge_request *request) {
-    const struct evd_edge *edge = request->edge;
-    if (request->is_known) return request->call.caller;
-    if (request->token.size_bytes == 0) return evd_uuid_nil();
-    if (evd_token_is_personal(request->token)) {
-        const struct evd_edge_sign_in *sign_in = atomic_load(&edge->sign_in);
-        struct evd_text secret;
-        bool is_ours = sign_in != NULL &&
-                       evd_personal_token_verify(sign_in->key, request->token, &secret) == EVD_TOKEN_NOT_REFUSED;
-        return is_ours ? evd_secret_investigator(secret) : evd_uuid_nil();
-    }
-    struct evd_identity identity;
-    const int64_t now_ms = evd_clock_wall_ms(edge->options.clock);
-    return evd_keyring_recall(evd_edge_keyring(request), request->token, now_ms, &identity) ? identity.investigator
-                                                                                            : evd_uuid_nil();
-}
 
 static bool has_few_waiting(struct evd_edge_request *request, evd_uuid caller) {
     struct evd_edge *edge = request->edge;
@@ -46,9 +25,8 @@ static bool has_few_waiting(struct evd_edge_request *request, evd_uuid caller) {
 static evd_uuid take_turn(struct evd_edge_request *request) {
     const evd_uuid project = request->call.ids.project;
     if (evd_uuid_is_nil(project) || request->door == EVD_DOOR_CONTROL) return project;
-    const evd_uuid caller = known_caller(request);
-    if (evd_uuid_is_nil(caller)) return turn_of_strangers;
-    return has_few_waiting(request, caller) ? project : turn_of_excess;
+    if (!evd_edge_recall_caller(request)) return turn_of_strangers;
+    return has_few_waiting(request, request->call.caller) ? project : turn_of_excess;
 }
 
 void evd_edge_leave_queue(struct evd_edge_request *request) {
