@@ -36,7 +36,7 @@ static struct evd_outcome outcome_of_store(enum evd_store_status status) {
     case EVD_STORE_CONFLICT:
     case EVD_STORE_DUPLICATE: return evd_outcome_of(EVD_RETRYABLE_CONFLICT);
     case EVD_STORE_UNKNOWN: return evd_outcome_of(EVD_OUTCOME_UNKNOWN);
-    case EVD_STORE_UNAVAILABLE: return evd_outcome_of(EVD_STORE_IS_UNAVAILABLE);
+    case EVD_STORE_UNAVAILABLE: return evd_store_failure();
     case EVD_STORE_FULL: return evd_outcome_of(EVD_STORE_IS_FULL);
     case EVD_STORE_TOO_LARGE:
         return (struct evd_outcome){.code = EVD_SIZE_LIMIT_EXCEEDED,
@@ -502,6 +502,6 @@ bool evd_attempt_run(struct evd_runtime *runtime, struct evd_call *call) {
     if (again || timed_out) evd_delay_note(call, EVD_DELAY_STORE);
     /* The last attempt had only the time that lost conflicts left it. */
     if (timed_out && call->delayed_by == EVD_DELAY_CONTENTION && !call->long_read.is_needed)
-        call->outcome = evd_outcome_of(evd_delay_outcome(call));
+        call->outcome = evd_delay_outcome(call);
     return again;
 }

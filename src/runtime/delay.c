@@ -12,12 +12,24 @@ void evd_delay_note(struct evd_call *call, enum evd_delay_cause cause) {
 }
 
 /* A call that waited behind others is not told of a conflict if they were all waiting for a store that is down. */
-enum evd_outcome_code evd_delay_outcome(const struct evd_call *call) {
+static bool is_contended(const struct evd_call *call) {
     const struct evd_runtime_fleet *fleet = call->runtime->options.fleet;
-    if (fleet == NULL) return EVD_RETRYABLE_CONFLICT;
+    if (fleet == NULL) return true;
     enum evd_lease_state lease = fleet->lease(fleet->self);
     bool is_store_up = lease == EVD_LEASE_HELD || lease == EVD_LEASE_LATE;
-    return is_store_up && call->delayed_by != EVD_DELAY_STORE ? EVD_RETRYABLE_CONFLICT : EVD_STORE_IS_UNAVAILABLE;
+    return is_store_up && call->delayed_by != EVD_DELAY_STORE;
+}
+
+struct evd_outcome evd_delay_outcome(const struct evd_call *call) {
+    if (!is_contended(call)) return evd_store_failure();
+    return (struct evd_outcome){.code = EVD_RETRYABLE_CONFLICT,
+                                .detail =
+                                    EVD_TEXT("This request waited too long for other changes; please try again.")};
+}
+
+struct evd_outcome evd_store_failure(void) {
+    return (struct evd_outcome){.code = EVD_STORE_IS_UNAVAILABLE,
+                                .detail = EVD_TEXT("The store is slow or cannot be reached; please try again.")};
 }
 
 /* The write lease. */

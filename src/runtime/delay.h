@@ -36,8 +36,12 @@ struct evd_delays {
 /** Records a cause for evd_delay_outcome. Contention outranks the store. */
 void evd_delay_note(struct evd_call *call, enum evd_delay_cause cause);
 
-/** The outcome of a call whose time is up: RetryableConflict or StoreUnavailable. */
-enum evd_outcome_code evd_delay_outcome(const struct evd_call *call);
+/**
+ * The outcome of a call whose time or attempts are used up: RetryableConflict or StoreUnavailable. Unlike their default
+ * details, these two do not say that nothing was changed: an earlier request with the same key may have committed.
+ */
+struct evd_outcome evd_delay_outcome(const struct evd_call *call);
+struct evd_outcome evd_store_failure(void);
 
 /** Parks a call whose attempt found no write lease. It keeps its lanes, and takes no worker. */
 void evd_delay_await_lease(struct evd_call *call);

@@ -210,17 +210,13 @@ void evd_runtime_finish(struct evd_call *call) {
     finish(call->runtime, call);
 }
 
-static void finish_with(struct evd_runtime *runtime, struct evd_call *call, enum evd_outcome_code code) {
-    call->outcome = evd_outcome_of(code);
+static void finish_with(struct evd_runtime *runtime, struct evd_call *call, struct evd_outcome outcome) {
+    call->outcome = outcome;
     finish(runtime, call);
 }
 
-/* It may not have read the ledger, so it cannot say that an earlier request with its key changed nothing. */
 static void finish_expired(struct evd_runtime *runtime, struct evd_call *call) {
-    call->outcome = evd_outcome_of(evd_delay_outcome(call));
-    if (call->outcome.code == EVD_RETRYABLE_CONFLICT)
-        call->outcome.detail = EVD_TEXT("This request waited too long for other changes; please try again.");
-    finish(runtime, call);
+    finish_with(runtime, call, evd_delay_outcome(call));
 }
 
 /* Attempts. */
@@ -256,7 +252,7 @@ static void retry(struct evd_runtime *runtime, struct evd_call *call) {
     bool spent =
         (is_counted && call->attempts_charged >= EVD_LIMIT_ATTEMPTS) || call->attempts_free >= EVD_LIMIT_FREE_ATTEMPTS;
     if (spent || call->due_ms >= call->deadline_ms) {
-        finish_with(runtime, call, evd_delay_outcome(call));
+        finish_expired(runtime, call);
         return;
     }
     wait_for_due(runtime, call);
@@ -353,9 +349,9 @@ static void run_admitted(struct evd_runtime *runtime, struct evd_call *call) {
     struct evd_call *next = share == NULL ? NULL : evd_share_leave(share, call);
     if (next != NULL) post_again(runtime, next, task_has_slot);
     if (is_late)
-        finish_with(runtime, call, evd_delay_outcome(call));
+        finish_expired(runtime, call);
     else if (call->needs_lease && was_long && ++call->attempts_charged >= EVD_LIMIT_ATTEMPTS)
-        finish_with(runtime, call, EVD_STORE_IS_UNAVAILABLE);
+        finish_with(runtime, call, evd_store_failure());
     else if (call->needs_lease)
         evd_delay_await_lease(call);
     else if (call->long_read.is_needed && !was_long)
@@ -395,7 +391,7 @@ static void enter_lanes(struct evd_runtime *runtime, struct evd_call *call) {
         switch (evd_lanes_enter(runtime->lanes, call, call->lane_studies[call->lanes_held])) {
         case EVD_LANE_HEAD: call->lanes_held++; break;
         case EVD_LANE_PARKED: return; /* the head before it posts it */
-        case EVD_LANE_FULL: finish_with(runtime, call, EVD_BUSY); return;
+        case EVD_LANE_FULL: finish_with(runtime, call, evd_outcome_of(EVD_BUSY)); return;
         }
     }
     if (evd_delay_is_paused(call))

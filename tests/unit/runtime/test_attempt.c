@@ -224,6 +224,36 @@ START_TEST(a_call_whose_deadline_is_over_is_not_begun) {
 }
 END_TEST
 
+START_TEST(a_retry_that_cannot_read_the_ledger_does_not_say_that_nothing_was_changed) {
+    static const struct {
+        int64_t time_ms;
+        enum evd_store_status opened;
+        enum evd_outcome_code code;
+    } rows[] = {{0, EVD_STORE_OK, EVD_RETRYABLE_CONFLICT},
+                {100, EVD_STORE_CONFLICT, EVD_RETRYABLE_CONFLICT},
+                {100, EVD_STORE_UNAVAILABLE, EVD_STORE_IS_UNAVAILABLE}};
+    begin();
+    scripted_unknown(house.script, SCRIPTED_LANDED_IN_THE_DARK, 1);
+    struct reply first = save(1, 1);
+    ck_assert_int_eq(first.code, EVD_OUTCOME_UNKNOWN);
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct asked *retry = save_new(1, 1);
+        struct evd_call *call = asked_call(retry);
+        call->deadline_ms = evd_clock_monotonic_ms(house.time) + rows[i].time_ms;
+        scripted_answer(house.script, SCRIPTED_OPEN, rows[i].opened, rows[i].time_ms == 0 ? 0 : SCRIPTED_FOR_EVER);
+        asked_go(retry);
+        asked_await(retry);
+        ck_assert_int_eq(call->outcome.code, rows[i].code);
+        ck_assert_uint_gt(call->outcome.detail.size_bytes, 0); /* the default one says it */
+        ck_assert_ptr_null(strstr(evd_text_copy(call->arena, call->outcome.detail).bytes, "Nothing was changed"));
+        asked_drop(retry);
+    }
+    scripted_answer(house.script, SCRIPTED_OPEN, EVD_STORE_OK, 0);
+    reply_done(&first);
+    end();
+}
+END_TEST
+
 /* The bound of each wait; what is drawn is taken modulo one more. */
 static const unsigned bounds_ms[] = {2,   4,   8,   16,  32,  64,  128, 250, 250, 250,
                                      250, 250, 250, 250, 250, 250, 250, 250, 250};
@@ -335,6 +365,7 @@ EVD_TEST_MAIN("runtime: attempts", a_definite_conflict_runs_the_whole_command_ag
               a_conflict_that_left_the_study_as_it_was_is_charged, free_attempts_have_an_end_too,
               attempts_end_at_20_as_RetryableConflict_and_write_nothing,
               attempts_end_before_the_deadline_as_RetryableConflict, a_call_whose_deadline_is_over_is_not_begun,
+              a_retry_that_cannot_read_the_ledger_does_not_say_that_nothing_was_changed,
               a_wait_lasts_anything_up_to_a_bound_that_doubles_from_2_to_250_ms,
               a_wait_may_be_none_at_all_and_never_longer_than_its_bound,
               a_call_that_waits_to_try_again_holds_its_lane_and_no_worker, an_observer_is_told_of_every_retry)
