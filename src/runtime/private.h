@@ -127,7 +127,7 @@ void evd_activity_free(struct evd_activity *activity);
 /** After the call's commit, whatever its fate. */
 void evd_activity_note_commit(struct evd_call *call);
 
-/** No commit that the call's snapshot lacks has a stamp at or below this one. */
+/** No commit that the call's snapshot lacks has a stamp at or below this one. 0 if the clock is not trusted. */
 evd_stamp evd_watermark_final_by_age(const struct evd_call *call);
 
 /** Begin reading through txn; leaves by jumping to escape. */

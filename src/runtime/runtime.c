@@ -15,6 +15,7 @@
 #include "evidenced/base/random.h"
 #include "evidenced/base/thread.h"
 #include "evidenced/records/json.h"
+#include "evidenced/runtime/seal.h"
 #include "runtime/private.h"
 
 #include <assert.h>
@@ -151,10 +152,7 @@ static bool resume_after_seal(struct evd_call *call) {
         resume_until(call, call->deadline_ms);
         return true;
     }
-    call->outcome = (struct evd_outcome){
-        .code = EVD_STORE_IS_UNAVAILABLE,
-        .detail =
-            EVD_TEXT("Earlier changes may still commit: the store is slow, or a daemon is not responding. Try again.")};
+    call->outcome = evd_seal_failure();
     return false;
 }
 

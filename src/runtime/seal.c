@@ -8,9 +8,8 @@
 struct evd_outcome evd_seal_failure(void) {
     return (struct evd_outcome){
         .code = EVD_STORE_IS_UNAVAILABLE,
-        .detail = EVD_TEXT("Commands from before asOf may still commit: a daemon is not "
-                           "responding, an upgrade is under way, or the store takes no writes. Try again, or choose "
-                           "an earlier time.")};
+        .detail = EVD_TEXT("Earlier changes may still commit: a daemon is not responding or has a wrong clock, an "
+                           "upgrade is under way, or the store is slow or takes no writes. Try again.")};
 }
 
 struct evd_outcome evd_seal_check_clock(const struct evd_call *call) {

@@ -6,6 +6,7 @@
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/level.h"
+#include "evidenced/runtime/seal.h"
 #include "runtime/private.h"
 
 #include <assert.h>
@@ -31,7 +32,7 @@ void evd_watermark_raise(struct evd_runtime *runtime, evd_stamp stamp, int64_t n
 
 evd_stamp evd_watermark_final_by_age(const struct evd_call *call) {
     int64_t final_ms = call->now_ms - LAG_MS - evd_store_lands_within_ms(call->runtime->options.store) - 1;
-    return final_ms > 0 ? evd_as_of_time(final_ms) : 0;
+    return final_ms > 0 && evd_seal_check_clock(call).code == EVD_OK ? evd_as_of_time(final_ms) : 0;
 }
 
 /* A seal made under a wrong date holds no longer than its watermark. */

@@ -214,11 +214,7 @@ static struct evd_outcome read_after_seal(struct evd_call *call, const struct ev
     struct sealing *sealing = call->parts.state;
     sealing->is_sealed |= call->cut.is_sealed;
     call->cut = (struct evd_call_cut){0}; /* the response is no export, and has no As-Of */
-    if (!sealing->is_sealed)
-        return (struct evd_outcome){
-            .code = EVD_STORE_IS_UNAVAILABLE,
-            .detail = EVD_TEXT("Earlier changes may still commit: a daemon is not responding, "
-                               "or the store is slow or takes no writes. Try again with the same cursor.")};
+    if (!sealing->is_sealed) return evd_seal_failure();
     *ret_batch =
         batch_of(read_entries(call, after, sealing->stamp, limit + 1, sealing->entries), sealing->stamp, limit);
     return evd_ok();

@@ -192,8 +192,36 @@ START_TEST(a_sealed_time_needs_no_further_wait_even_after_a_kill) {
 }
 END_TEST
 
-EVD_TEST_MAIN("commands: export cuts", a_sealed_time_needs_no_further_wait_even_after_a_kill,
-              work_during_an_export_is_not_in_it, a_restart_with_the_clock_set_back_writes_nothing_into_a_cut,
+static struct evd_outcome report_skew(void *self, int64_t place) {
+    (void)self;
+    (void)place;
+    return evd_outcome_of(EVD_CLOCK_DRIFT);
+}
+
+START_TEST(a_daemon_whose_clock_is_ahead_seals_no_time_by_its_age) {
+    street_open(&street);
+    street_fill(&street, 1);
+    struct house *exact = &street.houses[0].house;
+    struct evd_runtime_fleet skewed = *exact->fleet;
+    skewed.may_write = report_skew;
+    furnish(exact);
+    (void)review_complete(exact, 1, exact->study, answers);
+    house_open_beside(&house, 0, street.store, &skewed);
+    house_know(&house, exact);
+    const int64_t as_of_ms = exact->clock.wall_ms;
+    house.clock.wall_ms = as_of_ms + HOUR_MS;
+    expect(export(&house, lines, as_of_ms), EVD_STORE_IS_UNAVAILABLE, 0, false);
+    expect(export(&house, lines, 0), EVD_OK, 1, false);
+    expect(export(exact, lines, as_of_ms), EVD_OK, 1, true);
+    expect(export(&house, lines, as_of_ms), EVD_OK, 1, true);
+    house_close(&house);
+    street_close(&street);
+}
+END_TEST
+
+EVD_TEST_MAIN("commands: export cuts", a_daemon_whose_clock_is_ahead_seals_no_time_by_its_age,
+              a_sealed_time_needs_no_further_wait_even_after_a_kill, work_during_an_export_is_not_in_it,
+              a_restart_with_the_clock_set_back_writes_nothing_into_a_cut,
               an_export_under_a_wrong_date_does_not_stop_writes,
               an_export_waits_for_a_commit_that_was_stamped_before_its_cut,
               a_cut_holds_across_daemons_with_skewed_clocks)

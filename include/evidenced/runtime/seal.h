@@ -16,7 +16,7 @@ struct evd_outcome evd_reader_seal(struct evd_call *call, evd_stamp stamp);
  */
 struct evd_outcome evd_seal_check_clock(const struct evd_call *call);
 
-/** The refusal of evd_reader_seal. */
+/** The outcome of a request whose stamp could not be sealed. */
 struct evd_outcome evd_seal_failure(void);
 
 #endif
