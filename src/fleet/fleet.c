@@ -51,8 +51,13 @@
  * instances a turn on a study (runtime/delay.h). A commit that is given up at its deadline has an unknown fate. It
  * stays registered for L, which also covers a repeat that the driver sends afterwards.
  *
- * A wait in 4 leaves its epoch behind. A retry that replays the command, or seals no later stamp, waits for that epoch,
- * which was given out behind the same commit or watermark. That is the first call's wait, made longer.
+ * A wait in 4 is recorded when it begins, which is after its commit or watermark has landed. The record gets the next
+ * epoch whose giving out begins after that, whether or not the call is still there. A retry that replays the command,
+ * or seals no later stamp, waits for that epoch. That is the first call's wait, made longer.
+ *
+ * A seal needs the lease only to raise the watermark. If the lease is late, it waits outside the registry, and then
+ * reads the service's record again. If that already holds a high enough watermark, the seal writes nothing, and its
+ * epoch is behind that watermark as it would be behind its own.
  *
  * 6. All this holds beside releases up to 0.7.0, which look and beat in two transactions.
  *
@@ -159,7 +164,8 @@ struct evd_fleet *evd_fleet_new(const struct evd_fleet_options *options) {
                                               .may_write = may_write,
                                               .lease = lease,
                                               .is_alone = is_alone,
-                                              .await = evd_fleet_await_others};
+                                              .await = evd_fleet_await_others,
+                                              .begun_seal = evd_fleet_begun_seal};
     (void)pthread_mutex_init(&fleet->mutex, NULL);
     evd_condition_init(&fleet->changed);
     return fleet;

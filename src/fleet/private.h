@@ -61,9 +61,9 @@ struct evd_fleet {
     struct evd_call *waiting; /* linked by next_waiting */
     struct evd_past_wait {
         evd_uuid project, command_id;
-        evd_stamp committed, sealed; /* a project that is loaded from a dump can take a key a second time */
-        int64_t epoch;
-    } past_waits[EVD_FLEET_PAST_WAITS]; /* a ring */
+        evd_stamp committed, sealed;    /* a project that is loaded from a dump can take a key a second time */
+        int64_t epoch;                  /* as a call's: see waiting.c below */
+    } past_waits[EVD_FLEET_PAST_WAITS]; /* a ring, filled as waits begin */
     size_t past_wait_count;
     bool answered, news, leaving, closing;
 
@@ -107,9 +107,11 @@ void evd_fleet_tell(struct evd_fleet *fleet);
 
 void evd_fleet_await_others(void *fleet, struct evd_call *call);
 
+evd_stamp evd_fleet_begun_seal(void *fleet, evd_uuid project, evd_stamp least);
+
 bool evd_fleet_is_awaited(struct evd_fleet *fleet);
 
-/** Is there a call without an epoch? */
+/** Is there a call or a past wait without an epoch? */
 bool evd_fleet_wants_epoch(struct evd_fleet *fleet);
 
 /** One is being given out, for all that have none. */

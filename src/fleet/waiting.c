@@ -9,7 +9,7 @@ void evd_fleet_tell(struct evd_fleet *fleet) {
 
 /* What the call waits behind: a view's seal, or a command's commit. Neither, if a retry could not name it again. */
 static struct evd_past_wait wait_of(const struct evd_call *call) {
-    struct evd_past_wait wait = {.project = call->ids.project, .epoch = call->epoch};
+    struct evd_past_wait wait = {.project = call->ids.project};
     if (!call->cut.is_sealed) {
         wait.command_id = call->command_id;
         wait.committed = call->stamp;
@@ -18,42 +18,64 @@ static struct evd_past_wait wait_of(const struct evd_call *call) {
     return wait;
 }
 
-/* On a slow store, every retry that began with a new epoch would run out of time as the first request did. */
-static int64_t earlier_epoch(const struct evd_fleet *fleet, const struct evd_call *call) {
-    const struct evd_past_wait own = wait_of(call);
-    const bool is_replay = call->replayed && !evd_uuid_is_nil(own.command_id);
-    for (const struct evd_past_wait *past = fleet->past_waits; past < fleet->past_waits + EVD_FLEET_PAST_WAITS;
-         past++) {
-        bool covers = is_replay ? evd_uuid_equal(past->command_id, own.command_id) && past->committed == own.committed
-                                : own.sealed != 0 && own.sealed <= past->sealed;
-        if (covers && evd_uuid_equal(past->project, own.project)) return past->epoch;
+static bool can_be_continued(const struct evd_past_wait *wait) {
+    return wait->sealed != 0 || !evd_uuid_is_nil(wait->command_id);
+}
+
+static bool covers(const struct evd_past_wait *past, const struct evd_past_wait *own) {
+    if (!can_be_continued(own) || !evd_uuid_equal(past->project, own->project)) return false;
+    if (own->sealed != 0) return own->sealed <= past->sealed;
+    return evd_uuid_equal(past->command_id, own->command_id) && past->committed == own->committed;
+}
+
+/* The oldest that covers it, because that ends first; or NULL. */
+static const struct evd_past_wait *find_past_wait(const struct evd_fleet *fleet, const struct evd_past_wait *own) {
+    for (size_t i = 0; i < EVD_FLEET_PAST_WAITS; i++) {
+        const struct evd_past_wait *past = &fleet->past_waits[(fleet->past_wait_count + i) % EVD_FLEET_PAST_WAITS];
+        if (covers(past, own)) return past;
     }
-    return 0;
+    return NULL;
 }
 
-static void keep_epoch(struct evd_fleet *fleet, const struct evd_call *call) {
-    if (call->epoch > 0 && earlier_epoch(fleet, call) == 0)
-        fleet->past_waits[fleet->past_wait_count++ % EVD_FLEET_PAST_WAITS] = wait_of(call);
-}
-
-/* A watermark from a wrong date is ignored and then lowered, so commands may be stamped below such a seal again. */
+/*
+ * A watermark from a wrong date is ignored and then lowered, so commands may be stamped below such a seal again. The
+ * mutex is held, so no seal is recorded after the watermark is read.
+ */
 static void forget_lapsed_seals(struct evd_fleet *fleet) {
     const evd_stamp watermark = evd_watermark_get(fleet->runtime, evd_clock_wall_ms(fleet->options.clock));
-    evd_fleet_lock(fleet);
     for (size_t i = 0; i < EVD_FLEET_PAST_WAITS; i++)
         if (fleet->past_waits[i].sealed > watermark) fleet->past_waits[i].sealed = 0;
-    evd_fleet_unlock(fleet);
+}
+
+/* On a slow store, every retry that began with a new epoch would run out of time as the first request did. */
+static int64_t continue_or_record(struct evd_fleet *fleet, const struct evd_call *call) {
+    const struct evd_past_wait own = wait_of(call);
+    const struct evd_past_wait *past = own.sealed != 0 || call->replayed ? find_past_wait(fleet, &own) : NULL;
+    if (past != NULL) return past->epoch;
+    if (can_be_continued(&own)) fleet->past_waits[fleet->past_wait_count++ % EVD_FLEET_PAST_WAITS] = own;
+    return 0;
 }
 
 void evd_fleet_await_others(void *self, struct evd_call *call) {
     struct evd_fleet *fleet = self;
-    forget_lapsed_seals(fleet);
     evd_fleet_lock(fleet);
-    call->epoch = earlier_epoch(fleet, call);
+    forget_lapsed_seals(fleet);
+    call->epoch = continue_or_record(fleet, call);
     call->next_waiting = fleet->waiting;
     fleet->waiting = call;
     evd_fleet_tell(fleet);
     evd_fleet_unlock(fleet);
+}
+
+evd_stamp evd_fleet_begun_seal(void *self, evd_uuid project, evd_stamp least) {
+    struct evd_fleet *fleet = self;
+    evd_fleet_lock(fleet);
+    forget_lapsed_seals(fleet);
+    const struct evd_past_wait *past =
+        find_past_wait(fleet, &(struct evd_past_wait){.project = project, .sealed = least});
+    const evd_stamp sealed = past == NULL ? 0 : past->sealed;
+    evd_fleet_unlock(fleet);
+    return sealed;
 }
 
 bool evd_fleet_wants_epoch(struct evd_fleet *fleet) {
@@ -61,6 +83,8 @@ bool evd_fleet_wants_epoch(struct evd_fleet *fleet) {
     evd_fleet_lock(fleet);
     for (const struct evd_call *call = fleet->waiting; call != NULL; call = call->next_waiting)
         wants = wants || call->epoch == 0;
+    for (size_t i = 0; i < EVD_FLEET_PAST_WAITS; i++)
+        wants = wants || (fleet->past_waits[i].epoch == 0 && can_be_continued(&fleet->past_waits[i]));
     evd_fleet_unlock(fleet);
     return wants;
 }
@@ -69,6 +93,8 @@ static void change_epochs(struct evd_fleet *fleet, int64_t from, int64_t to) {
     evd_fleet_lock(fleet);
     for (struct evd_call *call = fleet->waiting; call != NULL; call = call->next_waiting)
         if (call->epoch == from) call->epoch = to;
+    for (size_t i = 0; i < EVD_FLEET_PAST_WAITS; i++)
+        if (fleet->past_waits[i].epoch == from) fleet->past_waits[i].epoch = to;
     evd_fleet_unlock(fleet);
 }
 
@@ -106,7 +132,6 @@ static bool answer_up_to(struct evd_fleet *fleet, int64_t settled) {
             at = &call->next_waiting;
             continue;
         }
-        keep_epoch(fleet, call);
         *at = call->next_waiting;
         call->next_waiting = done;
         done = call;
@@ -122,7 +147,9 @@ static bool answer_up_to(struct evd_fleet *fleet, int64_t settled) {
 }
 
 bool evd_fleet_answer(struct evd_fleet *fleet) {
+    evd_fleet_lock(fleet);
     forget_lapsed_seals(fleet);
+    evd_fleet_unlock(fleet);
     return evd_fleet_is_awaited(fleet) && answer_up_to(fleet, settled_everywhere(fleet));
 }
 

@@ -43,7 +43,7 @@ void evd_delay_note(struct evd_call *call, enum evd_delay_cause cause);
 struct evd_outcome evd_delay_outcome(const struct evd_call *call);
 struct evd_outcome evd_store_failure(void);
 
-/** Parks a call whose attempt found no write lease. It keeps its lanes, and takes no worker. */
+/** Parks a call whose attempt or seal found no write lease. It keeps any lanes, and takes no worker. */
 void evd_delay_await_lease(struct evd_call *call);
 
 /** Takes out the parked calls whose deadline has passed, or all once waiting is over. Linked by next_waiting. */

@@ -186,8 +186,25 @@ static void tell_begun(const struct evd_runtime *runtime, const struct evd_call 
         observer->may_have_begun(observer->self, call->ids.project, call->made);
 }
 
-static void finish(struct evd_runtime *runtime, struct evd_call *call) {
+/* What remains once the call has its outcome: the seal that it requested, and the wait for earlier attempts. */
+static void conclude(struct evd_runtime *runtime, struct evd_call *call) {
     bool done = call->outcome.code == EVD_OK;
+    bool awaits = done && call->command->awaits_earlier_attempts && !call->takes_nothing_away;
+    if (done && evd_watermark_finish(call)) awaits = true;
+    if (done && call->cut.is_requested)
+        evd_delay_await_lease(call);
+    else if (!awaits)
+        answer(call);
+    else if (is_drained(runtime, call))
+        evd_runtime_answer(call, true);
+}
+
+static void task_concludes(struct evd_task *task) {
+    struct evd_call *call = call_of_task(task);
+    conclude(call->runtime, call);
+}
+
+static void finish(struct evd_runtime *runtime, struct evd_call *call) {
     evd_memory_release_parts(call);
     leave_lanes(runtime, call);
     if (!evd_locking_finish(call)) return;
@@ -196,12 +213,7 @@ static void finish(struct evd_runtime *runtime, struct evd_call *call) {
         return;
     }
     tell_begun(runtime, call);
-    bool awaits = done && call->command->awaits_earlier_attempts && !call->takes_nothing_away;
-    if (done && evd_watermark_finish(call)) awaits = true;
-    if (!awaits)
-        answer(call);
-    else if (is_drained(runtime, call))
-        evd_runtime_answer(call, true);
+    conclude(runtime, call);
 }
 
 void evd_runtime_finish(struct evd_call *call) {
@@ -463,10 +475,18 @@ static void post_due(struct evd_runtime *runtime, int64_t now) {
     if (rested != NULL) post_again(runtime, rested, task_has_rested);
 }
 
+/* An attempt that found no lease is made again. A seal that found none goes on where it stopped. */
 static void end_lease_waits(struct evd_runtime *runtime, int64_t now) {
     for (struct evd_call *call = evd_delay_take_due(runtime, now), *next; call != NULL; call = next) {
         next = call->next_waiting;
-        evd_call_post(call, task_tries_again);
+        if (call->needs_lease) {
+            evd_call_post(call, task_tries_again);
+        } else if (now < call->deadline_ms) {
+            post_again(runtime, call, task_concludes);
+        } else {
+            call->cut.is_requested = false; /* it stays unsealed */
+            conclude(runtime, call);
+        }
     }
 }
 

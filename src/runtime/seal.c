@@ -22,6 +22,11 @@ struct evd_outcome evd_seal_check_clock(const struct evd_call *call) {
                                 .detail = EVD_TEXT("This daemon's clock is wrong. Try again, or ask another daemon.")};
 }
 
+evd_stamp evd_seal_begun(const struct evd_call *call, evd_stamp least) {
+    const struct evd_runtime_fleet *fleet = call->runtime->options.fleet;
+    return evd_call_is_alone(call) ? 0 : fleet->begun_seal(fleet->self, call->ids.project, least);
+}
+
 struct evd_outcome evd_reader_seal(struct evd_call *call, evd_stamp stamp) {
     assert(call->lane_count == 0 && call->reads->admitted);
     if (stamp == 0) return evd_ok(); /* nothing is that old */

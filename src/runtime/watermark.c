@@ -56,7 +56,7 @@ struct swap {
     evd_uuid project_id; /* nil: its seal is not read */
     evd_stamp stamp;
     int64_t deadline_ms;
-    bool may_write;
+    bool may_write, is_lease_late;
 
     struct evd_arena arena;
     struct evd_txn *txn;
@@ -64,7 +64,7 @@ struct swap {
     struct evd_service service;
     struct evd_known_project project;
     int64_t now_ms;
-    bool was_sealed;
+    bool was_sealed, needs_lease;
 };
 
 static bool decode(struct swap *swap, const struct evd_type *type, struct evd_image image, void *ret_record) {
@@ -107,13 +107,15 @@ static enum evd_store_status write_record(struct swap *swap, const struct evd_ty
 
 static enum evd_store_status write_watermark(struct swap *swap) {
     struct evd_service *service = &swap->service;
-    if (!swap->was_sealed && !swap->may_write) return EVD_STORE_UNAVAILABLE;
+    if (!swap->was_sealed && !swap->may_write && !swap->is_lease_late) return EVD_STORE_UNAVAILABLE;
     if (swap->service_image.size_bytes == 0)
         *service = (struct evd_service){.base = {.id = evd_service_id(), .stamp = swap->stamp},
                                         .floor = evd_runtime_level(swap->runtime),
                                         .epoch = 1};
     bool is_covered =
         swap->was_sealed || (service->watermark >= swap->stamp && is_plausible(service->watermark, swap->now_ms));
+    swap->needs_lease = !is_covered && !swap->may_write;
+    if (swap->needs_lease) return EVD_STORE_UNAVAILABLE;
     if (!is_covered) service->watermark = swap->stamp;
     evd_watermark_raise(swap->runtime, service->watermark, swap->now_ms);
     return is_covered ? EVD_STORE_OK : write_record(swap, &evd_type_service, swap->service_image, &service->base);
@@ -163,15 +165,26 @@ void evd_call_seal(struct evd_call *call, evd_stamp stamp) {
     call->cut = (struct evd_call_cut){.stamp = stamp, .is_requested = true};
 }
 
+/* The lease may have been renewed since may_write refused. */
+static bool is_lease_late(const struct evd_call *call, struct evd_outcome refusal) {
+    const struct evd_runtime_fleet *fleet = call->runtime->options.fleet;
+    if (refusal.code != EVD_STORE_IS_UNAVAILABLE || call->place == 0 || call->place != fleet->place(fleet->self))
+        return false;
+    const enum evd_lease_state lease = fleet->lease(fleet->self);
+    return lease == EVD_LEASE_LATE || lease == EVD_LEASE_HELD;
+}
+
 /* Covers the cut's whole millisecond, because studies record only the time at which they were added. */
 static struct swap swap_of(const struct evd_call *call, enum evd_store_status (*write)(struct swap *swap)) {
     const struct evd_runtime_fleet *fleet = call->runtime->options.fleet;
+    const struct evd_outcome allowed = fleet == NULL ? evd_ok() : fleet->may_write(fleet->self, call->place);
     return (struct swap){.write = write,
                          .runtime = call->runtime,
                          .project_id = fleet == NULL ? evd_uuid_nil() : call->ids.project,
                          .stamp = evd_as_of_time(evd_stamp_ms(call->cut.stamp)),
                          .deadline_ms = call->deadline_ms,
-                         .may_write = fleet == NULL || fleet->may_write(fleet->self, call->place).code == EVD_OK};
+                         .may_write = allowed.code == EVD_OK,
+                         .is_lease_late = is_lease_late(call, allowed)};
 }
 
 bool evd_watermark_finish(struct evd_call *call) {
@@ -182,6 +195,7 @@ bool evd_watermark_finish(struct evd_call *call) {
     if (cut->is_sealed) return call->runtime->options.fleet == NULL; /* an embedded commit has no time limit */
     struct swap swap = swap_of(call, write_watermark);
     cut->is_sealed = is_plausible(cut->stamp, call->now_ms) && store(&swap);
+    cut->is_requested = swap.needs_lease;
     return cut->is_sealed && !swap.was_sealed;
 }
 

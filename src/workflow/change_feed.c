@@ -194,15 +194,23 @@ static struct evd_feed_batch batch_of(struct evd_feed_entries entries, evd_stamp
 struct sealing {
     evd_stamp stamp;
     struct evd_feed_entries entries;
-    bool is_sealed;
+    bool is_sealed, has_more;
 };
 
-/* Does not return. Beside other daemons a seal takes a second, so it also covers the pages that follow. */
+static evd_stamp stamp_to_seal(const struct evd_call *call, struct evd_feed_entries entries, bool has_more) {
+    /* On a slow store, a retry that aimed at the newest change would never catch up with a busy project. */
+    const evd_stamp begun = evd_seal_begun(call, entries.items[0].stamp);
+    if (begun != 0) return begun;
+    /* Beside other daemons a seal takes a second, so it also covers the pages that follow. */
+    const evd_stamp now = evd_as_of_time(call->now_ms), last = entries.items[entries.count - 1].stamp;
+    return has_more && !evd_call_is_alone(call) && now > last ? now : last;
+}
+
+/* Does not return. */
 static void begin_seal(struct evd_call *call, struct evd_feed_entries entries, bool has_more) {
     struct sealing *sealing = EVD_NEW(call->arena, struct sealing);
-    const evd_stamp now = evd_as_of_time(call->now_ms);
-    sealing->stamp = entries.items[entries.count - 1].stamp;
-    if (has_more && !evd_call_is_alone(call) && now > sealing->stamp) sealing->stamp = now;
+    sealing->stamp = stamp_to_seal(call, entries, has_more);
+    sealing->has_more = entries.items[entries.count - 1].stamp > sealing->stamp;
     sealing->entries.items = evd_arena_copy(call->arena, entries.items, entries.count * sizeof *entries.items);
     sealing->entries.count = entries.count;
     call->parts.state = sealing;
@@ -217,6 +225,7 @@ static struct evd_outcome read_after_seal(struct evd_call *call, const struct ev
     if (!sealing->is_sealed) return evd_seal_failure();
     *ret_batch =
         batch_of(read_entries(call, after, sealing->stamp, limit + 1, sealing->entries), sealing->stamp, limit);
+    ret_batch->has_more |= sealing->has_more;
     return evd_ok();
 }
 

@@ -203,6 +203,30 @@ START_TEST(a_dead_daemon_delays_new_changes_until_its_record_expires) {
 }
 END_TEST
 
+START_TEST(a_retry_finishes_the_first_seal_although_the_project_has_changed_again) {
+    street_open(&street);
+    street_fill(&street, 2);
+    struct house *busy = &street.houses[0].house;
+    furnish(busy);
+    (void)review_complete(busy, 1, busy->study, answers);
+    street.houses[1].stands_still = true;
+    expect_refusal(read_page(busy), EVD_STORE_IS_UNAVAILABLE);
+    street.houses[1].stands_still = false;
+    street_pass(&street, 3000);
+    street.houses[1].stands_still = true;
+    (void)review_complete(busy, 1, busy->other_study, answers);
+    struct reply page = read_page(busy);
+    ck_assert_int_eq(page.code, EVD_OK);
+    ck_assert(json_is_true(json_object_get(page.body, "hasMore")));
+    ck_assert_uint_eq(json_array_size(json_object_get(page.body, "items")), 1);
+    (void)snprintf(cursor, sizeof cursor, "%s", text_of(&page, "cursor"));
+    reply_done(&page);
+    street.houses[1].stands_still = false;
+    expect_studies(read_page(busy), &busy->other_study, 1);
+    street_close(&street);
+}
+END_TEST
+
 START_TEST(a_snapshot_that_is_lost_before_or_after_the_seal_is_read_again) {
     house_open_scripted(&house, 0);
     furnish(&house);
@@ -273,6 +297,7 @@ EVD_TEST_MAIN("commands: change feed", a_page_waits_for_a_commit_that_was_stampe
               a_daemon_whose_clock_the_fleet_finds_wrong_gives_no_page_and_ends_no_cursor,
               an_external_step_is_listed_although_a_slow_clock_dates_it_before_others,
               a_dead_daemon_delays_new_changes_until_its_record_expires,
+              a_retry_finishes_the_first_seal_although_the_project_has_changed_again,
               a_snapshot_that_is_lost_before_or_after_the_seal_is_read_again,
               a_wrong_date_ends_its_cursors_and_delays_only_its_own_changes,
               a_cursor_is_stale_if_the_store_was_put_back_without_a_record, neither_an_empty_page_nor_a_refusal_seals)

@@ -46,6 +46,7 @@ struct evd_runtime_fleet {
     enum evd_lease_state (*lease)(void *self);                  /* the write lease; takes no lock */
     bool (*is_alone)(void *self);                               /* nobody else writes, for certain */
     void (*await)(void *self, struct evd_call *call); /* answer it when all that began before it has ended everywhere */
+    evd_stamp (*begun_seal)(void *self, evd_uuid project, evd_stamp least); /* see evd_seal_begun */
 };
 
 struct evd_runtime_options {

@@ -16,6 +16,12 @@ struct evd_outcome evd_reader_seal(struct evd_call *call, evd_stamp stamp);
  */
 struct evd_outcome evd_seal_check_clock(const struct evd_call *call);
 
+/**
+ * The stamp of the project's oldest seal that a view began on this daemon, and that covers `least`; or 0. Sealing that
+ * stamp continues the earlier wait, where a later stamp would start a new one.
+ */
+evd_stamp evd_seal_begun(const struct evd_call *call, evd_stamp least);
+
 /** The outcome of a request whose stamp could not be sealed. */
 struct evd_outcome evd_seal_failure(void);
 

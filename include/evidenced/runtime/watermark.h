@@ -38,7 +38,10 @@ void evd_watermark_raise(struct evd_runtime *runtime, evd_stamp stamp, int64_t n
 /** Read the stored watermark at start-up. Does nothing with a fleet, which reads it with every heartbeat. */
 void evd_watermark_load(struct evd_runtime *runtime);
 
-/** For the runtime, after an attempt: store the seal that it requested. True if the call must now wait for a drain. */
+/**
+ * For the runtime, after an attempt: store the seal that it requested. True if the call must now wait for a drain. If
+ * the write lease is late, call->cut.is_requested stays set, and the runtime calls this again with the next lease.
+ */
 bool evd_watermark_finish(struct evd_call *call);
 
 /** For the runtime, on a worker, after that drain. If this fails, the next seal waits again. */

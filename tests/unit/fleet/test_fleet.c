@@ -398,6 +398,26 @@ START_TEST(a_retried_revocation_continues_the_wait_of_the_first_request) {
 }
 END_TEST
 
+START_TEST(a_wait_that_ends_before_it_has_its_epoch_is_continued_too) {
+    static const int64_t epochs_at_deadline[] = {0, EVD_FLEET_EPOCH_COMING};
+    for (size_t i = 0; i < sizeof epochs_at_deadline / sizeof *epochs_at_deadline; i++) {
+        begin(2);
+        struct evd_fleet *fleet = street.houses[0].fleet;
+        struct asked *first = revocation(0, 1, 1);
+        asked_go(first);
+        while (asked_call(first)->epoch != epochs_at_deadline[i])
+            (void)evd_fleet_step(fleet);
+        asked_call(first)->deadline_ms = 0;
+        evd_fleet_expire(fleet);
+        ck_assert_int_eq(outcome_of(first), EVD_OUTCOME_UNKNOWN);
+        street_pass(&street, 3000);
+        street.houses[1].stands_still = true;
+        ck_assert_int_eq(revoke(0, 1, 1), EVD_OK);
+        street_close(&street);
+    }
+}
+END_TEST
+
 START_TEST(a_confirmed_revocation_is_confirmed_again_without_the_others) {
     begin(2);
     ck_assert_int_eq(revoke(0, 1, 1), EVD_OK);
@@ -407,19 +427,47 @@ START_TEST(a_confirmed_revocation_is_confirmed_again_without_the_others) {
 }
 END_TEST
 
-static bool is_confirmed_at_once(struct evd_call call) {
+static int64_t epoch_awaited_by(struct evd_call call) {
     struct evd_fleet *fleet = street.houses[0].fleet;
     evd_fleet_await_others(fleet, &call);
     fleet->waiting = NULL;
-    return call.epoch > 0;
+    return call.epoch;
 }
+
+static bool is_confirmed_at_once(struct evd_call call) {
+    return epoch_awaited_by(call) > 0;
+}
+
+START_TEST(a_seal_continues_the_oldest_wait_that_covers_it_and_jobs_displace_none) {
+    begin(2);
+    struct house *house = &street.houses[0].house;
+    struct evd_fleet *fleet = street.houses[0].fleet;
+    const int64_t now_ms = evd_clock_wall_ms(&house->clock.clock);
+    struct evd_call seal = {.command = &evd_command_get_flow, .ids.project = house->project, .cut.is_sealed = true};
+    struct evd_call job = seal;
+    job.command = &evd_command_save; /* any that is no view */
+    evd_watermark_raise(house->runtime, evd_as_of_time(now_ms + 2), now_ms);
+    fleet->past_wait_count = EVD_FLEET_PAST_WAITS - 1; /* the ring wraps between the two */
+    for (int64_t epoch = 1; epoch <= 2; epoch++) {
+        seal.cut.stamp = evd_as_of_time(now_ms + epoch);
+        ck_assert_int_eq(epoch_awaited_by(seal), 0);
+        evd_fleet_begin_epoch(fleet);
+        evd_fleet_end_epoch(fleet, epoch);
+    }
+    seal.cut.stamp = job.cut.stamp = evd_as_of_time(now_ms);
+    for (size_t i = 0; i < EVD_FLEET_PAST_WAITS; i++)
+        ck_assert_int_eq(epoch_awaited_by(job), 0);
+    ck_assert_int_eq(epoch_awaited_by(seal), 1);
+    street_close(&street);
+}
+END_TEST
 
 START_TEST(an_earlier_wait_covers_only_its_own_commit_and_a_seal_that_still_holds) {
     begin(2);
     struct house *house = &street.houses[0].house;
     const int64_t now_ms = evd_clock_wall_ms(&house->clock.clock);
     const evd_stamp now = evd_as_of_time(now_ms);
-    struct evd_past_wait *past = street.houses[0].fleet->past_waits;
+    struct evd_past_wait *past = &street.houses[0].fleet->past_waits[EVD_FLEET_PAST_WAITS - 1];
     struct evd_call replay = {.command = &evd_command_set_member,
                               .ids.project = house->project,
                               .command_id = command_id(77),
@@ -565,6 +613,56 @@ START_TEST(a_command_that_waits_for_the_lease_delays_no_revocation_and_then_obey
 }
 END_TEST
 
+/* As between two slow heartbeats. */
+static struct asked *begin_feed_with_late_lease(void) {
+    struct house *house = &street.houses[0].house;
+    street.houses[0].fleet->licence_ms = 0;
+    ck_assert_int_eq(lease_of(0), EVD_LEASE_LATE);
+    struct asked *asked = asked_new(house, &evd_command_get_change_feed, (struct evd_ids){.project = house->project},
+                                    house->admin, evd_uuid_nil(), NULL);
+    asked_go(asked);
+    ck_assert_uint_eq(asked_order(asked), 0);
+    return asked;
+}
+
+START_TEST(a_seal_waits_for_a_late_lease_and_writes_nothing_without_it) {
+    begin(2);
+    calls_watch(&street.houses[0].house);
+    struct asked *feed = begin_feed_with_late_lease();
+    ck_assert_ptr_null(strstr(calls_watched(&street.houses[0].house), "swap"));
+    ck_assert_uint_eq(street_figures(&street, 0).awaited, 0);
+    ck_assert_int_eq(outcome_of(feed), EVD_OK);
+    street_close(&street);
+}
+END_TEST
+
+START_TEST(a_seal_that_the_watermark_covers_needs_no_lease) {
+    begin(2);
+    street.houses[1].stands_still = true;
+    ck_assert_int_eq(outcome_of(begin_feed_with_late_lease()), EVD_STORE_IS_UNAVAILABLE);
+    street.houses[1].stands_still = false;
+    struct asked *retry = begin_feed_with_late_lease();
+    ck_assert_uint_eq(street_figures(&street, 0).awaited, 1);
+    ck_assert_int_eq(outcome_of(retry), EVD_OK);
+    street_close(&street);
+}
+END_TEST
+
+START_TEST(a_seal_that_gets_no_lease_fails_at_its_deadline) {
+    begin(2);
+    struct house *house = &street.houses[0].house;
+    struct asked *feed = begin_feed_with_late_lease();
+    evd_test_clock_advance(&house->clock, EVD_LIMIT_DEADLINE_MS - 1);
+    house_run(house);
+    ck_assert_uint_eq(asked_order(feed), 0);
+    evd_test_clock_advance(&house->clock, 1);
+    house_run(house);
+    ck_assert_uint_ne(asked_order(feed), 0);
+    ck_assert_int_eq(outcome_of(feed), EVD_STORE_IS_UNAVAILABLE);
+    street_close(&street);
+}
+END_TEST
+
 static struct asked *victim;
 static int64_t conflicts_until_ms;
 
@@ -682,4 +780,7 @@ EVD_TEST_MAIN(
     a_command_that_waits_for_the_lease_delays_no_revocation_and_then_obeys_it,
     the_outcome_at_the_deadline_says_whether_conflicts_used_up_the_time,
     after_a_slow_commit_an_instance_leaves_the_study_to_the_others_for_a_moment,
-    an_instance_that_never_joined_leaves_at_once)
+    a_wait_that_ends_before_it_has_its_epoch_is_continued_too,
+    a_seal_continues_the_oldest_wait_that_covers_it_and_jobs_displace_none,
+    a_seal_waits_for_a_late_lease_and_writes_nothing_without_it, a_seal_that_the_watermark_covers_needs_no_lease,
+    a_seal_that_gets_no_lease_fails_at_its_deadline, an_instance_that_never_joined_leaves_at_once)
