@@ -292,6 +292,8 @@ static struct evd_outcome ask_fleet(struct evd_call *call) {
 static bool begin_writing(struct evd_call *call) {
     struct evd_outcome allowed = ask_fleet(call);
     if (allowed.code == EVD_OK) allowed = evd_restore_gate_refuse(call);
+    if (allowed.code == EVD_OK && !is_of_fleet(call) && !evd_watermark_allows(call->runtime, call->now_ms))
+        allowed = evd_store_failure();
     if (allowed.code != EVD_OK) {
         call->outcome = allowed;
         return false;
@@ -497,6 +499,7 @@ static bool open_and_attempt(struct evd_runtime *runtime, struct evd_call *call)
 }
 
 bool evd_attempt_run(struct evd_runtime *runtime, struct evd_call *call) {
+    evd_watermark_record_set_back(call);
     bool again = open_and_attempt(runtime, call);
     bool timed_out = call->outcome.code == EVD_STORE_IS_UNAVAILABLE && runtime->options.fleet != NULL && is_late(call);
     if (again || timed_out) evd_delay_note(call, EVD_DELAY_STORE);

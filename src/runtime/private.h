@@ -36,6 +36,11 @@ struct evd_runtime {
     struct evd_share long_reads, read_steps;
     _Atomic bool is_gate_lifted, may_hold_access, stops_long_reads;
     _Atomic evd_stamp watermark;
+    struct evd_set_back {            /* the last one that this process recorded */
+        pthread_mutex_t mutex;       /* held while recording */
+        _Atomic evd_stamp watermark; /* 0: the clock has caught up with it */
+        _Atomic int64_t to_ms;
+    } set_back;
     struct evd_activity *activity;
     _Atomic int level;
     _Atomic uint64_t file_bytes_stored, file_bytes_freed, cache_hits;
@@ -129,6 +134,12 @@ void evd_activity_note_commit(struct evd_call *call);
 
 /** No commit that the call's snapshot lacks has a stamp at or below this one. 0 if the clock is not trusted. */
 evd_stamp evd_watermark_final_by_age(const struct evd_call *call);
+
+/** Before each attempt: records in the store that the clock was set back behind the watermark, if that is new. */
+void evd_watermark_record_set_back(const struct evd_call *call);
+
+/** May a stamp be made at this time? False if it would ignore the watermark, and the store has no record of that. */
+bool evd_watermark_allows(const struct evd_runtime *runtime, int64_t now_ms);
 
 /** Begin reading through txn; leaves by jumping to escape. */
 void evd_reads_begin(struct evd_call *call, struct evd_txn *txn, jmp_buf *escape);

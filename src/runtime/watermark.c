@@ -15,6 +15,8 @@
 /* Well above any permitted clock skew. A stamp older than this plus the longest transaction is final already. */
 enum { LAG_MS = 5 * EVD_LIMIT_CLOCK_AHEAD_MS };
 
+static const struct evd_text set_backs_name = EVD_TEXT_INIT("Watermark");
+
 static bool is_plausible(evd_stamp stamp, int64_t now_ms) {
     return evd_stamp_ms(stamp) - now_ms < EVD_LIMIT_CLOCK_AHEAD_MS;
 }
@@ -28,6 +30,20 @@ void evd_watermark_raise(struct evd_runtime *runtime, evd_stamp stamp, int64_t n
     evd_stamp known = runtime->watermark;
     while (known < stamp || !is_plausible(known, now_ms))
         if (atomic_compare_exchange_weak(&runtime->watermark, &known, stamp)) return;
+}
+
+evd_stamp evd_watermark_stored(const struct evd_service *service, int64_t now_ms) {
+    return service != NULL && is_plausible(service->watermark, now_ms) ? service->watermark : 0;
+}
+
+bool evd_watermark_allows(const struct evd_runtime *runtime, int64_t now_ms) {
+    const evd_stamp stamp = runtime->watermark;
+    if (runtime->level < EVD_LEVEL_DUE_WORK) return true; /* such a store has no place for the record */
+    return is_plausible(stamp, now_ms) || (runtime->set_back.watermark == stamp && runtime->set_back.to_ms <= now_ms);
+}
+
+evd_uuid evd_watermark_set_backs_id(void) {
+    return evd_uuid_derive("jobCheckpoint", &set_backs_name, 1);
 }
 
 evd_stamp evd_watermark_final_by_age(const struct evd_call *call) {
@@ -73,17 +89,23 @@ static bool decode(struct swap *swap, const struct evd_type *type, struct evd_im
            evd_bson_decode(type, image.bson, image.size_bytes, &swap->arena, ret_record) == EVD_DECODED;
 }
 
+static enum evd_store_status read_images(struct swap *swap, const struct evd_key *keys, size_t count,
+                                         struct evd_image *ret_images) {
+    struct evd_store *store = swap->runtime->options.store;
+    enum evd_store_status status =
+        evd_txn_open(store, EVD_READ_LATEST, swap->deadline_ms, &swap->arena, &swap->txn).status;
+    if (status == EVD_STORE_OK) status = evd_txn_get(swap->txn, keys, count, ret_images).status;
+    evd_txn_close(swap->txn);
+    swap->txn = NULL;
+    return status;
+}
+
 static enum evd_store_status read_records(struct swap *swap) {
     const struct evd_runtime_options *options = &swap->runtime->options;
     const struct evd_key keys[] = {{.id = evd_service_id(), .in = EVD_IN_SERVICE},
                                    {.id = swap->project_id, .in = EVD_IN_KNOWN_PROJECT}};
     struct evd_image images[2] = {0};
-    enum evd_store_status status =
-        evd_txn_open(options->store, EVD_READ_LATEST, swap->deadline_ms, &swap->arena, &swap->txn).status;
-    if (status == EVD_STORE_OK)
-        status = evd_txn_get(swap->txn, keys, evd_uuid_is_nil(swap->project_id) ? 1 : 2, images).status;
-    evd_txn_close(swap->txn);
-    swap->txn = NULL;
+    enum evd_store_status status = read_images(swap, keys, evd_uuid_is_nil(swap->project_id) ? 1 : 2, images);
     if (status != EVD_STORE_OK) return status;
     swap->service_image = images[0];
     swap->project_image = images[1];
@@ -105,6 +127,18 @@ static enum evd_store_status write_record(struct swap *swap, const struct evd_ty
     return evd_store_swap(swap->runtime->options.store, &write, swap->deadline_ms).status;
 }
 
+/* One that is lowered must still cover all that was final until the clock was set back. False: that is not recorded. */
+static bool move_watermark(struct swap *swap) {
+    evd_stamp stamp = swap->stamp;
+    if (!is_plausible(swap->service.watermark, swap->now_ms)) {
+        evd_watermark_raise(swap->runtime, swap->service.watermark, swap->now_ms);
+        if (!evd_watermark_allows(swap->runtime, swap->now_ms)) return false;
+        if (stamp < evd_as_of_time(swap->now_ms)) stamp = evd_as_of_time(swap->now_ms);
+    }
+    swap->service.watermark = stamp;
+    return true;
+}
+
 static enum evd_store_status write_watermark(struct swap *swap) {
     struct evd_service *service = &swap->service;
     if (!swap->was_sealed && !swap->may_write && !swap->is_lease_late) return EVD_STORE_UNAVAILABLE;
@@ -116,7 +150,7 @@ static enum evd_store_status write_watermark(struct swap *swap) {
         swap->was_sealed || (service->watermark >= swap->stamp && is_plausible(service->watermark, swap->now_ms));
     swap->needs_lease = !is_covered && !swap->may_write;
     if (swap->needs_lease) return EVD_STORE_UNAVAILABLE;
-    if (!is_covered) service->watermark = swap->stamp;
+    if (!is_covered && !move_watermark(swap)) return EVD_STORE_UNAVAILABLE;
     evd_watermark_raise(swap->runtime, service->watermark, swap->now_ms);
     return is_covered ? EVD_STORE_OK : write_record(swap, &evd_type_service, swap->service_image, &service->base);
 }
@@ -125,6 +159,20 @@ static enum evd_store_status write_seal(struct swap *swap) {
     if (swap->was_sealed || swap->project_image.size_bytes == 0) return EVD_STORE_OK;
     swap->project.sealed = swap->stamp;
     return write_record(swap, &evd_type_known_project, swap->project_image, &swap->project.base);
+}
+
+static enum evd_store_status write_set_back(struct swap *swap) {
+    const struct evd_key key = {.id = evd_watermark_set_backs_id(), .in = EVD_IN_JOB_CHECKPOINT};
+    struct evd_image image = {0};
+    struct evd_job_checkpoint record;
+    enum evd_store_status status = read_images(swap, &key, 1, &image);
+    if (status != EVD_STORE_OK) return status;
+    if (!decode(swap, &evd_type_job_checkpoint, image, &record)) return EVD_STORE_CORRUPT;
+    record.base.id = key.id;
+    record.base.stamp = swap->stamp;
+    record.job = set_backs_name;
+    record.since = evd_stamp_ms(swap->stamp);
+    return write_record(swap, &evd_type_job_checkpoint, image, &record.base);
 }
 
 static enum evd_store_status swap_guarded(struct swap *swap) {
@@ -159,6 +207,30 @@ void evd_watermark_load(struct evd_runtime *runtime) {
                         .runtime = runtime,
                         .deadline_ms = evd_clock_monotonic_ms(runtime->options.clock) + EVD_LIMIT_DEADLINE_MS};
     if (runtime->options.fleet == NULL) (void)store(&swap);
+}
+
+static void record_set_back_locked(struct evd_runtime *runtime, int64_t deadline_ms) {
+    const evd_stamp watermark = runtime->watermark;
+    const int64_t now_ms = evd_clock_wall_ms(runtime->options.clock);
+    if (evd_watermark_allows(runtime, now_ms)) return; /* another worker was first */
+    struct swap swap = {
+        .write = write_set_back, .runtime = runtime, .stamp = evd_as_of_time(now_ms), .deadline_ms = deadline_ms};
+    if (!store(&swap)) return;
+    runtime->set_back.to_ms = now_ms;
+    runtime->set_back.watermark = watermark;
+}
+
+void evd_watermark_record_set_back(const struct evd_call *call) {
+    struct evd_runtime *runtime = call->runtime;
+    const struct evd_runtime_fleet *fleet = runtime->options.fleet;
+    const int64_t now_ms = evd_clock_wall_ms(runtime->options.clock);
+    /* Once the clock has caught up, readers rely on the watermark again. */
+    if (runtime->set_back.watermark != 0 && is_plausible(runtime->watermark, now_ms)) runtime->set_back.watermark = 0;
+    if (evd_watermark_allows(runtime, now_ms) || call->command->scope == EVD_WRITES_INSTANCES) return;
+    if (fleet != NULL && fleet->may_write(fleet->self, fleet->place(fleet->self)).code != EVD_OK) return;
+    (void)pthread_mutex_lock(&runtime->set_back.mutex);
+    record_set_back_locked(runtime, call->deadline_ms);
+    (void)pthread_mutex_unlock(&runtime->set_back.mutex);
 }
 
 void evd_call_seal(struct evd_call *call, evd_stamp stamp) {

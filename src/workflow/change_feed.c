@@ -43,11 +43,17 @@ static const struct source {
 
 enum { KINDS = EVD_COUNT_OF(sources) };
 
-evd_uuid evd_change_feed_history_read(struct evd_call *call) {
+static evd_uuid after_set_backs(evd_uuid history, int64_t count) {
+    return count == 0 ? history : evd_made_id("changeFeed", history, evd_uuid_nil(), (uint64_t)count);
+}
+
+struct evd_feed_history evd_change_feed_history_read(struct evd_call *call) {
+    const struct evd_job_checkpoint *set_backs;
     const struct evd_known_project *known;
     const struct evd_store_origin *origin;
     EVD_WANT(call, KNOWN_PROJECT, call->ids.project, &known);
     EVD_WANT(call, STORE_ORIGIN, evd_service_id(), &origin);
+    EVD_WANT(call, JOB_CHECKPOINT, evd_watermark_set_backs_id(), &set_backs);
     const struct evd_discontinuities restores = evd_discontinuities_read(call);
     const evd_uuid store = origin == NULL ? evd_uuid_nil() : origin->fingerprint;
     evd_uuid history =
@@ -55,7 +61,10 @@ evd_uuid evd_change_feed_history_read(struct evd_call *call) {
     /* All of them, because a wrong clock can give the last restore an earlier time. */
     for (size_t i = 0; i < restores.count; i++)
         history = evd_made_id("changeFeed", history, restores.items[i].id, 0);
-    return history;
+    if (set_backs == NULL) return (struct evd_feed_history){.id = history};
+    return (struct evd_feed_history){.id = after_set_backs(history, set_backs->base.version),
+                                     .before_set_back = after_set_backs(history, set_backs->base.version - 1),
+                                     .set_back_to_ms = set_backs->since};
 }
 
 static const struct evd_record *newer_of(const struct evd_record *known, const struct evd_record *other,
@@ -197,19 +206,22 @@ struct sealing {
     bool is_sealed, has_more;
 };
 
-static evd_stamp stamp_to_seal(const struct evd_call *call, struct evd_feed_entries entries, bool has_more) {
+static evd_stamp stamp_to_seal(const struct evd_call *call, struct evd_feed_entries entries, bool has_more,
+                               evd_stamp watermark) {
     /* On a slow store, a retry that aimed at the newest change would never catch up with a busy project. */
     const evd_stamp begun = evd_seal_begun(call, entries.items[0].stamp);
     if (begun != 0) return begun;
-    /* Beside other daemons a seal takes a second, so it also covers the pages that follow. */
     const evd_stamp now = evd_as_of_time(call->now_ms), last = entries.items[entries.count - 1].stamp;
+    /* An old stamp would be sealed by its age, and leave the watermark below the cursor. */
+    if (last > watermark && evd_stamp_ms(last) < call->now_ms - EVD_LIMIT_CLOCK_AHEAD_MS) return now;
+    /* Beside other daemons a seal takes a second, so it also covers the pages that follow. */
     return has_more && !evd_call_is_alone(call) && now > last ? now : last;
 }
 
 /* Does not return. */
-static void begin_seal(struct evd_call *call, struct evd_feed_entries entries, bool has_more) {
+static void begin_seal(struct evd_call *call, struct evd_feed_entries entries, evd_stamp stamp) {
     struct sealing *sealing = EVD_NEW(call->arena, struct sealing);
-    sealing->stamp = stamp_to_seal(call, entries, has_more);
+    sealing->stamp = stamp;
     sealing->has_more = entries.items[entries.count - 1].stamp > sealing->stamp;
     sealing->entries.items = evd_arena_copy(call->arena, entries.items, entries.count * sizeof *entries.items);
     sealing->entries.count = entries.count;
@@ -223,8 +235,12 @@ static struct evd_outcome read_after_seal(struct evd_call *call, const struct ev
     sealing->is_sealed |= call->cut.is_sealed;
     call->cut = (struct evd_call_cut){0}; /* the response is no export, and has no As-Of */
     if (!sealing->is_sealed) return evd_seal_failure();
-    *ret_batch =
-        batch_of(read_entries(call, after, sealing->stamp, limit + 1, sealing->entries), sealing->stamp, limit);
+    const struct evd_service *service;
+    EVD_WANT(call, SERVICE, evd_service_id(), &service);
+    const struct evd_feed_entries entries = read_entries(call, after, sealing->stamp, limit + 1, sealing->entries);
+    /* The clock may have been set back during the seal. */
+    if (sealing->stamp > evd_watermark_stored(service, call->now_ms)) return evd_seal_failure();
+    *ret_batch = batch_of(entries, sealing->stamp, limit);
     ret_batch->has_more |= sealing->has_more;
     return evd_ok();
 }
@@ -242,8 +258,11 @@ struct evd_outcome evd_change_feed_read(struct evd_call *call, const struct evd_
     EVD_WANT(call, KNOWN_PROJECT, call->ids.project, &project);
     const struct evd_feed_entries entries = read_entries(call, after, evd_as_of_time(call->now_ms + MOST_AHEAD_MS),
                                                          limit + 1, (struct evd_feed_entries){0});
-    const struct evd_feed_batch batch = batch_of(entries, evd_call_sealed(call, service, project), limit);
-    if (batch.entries.count == 0 && entries.count > 0) begin_seal(call, entries, entries.count > limit);
+    const evd_stamp sealed = evd_call_sealed(call, service, project),
+                    watermark = evd_watermark_stored(service, call->now_ms);
+    const struct evd_feed_batch batch = batch_of(entries, sealed < watermark ? sealed : watermark, limit);
+    if (batch.entries.count == 0 && entries.count > 0)
+        begin_seal(call, entries, stamp_to_seal(call, entries, entries.count > limit, watermark));
     *ret_batch = batch;
     return evd_ok();
 }

@@ -645,7 +645,8 @@ static void pin_versions(void) {
 }
 
 #define FEED_HEADS                                                                                                     \
-    "get membership 1\nget knownProject 1\nget storeOrigin 1\nscan discontinuity 0\nget project 1\n"                   \
+    "get membership 1\nget knownProject 1\nget storeOrigin 1\nget jobCheckpoint 1\nscan discontinuity 0\nget project " \
+    "1\n"                                                                                                              \
     "get analysisHead 1\nget protocolHead 1\nget gradeHead 1\nget synthesisHead 1\nget highlights 1\n"
 #define FEED_SCANS                                                                                                     \
     "scan membership 3\nscan form 2\nscan profile 0\nscan stage 2\nscan deletedDefinition 0\nscan importSource "       \
@@ -668,7 +669,8 @@ static void pin_exports(void) {
                      "deletedDefinition 0\nscan form 2\n"
                      "scan profile 0\nscan stage 2\n");
     pin_view(&evd_command_get_change_feed, session_ids(&house), house.admin,
-             FEED_HEADS "get service 1\n" FEED_SCANS FEED_HEADS FEED_SCANS); /* before and after its seal */
+             FEED_HEADS "get service 1\n" FEED_SCANS "get service 1\nswap service 1\n" FEED_HEADS
+                        "get service 1\n" FEED_SCANS); /* before and after its seal */
     pin_view(
         &evd_command_verify_project, session_ids(&house), house.admin,
         "get membership 1\nget knownProject 1\nscan form 1\nget formVersion 1\nget stage 1\nget settingsVersion 1\n");

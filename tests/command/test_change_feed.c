@@ -260,6 +260,87 @@ START_TEST(a_wrong_date_ends_its_cursors_and_delays_only_its_own_changes) {
 }
 END_TEST
 
+/* The follower is not running while the clock is behind. */
+static void expect_a_set_back_to_end_the_cursor(struct house *at) {
+    at->clock.wall_ms -= HOUR_MS;
+    (void)review_complete(at, 1, at->other_study, answers);
+    at->clock.wall_ms += HOUR_MS;
+    expect_refusal(read_page(at), EVD_STALE_CURSOR);
+}
+
+START_TEST(a_cursor_stays_stale_when_the_clock_has_caught_up_with_it) {
+    static const int64_t ages_ms[] = {0, HOUR_MS / 4}; /* of the last change when the feed lists it */
+    for (size_t i = 0; i < sizeof ages_ms / sizeof *ages_ms; i++) {
+        house_open(&house, 0);
+        furnish(&house);
+        house.clock.wall_ms += (int64_t)2 * HOUR_MS;
+        (void)review_complete(&house, 1, house.study, answers);
+        house.clock.wall_ms += ages_ms[i];
+        expect_studies(read_page(&house), &house.study, 1);
+        expect_a_set_back_to_end_the_cursor(&house);
+        house_restart(&house);
+        expect_refusal(read_page(&house), EVD_STALE_CURSOR);
+        house_close(&house);
+    }
+}
+END_TEST
+
+START_TEST(a_set_back_on_one_daemon_ends_the_cursor_on_all) {
+    street_open(&street);
+    street_fill(&street, 2);
+    struct house *first = &street.houses[0].house, *second = &street.houses[1].house;
+    furnish(first);
+    house_know(second, first);
+    first->clock.wall_ms = second->clock.wall_ms = first->clock.wall_ms + (int64_t)2 * HOUR_MS;
+    (void)review_complete(first, 1, first->study, answers);
+    first->clock.wall_ms = second->clock.wall_ms = first->clock.wall_ms + HOUR_MS / 4;
+    expect_studies(read_page(first), &first->study, 1);
+    expect_a_set_back_to_end_the_cursor(second);
+    expect_refusal(read_page(first), EVD_STALE_CURSOR);
+    street_close(&street);
+}
+END_TEST
+
+static void read_from_the_beginning(void) {
+    cursor[0] = '\0';
+    struct reply page = read_page(&house);
+    (void)accept(&page);
+    reply_done(&page);
+}
+
+START_TEST(a_refused_cursor_stays_refused_and_a_second_set_back_ends_its_successor) {
+    house_open(&house, 0);
+    furnish(&house);
+    house.clock.wall_ms += (int64_t)2 * HOUR_MS;
+    (void)review_complete(&house, 1, house.study, answers);
+    expect_studies(read_page(&house), &house.study, 1);
+    house.clock.wall_ms -= HOUR_MS;
+    expect_refusal(read_page(&house), EVD_STALE_CURSOR);
+    house.clock.wall_ms += HOUR_MS;
+    expect_refusal(read_page(&house), EVD_STALE_CURSOR);
+    read_from_the_beginning();
+    expect_studies(read_page(&house), NULL, 0);
+    expect_a_set_back_to_end_the_cursor(&house);
+    house_close(&house);
+}
+END_TEST
+
+START_TEST(nothing_is_stamped_below_the_watermark_until_the_set_back_is_recorded) {
+    house_open_scripted(&house, 0);
+    furnish(&house);
+    house.clock.wall_ms += HOUR_MS;
+    (void)review_complete(&house, 1, house.study, answers);
+    expect_studies(read_page(&house), &house.study, 1);
+    house.clock.wall_ms -= HOUR_MS;
+    scripted_answer(house.script, SCRIPTED_OPEN, EVD_STORE_UNAVAILABLE, 1);
+    expect_refusal(ask(&house, &evd_command_record_external_step, (struct evd_ids){.project = house.project},
+                       house.admin, person(999), "{\"kind\":\"duplicates\",\"count\":1}"),
+                   EVD_STORE_IS_UNAVAILABLE);
+    record_step(&house);
+    house_close(&house);
+}
+END_TEST
+
 START_TEST(a_cursor_is_stale_if_the_store_was_put_back_without_a_record) {
     struct evd_arena arena;
     evd_arena_init(&arena, EVD_MIB);
@@ -300,4 +381,8 @@ EVD_TEST_MAIN("commands: change feed", a_page_waits_for_a_commit_that_was_stampe
               a_retry_finishes_the_first_seal_although_the_project_has_changed_again,
               a_snapshot_that_is_lost_before_or_after_the_seal_is_read_again,
               a_wrong_date_ends_its_cursors_and_delays_only_its_own_changes,
+              a_cursor_stays_stale_when_the_clock_has_caught_up_with_it,
+              a_set_back_on_one_daemon_ends_the_cursor_on_all,
+              a_refused_cursor_stays_refused_and_a_second_set_back_ends_its_successor,
+              nothing_is_stamped_below_the_watermark_until_the_set_back_is_recorded,
               a_cursor_is_stale_if_the_store_was_put_back_without_a_record, neither_an_empty_page_nor_a_refusal_seals)

@@ -9,7 +9,9 @@
  * No daemon waits for it, or for an earlier one, again.
  *
  * A watermark more than EVD_LIMIT_CLOCK_AHEAD_MS ahead of the clock is ignored. Otherwise one export made under a wrong
- * date would stop all writes in all projects.
+ * date would stop all writes in all projects. Such a set-back of the clock is recorded in the store before any stamp is
+ * made below the watermark, and before the watermark is lowered. So the set of records at or below a stored watermark
+ * is final for as long as no further set-back is recorded.
  */
 #ifndef EVIDENCED_RUNTIME_WATERMARK_H
 #define EVIDENCED_RUNTIME_WATERMARK_H
@@ -28,6 +30,12 @@ void evd_call_seal(struct evd_call *call, evd_stamp stamp);
 /** The project's records up to this stamp are final in the snapshot that showed these two, which may be NULL. */
 evd_stamp evd_call_sealed(const struct evd_call *call, const struct evd_service *service,
                           const struct evd_known_project *project);
+
+/** The key of the job_checkpoint that records set-backs. Its version counts them; `since` is the clock at the last. */
+evd_uuid evd_watermark_set_backs_id(void);
+
+/** The stored watermark, or 0 if it is ignored. `service` may be NULL. */
+evd_stamp evd_watermark_stored(const struct evd_service *service, int64_t now_ms);
 
 /** The stamp that new stamps must exceed, or 0. */
 evd_stamp evd_watermark_get(const struct evd_runtime *runtime, int64_t now_ms);

@@ -7,6 +7,9 @@
  * Stamps are not in commit order. A page therefore ends at a sealed stamp (runtime/watermark.h), and is read from a
  * snapshot that was taken after the seal: no commit can arrive behind its cursor. A record that changed during the seal
  * has moved beyond it, and a busy one would do so every time. So the page also has what was read before the seal.
+ *
+ * A page also ends at or below the stored watermark, even if age alone would seal more. So the runtime records any
+ * set-back of the clock that lets a commit arrive behind a cursor, and that record ends the cursor for good.
  */
 #ifndef EVIDENCED_WORKFLOW_CHANGE_FEED_H
 #define EVIDENCED_WORKFLOW_CHANGE_FEED_H
@@ -14,8 +17,16 @@
 #include "evidenced/domain/studies/change_feed.h"
 #include "evidenced/runtime/call.h"
 
-/** Changes when the project is restored, loaded from a dump or moved to another store. No upgrade changes it. */
-evd_uuid evd_change_feed_history_read(struct evd_call *call);
+/* A cursor is valid only in the history that gave it out. */
+struct evd_feed_history {
+    /* Changes with a restore, a load from a dump, a move to another store and a set-back of the clock; no upgrade. */
+    evd_uuid id;
+    /* The id before the last set-back, which still holds for positions before the time that the clock then showed. */
+    evd_uuid before_set_back;
+    int64_t set_back_to_ms; /* 0: there was none */
+};
+
+struct evd_feed_history evd_change_feed_history_read(struct evd_call *call);
 
 /**
  * Can the store have given this position? False for a stamp in the future, and if the position's record is missing or

@@ -12,7 +12,7 @@ static const struct evd_page_order order = {
 
 struct feed {
     struct evd_outcome outcome;
-    evd_uuid history;
+    struct evd_feed_history history;
     struct evd_feed_entry after;
     struct evd_feed_batch batch;
 };
@@ -44,6 +44,13 @@ static evd_uuid with_checksum(struct evd_call *call, evd_uuid history, const str
     return history;
 }
 
+static bool is_of_history(struct evd_call *call, const struct feed *feed, evd_uuid given) {
+    const struct evd_feed_history *history = &feed->history;
+    if (evd_uuid_equal(given, with_checksum(call, history->id, &feed->after))) return true;
+    return evd_stamp_ms(feed->after.stamp) < history->set_back_to_ms &&
+           evd_uuid_equal(given, with_checksum(call, history->before_set_back, &feed->after));
+}
+
 static struct evd_outcome read_cursor(struct evd_call *call, struct feed *feed) {
     struct evd_page_position cursor;
     if (!evd_page_position(call, &order, &cursor)) return evd_ok();
@@ -54,8 +61,7 @@ static struct evd_outcome read_cursor(struct evd_call *call, struct feed *feed) 
     if (cursor.values[KIND].i64 != feed->after.kind || !evd_uuid_equal(given, with_checksum(call, given, &feed->after)))
         return (struct evd_outcome){.code = EVD_MALFORMED,
                                     .detail = EVD_TEXT("This cursor is damaged, or is of another project's feed.")};
-    const bool is_valid = evd_uuid_equal(given, with_checksum(call, feed->history, &feed->after)) &&
-                          evd_change_feed_has_reached(call, &feed->after);
+    const bool is_valid = is_of_history(call, feed, given) && evd_change_feed_has_reached(call, &feed->after);
     return evd_outcome_of(is_valid ? EVD_OK : EVD_STALE_CURSOR);
 }
 
@@ -90,7 +96,7 @@ static void feed_derive(struct evd_call *call) {
     const struct evd_feed_entry *last = entries.count == 0 ? &feed->after : &entries.items[entries.count - 1];
     struct evd_change_feed_page page = {
         .items = {EVD_NEW_ARRAY(evd_call_arena(call), struct evd_change_feed_item, entries.count), entries.count},
-        .cursor = cursor_after(call, feed->history, last),
+        .cursor = cursor_after(call, feed->history.id, last),
         .has_more = feed->batch.has_more};
     for (size_t i = 0; i < entries.count; i++)
         page.items.items[i] = (struct evd_change_feed_item){.kind = evd_name_of(entries.items[i].kind),
