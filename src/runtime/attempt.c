@@ -292,7 +292,8 @@ static struct evd_outcome ask_fleet(struct evd_call *call) {
 static bool begin_writing(struct evd_call *call) {
     struct evd_outcome allowed = ask_fleet(call);
     if (allowed.code == EVD_OK) allowed = evd_restore_gate_refuse(call);
-    if (allowed.code == EVD_OK && !is_of_fleet(call) && !evd_watermark_allows(call->runtime, call->now_ms))
+    if (allowed.code == EVD_OK && !is_of_fleet(call) &&
+        !(call->long_read.is_needed ? call->long_read.may_stamp : evd_watermark_allows(call->runtime, call->now_ms)))
         allowed = evd_store_failure();
     if (allowed.code != EVD_OK) {
         call->outcome = allowed;
@@ -482,6 +483,7 @@ static bool open_and_attempt(struct evd_runtime *runtime, struct evd_call *call)
         return false;
     }
     call->long_read.watermark = evd_watermark_get(runtime, call->now_ms);
+    call->long_read.may_stamp = call->long_read.is_needed && evd_watermark_allows(runtime, call->now_ms);
     uint64_t revision = call->command->commit == EVD_COMMIT_READ ? evd_revision_get(runtime, call->ids.project) : 0;
     struct evd_store_result opened =
         evd_txn_open(runtime->options.store, read_kind_of(call), call->deadline_ms, &call->attempt_arena, &call->txn);

@@ -159,7 +159,7 @@ START_TEST(held_exports_delay_no_save) {
 END_TEST
 
 static void add_studies_slowly(void) {
-    evd_test_clock_advance(&house.clock, 3 * EVD_LIMIT_DEADLINE_MS);
+    evd_test_clock_advance(&house.clock, 3 * EVD_LIMIT_DEADLINE_MS + EVD_LIMIT_CLOCK_AHEAD_MS);
     free(review_studies(&house, 50));
     streamed_done((struct streamed[]){review_export(&house, &evd_command_export_studies, EVD_LIMIT_PAGE)});
 }

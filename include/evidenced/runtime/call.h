@@ -107,6 +107,7 @@ struct evd_long_read {
     bool is_needed;      /* attempts begin on a long snapshot */
     bool is_open;        /* this attempt is still on it, and not registered as in flight */
     evd_stamp watermark; /* when it was taken */
+    bool may_stamp;      /* that watermark allowed it */
 };
 
 /* Of the operation that a view shows: while it is under way the answer says when to ask again. */

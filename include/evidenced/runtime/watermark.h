@@ -11,7 +11,7 @@
  * A watermark more than EVD_LIMIT_CLOCK_AHEAD_MS ahead of the clock is ignored. Otherwise one export made under a wrong
  * date would stop all writes in all projects. Such a set-back of the clock is recorded in the store before any stamp is
  * made below the watermark, and before the watermark is lowered. So the set of records at or below a stored watermark
- * is final for as long as no further set-back is recorded.
+ * is final for as long as no further set-back is recorded. Daemons of 0.7.0 and earlier record none.
  */
 #ifndef EVIDENCED_RUNTIME_WATERMARK_H
 #define EVIDENCED_RUNTIME_WATERMARK_H
