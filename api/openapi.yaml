@@ -94,6 +94,7 @@ info:
       Administrators and reconcilers see members.
     - Every response carries `X-Request-Id`; it is also in a problem's `instance`. Name it when you report a fault.
     - `Upgrade-Status` is `pending` until the server's release is activated, and then `activated`. Release 0.6.0 sends none.
+    - `Store-Level` is the level at which the server writes, which decides the features that wait for an activation. It is sent since 0.8.0.
     - **Tracing**: any request may carry a W3C `traceparent` header. Its trace id then becomes the `X-Request-Id`, and the `request_id`
       in the service's log. An invalid header is ignored. The service exports no spans, and ignores `tracestate`.
 
@@ -2607,7 +2608,7 @@ paths:
           schema:
             type: integer
             minimum: 1
-            maximum: 7
+            maximum: 8
       requestBody:
         required: true
         content:
@@ -2738,7 +2739,7 @@ paths:
           schema:
             type: integer
             minimum: 1
-            maximum: 7
+            maximum: 8
         - $ref: "#/components/parameters/IdempotencyKey"
       requestBody:
         required: true
@@ -5300,13 +5301,13 @@ paths:
                 $ref: "#/components/schemas/UpgradeView"
               example:
                 activated: false
-                storeLevel: 6
-                supportedLevel: 7
+                storeLevel: 7
+                supportedLevel: 8
                 heldAt: 2026-03-01T09:00:00.000Z
                 olderDaemons:
-                  - version: 0.6.0
+                  - version: 0.7.0
                     address: evidenced-1:8080
-                    level: 6
+                    level: 7
         "304":
           $ref: "#/components/responses/NotModified"
         "400":
@@ -5359,8 +5360,8 @@ paths:
                 $ref: "#/components/schemas/UpgradeView"
               example:
                 activated: false
-                storeLevel: 6
-                supportedLevel: 7
+                storeLevel: 7
+                supportedLevel: 8
                 heldAt: 2026-03-01T09:00:00.000Z
                 olderDaemons: []
         "400":
@@ -5421,8 +5422,8 @@ paths:
                 $ref: "#/components/schemas/UpgradeView"
               example:
                 activated: true
-                storeLevel: 7
-                supportedLevel: 7
+                storeLevel: 8
+                supportedLevel: 8
                 heldAt: null
                 olderDaemons: []
         "400":
@@ -35607,6 +35608,12 @@ components:
           items:
             $ref: "#/components/schemas/ModeratorQuestion"
           description: Its numeric, choice and yes-or-no questions about the study, the experiment or the arm.
+        ids:
+          type: array
+          maxItems: 100000
+          items:
+            $ref: "#/components/schemas/NamedId"
+          description: The outcomes and options that a definition can name, with their present labels.
     Analysis:
       type: object
       description: A stored analysis.
@@ -35739,6 +35746,13 @@ components:
             maxLength: 2000
             x-max-bytes: 2000
           description: From the study's `options`. Several must be subgroups that share no participant.
+        ids:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/NamedId"
+          description: For each of `results`, its key from the study's `optionKeys`. The key decides, for as long as that result
+            exists.
     AnalysisChoiceInput:
       type: object
       description: Which of a study's results count.
@@ -35758,6 +35772,15 @@ components:
             maxLength: 2000
             x-max-bytes: 2000
           description: From the study's `options`. Several must be subgroups that share no participant.
+        ids:
+          type:
+            - array
+            - "null"
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/NamedIdInput"
+          description: For each of `results`, its key from the study's `optionKeys`. The key decides, for as long as that result
+            exists.
       additionalProperties: false
     AnalysisCoefficient:
       type: object
@@ -36094,6 +36117,12 @@ components:
         trimFillEstimator:
           $ref: "#/components/schemas/TrimFillEstimator"
           description: By default `L0`. An update that omits a stored `R0` needs `resetsOmitted`.
+        ids:
+          type: array
+          maxItems: 20000
+          items:
+            $ref: "#/components/schemas/NamedId"
+          description: What its outcomes and subgroups refer to. Send them back. A name without one means what has that label now.
     AnalysisDefinitionInput:
       type: object
       description: What one meta-analysis pools, and how.
@@ -36361,6 +36390,14 @@ components:
         trimFillEstimator:
           $ref: "#/components/schemas/TrimFillEstimatorOrNull"
           description: By default `L0`. An update that omits a stored `R0` needs `resetsOmitted`.
+        ids:
+          type:
+            - array
+            - "null"
+          maxItems: 20000
+          items:
+            $ref: "#/components/schemas/NamedIdInput"
+          description: What its outcomes and subgroups refer to. Send them back. A name without one means what has that label now.
       additionalProperties: false
     AnalysisExclusion:
       type: object
@@ -36950,6 +36987,12 @@ components:
           items:
             $ref: "#/components/schemas/ImportDoubt"
           description: The open doubts of the project's import that concern its outcomes.
+        unclearNames:
+          type: array
+          maxItems: 1000
+          items:
+            $ref: "#/components/schemas/UnclearName"
+          description: Words that it rests on, and that may mean something else. The checks list them too.
     AnalysisRetractions:
       type: object
       description: An analysis without all its retracted studies.
@@ -37218,6 +37261,13 @@ components:
             maxLength: 40
             x-max-bytes: 40
           description: Members of the definition's `conversions`. Each would give numbers to this study, which has no row.
+        optionKeys:
+          type: array
+          maxItems: 1000
+          items:
+            type: string
+            format: uuid
+          description: One for each of `options`.
     AnalysisSubgroup:
       type: object
       description: A subgroup of the rows.
@@ -37810,6 +37860,11 @@ components:
           maxLength: 100
           x-max-bytes: 100
           description: Absent for an arm that is not analysed, such as a sham.
+        armKey:
+          type: string
+          format: uuid
+          description: In an exception, the study's `armKey` from the proposals. The exception then stays with that arm, whatever
+            it is called.
     ArmAssignmentInput:
       type: object
       description: The intervention of the arms with one name.
@@ -37834,6 +37889,13 @@ components:
           maxLength: 100
           x-max-bytes: 100
           description: Absent for an arm that is not analysed, such as a sham.
+        armKey:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: In an exception, the study's `armKey` from the proposals. The exception then stays with that arm, whatever
+            it is called.
       additionalProperties: false
     ArmSorting:
       type: object
@@ -37930,6 +37992,10 @@ components:
           maxLength: 2000
           x-max-bytes: 2000
           description: Its label.
+        armKey:
+          type: string
+          format: uuid
+          description: The key of its arm of this name, if it has exactly one.
     AsOfTooRecent:
       type: object
       description: That time is too recent. The data for that time is not final yet.
@@ -46314,6 +46380,12 @@ components:
           minimum: 0
           maximum: 10000000000
           description: The participants of a narrative.
+        ids:
+          type: array
+          maxItems: 4
+          items:
+            $ref: "#/components/schemas/NamedId"
+          description: What its subgroup, and the outcome in its title, refer to. Send them back.
     GradeRowInput:
       type: object
       description: One outcome, with an analysis or a narrative. A setting that the analysis's measure does not use is ignored.
@@ -46411,6 +46483,14 @@ components:
           minimum: 0
           maximum: 10000000000
           description: The participants of a narrative.
+        ids:
+          type:
+            - array
+            - "null"
+          maxItems: 4
+          items:
+            $ref: "#/components/schemas/NamedIdInput"
+          description: What its subgroup, and the outcome in its title, refer to. Send them back.
       additionalProperties: false
     GradeRowView:
       type: object
@@ -47157,6 +47237,12 @@ components:
           type: string
           format: date-time
           description: When. Absent while it is open.
+        ids:
+          type: array
+          maxItems: 1
+          items:
+            $ref: "#/components/schemas/NamedId"
+          description: What `outcome` refers to.
     ImportReport:
       type: object
       description: How a file was read.
@@ -48946,6 +49032,12 @@ components:
           $ref: "#/components/schemas/Manuscript"
           description: The rest, as numbered appendices. Its tables and figures are labelled S1, S2 and so on, and it has its own
             references.
+        correction:
+          type: string
+          maxLength: 1000
+          x-max-bytes: 1000
+          description: Only of a saved version. It says which error of the release that saved it may affect it. Show it with both
+            parts.
     ManuscriptReference:
       type: object
       description: A cited work.
@@ -49754,6 +49846,59 @@ components:
           maxLength: 2000
           x-max-bytes: 2000
           description: The review's name for it, which may be the same. Absent if its results are not analysed.
+      additionalProperties: false
+    NamedId:
+      type: object
+      description: What a name refers to. Without an id it is a typed text, which is never renamed.
+      required:
+        - name
+      properties:
+        name:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The name, as it stands in the same record.
+        formId:
+          type: string
+          format: uuid
+          description: The form of the outcome or option.
+        id:
+          type: string
+          format: uuid
+          description: The id of the outcome or option, or the key of a result.
+        at:
+          type: string
+          format: date-time
+          description: When a result was chosen without its key.
+    NamedIdInput:
+      type: object
+      description: What a name refers to. Without an id it is a typed text, which is never renamed.
+      required:
+        - name
+      properties:
+        name:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The name, as it stands in the same record.
+        formId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The form of the outcome or option.
+        id:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: The id of the outcome or option, or the key of a result.
+        at:
+          type:
+            - string
+            - "null"
+          format: date-time
+          description: When a result was chosen without its key.
       additionalProperties: false
     NextReceipt:
       type: object
@@ -50945,6 +51090,12 @@ components:
           items:
             $ref: "#/components/schemas/NameAssignment"
           description: The sorted times. A duration, such as "8 weeks", and "Baseline" need no entry.
+        ids:
+          type: array
+          maxItems: 20000
+          items:
+            $ref: "#/components/schemas/NamedId"
+          description: What the names in `outcomes` refer to. Send them back. A name without one means what has that label now.
     OutcomeSortingInput:
       type: object
       description: How the reported outcomes and times are sorted into the review's own.
@@ -50970,6 +51121,14 @@ components:
           items:
             $ref: "#/components/schemas/NameAssignmentInput"
           description: The sorted times. A duration, such as "8 weeks", and "Baseline" need no entry.
+        ids:
+          type:
+            - array
+            - "null"
+          maxItems: 20000
+          items:
+            $ref: "#/components/schemas/NamedIdInput"
+          description: What the names in `outcomes` refer to. Send them back. A name without one means what has that label now.
       additionalProperties: false
     OutcomeUnknown:
       type: object
@@ -60676,6 +60835,21 @@ components:
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: Unauthenticated
           retryable: false
+    UnclearName:
+      type: object
+      description: A word whose meaning a person should confirm.
+      required:
+        - text
+      properties:
+        studyId:
+          type: string
+          format: uuid
+          description: The study that uses it. Absent if the analysis itself does.
+        text:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: What is unclear, and how to settle it.
     Unpairing:
       type: object
       description: Takes one candidate's instance out of those that it was lined up with.

@@ -120,15 +120,15 @@ static evd_uuid narrative_result(int study_count) {
 static void run_grade(struct run *run) {
     /* A row may claim only included studies, so raising its count also counts the flow. */
     step(run, &evd_command_record_external_step, 0, 4, json_of("{'kind':'previousStudies','count':2}"));
-    step(run, &evd_command_create_grade_table, 0, 40, json_of("{" GRADE_TABLE "}", 1, quote(run->ids.analysis).text));
+    step(run, &evd_command_create_grade_table, 0, 46, json_of("{" GRADE_TABLE "}", 1, quote(run->ids.analysis).text));
     run->ids.table = imports_id(&run->last, "id");
     step(run, &evd_command_rate_certainty, 0, 11,
          json_of("{'rowId':'n','baseVersion':0,'resultId':%s," NO_STEPS "}", quote(narrative_result(1)).text));
-    step(run, &evd_command_update_grade_table, 0, 43,
+    step(run, &evd_command_update_grade_table, 0, 49,
          json_of("{'baseVersion':1," GRADE_TABLE "}", 2, quote(run->ids.analysis).text));
     step(run, &evd_command_confirm_rating, 0, 11,
          json_of("{'rowId':'n','baseVersion':2,'resultId':%s}", quote(narrative_result(2)).text));
-    step(run, &evd_command_list_grade_tables, 0, 6, NULL);
+    step(run, &evd_command_list_grade_tables, 0, 11, NULL);
     step(run, &evd_command_withdraw_rating, 0, 7, json_of("{'rowId':'n','baseVersion':4}"));
     step(run, &evd_command_delete_grade_table, 0, 7, json_of("{'baseVersion':2}"));
     run->ids.table = evd_uuid_nil();
@@ -153,13 +153,14 @@ static void run_syntheses(struct run *run) {
 
 static void run_analyses(struct run *run) {
     step(run, &evd_command_sort_arms, 0, 6, json_of("{'sorting':{'version':0,'interventions':[],'arms':[]}}"));
-    step(run, &evd_command_sort_outcomes, 0, 7, json_of("{'outcomeSorting':{'version':0,'outcomes':[],'times':[]}}"));
+    step(run, &evd_command_sort_outcomes, 0, 13, json_of("{'outcomeSorting':{'version':0,'outcomes':[],'times':[]}}"));
     step(run, &evd_command_confirm_import_doubts, 0, 7, json_of("{'ids':[]}"));
-    step(run, &evd_command_get_import_report, 0, 5, NULL);
-    step(run, &evd_command_create_analysis, 0, 8, json_of("{" ANALYSIS "}", quote(run->ids.form).text));
+    step(run, &evd_command_get_import_report, 0, 11, NULL);
+    step(run, &evd_command_create_analysis, 0, 13, json_of("{" ANALYSIS "}", quote(run->ids.form).text));
     run->ids.analysis = imports_id(&run->last, "id");
-    step(run, &evd_command_update_analysis, 0, 8, json_of("{'baseVersion':1," ANALYSIS "}", quote(run->ids.form).text));
-    step(run, &evd_command_list_analyses, 0, 4, NULL);
+    step(run, &evd_command_update_analysis, 0, 13,
+         json_of("{'baseVersion':1," ANALYSIS "}", quote(run->ids.form).text));
+    step(run, &evd_command_list_analyses, 0, 9, NULL);
     run_grade(run);
     run_syntheses(run);
     step(run, &evd_command_delete_analysis, 0, 7, json_of("{'baseVersion':2}"));

@@ -36,10 +36,10 @@ struct evd_gold_publication *evd_gold_read_unanimous(struct evd_call *call, cons
     evd_compare(comparison, NULL, &errors);
     struct evd_gold_answers gold = evd_resolve(comparison, NULL, true, &errors);
     if (errors.total > 0) return NULL;
-    return evd_gold_read(call, read, gold,
+    return evd_gold_read(call, read, comparison, gold,
                          (struct evd_gold_snapshot){.inputs = inputs,
                                                     .by_value = true,
-                                                    .scores_all = true,
+                                                    .scores_all = true, .by_outcome = comparison->rules == EVD_RULES_CURRENT,
                                                     .form_version = evd_definition_version(comparison->definition)->seq,
                                                     .published_by = publisher});
 }

@@ -70,7 +70,7 @@ static void autosave_read(struct evd_call *call) {
     if (own != NULL && !evd_uuids_match(own->inputs, basis.inputs) &&
         evd_uuid_equal(request->resolution->inputs, evd_input_etag(own->inputs)))
         basis = (struct evd_resolution_basis){
-            .inputs = own->inputs, .by_value = own->by_value, .scores_all = own->scores_all};
+            .inputs = own->inputs, .by_value = own->by_value, .scores_all = own->scores_all, .by_outcome = own->by_outcome};
     read_basis(call, request->resolution, basis, request->generation < task->inputs_since);
 }
 
@@ -199,11 +199,11 @@ static struct evd_outcome prepare(struct evd_call *call, struct reconciling *sta
     if (completes(call)) evd_choices_check(&state->comparison, &state->based, &state->errors);
     if (state->errors.total == 0 && completes(call))
         state->publication = evd_gold_read(
-            call, &state->read, gold,
+            call, &state->read, &state->comparison, gold,
             (struct evd_gold_snapshot){.inputs = state->read.task->inputs,
                                        .saved = state->version,
                                        .by_value = state->based.basis.by_value,
-                                       .scores_all = state->based.basis.scores_all,
+                                       .scores_all = state->based.basis.scores_all, .by_outcome = state->based.basis.by_outcome,
                                        .form_version = evd_definition_version(state->comparison.definition)->seq,
                                        .published_by = call->caller,
                                        .reason = reason_of(request),

@@ -2,7 +2,10 @@
 #include "commands/gold/gold.h"
 #include "evidenced/domain/reconciliation/correction.h"
 #include "evidenced/domain/reconciliation/equality.h"
+#include "evidenced/records/list.h"
 #include "evidenced/records/placed_id.h"
+#include "evidenced/workflow/glossary.h"
+#include "evidenced/workflow/lineage.h"
 
 struct gold_slot {
     evd_uuid context, head_id;
@@ -14,14 +17,48 @@ struct evd_gold_publication {
     struct evd_gold_answers gold;
     struct gold_slot *slots; /* by answer */
     struct evd_gold_snapshot snapshot;
+    struct evd_lineage lineage;
     const struct evd_gold_snapshot *previous;
     const struct evd_gold_head *head;
     const struct evd_gold_query *queries[EVD_LIMIT_OPEN_QUERIES];
     const struct evd_annotation_revision *targets[EVD_LIMIT_OPEN_QUERIES];
 };
 
+enum { RECENT_VERSIONS = 16 };
+
+/* A judgement may be of another form's outcome. */
+static const struct evd_glossary *read_glossary(struct evd_call *call, evd_uuid form, int64_t most_versions) {
+    struct evd_arena *arena = evd_call_arena(call);
+    struct evd_uuids forms = evd_forms_in_stages(evd_workflow_read(call), arena);
+    if (!evd_uuids_contain(forms, form)) EVD_LIST_PUT(arena, forms, NULL, &form);
+    struct evd_glossary *glossary = evd_glossary_read_recent(call, forms, most_versions);
+    if (glossary != NULL) evd_glossary_finish(glossary, arena);
+    return glossary;
+}
+
+/* If a version of a form is lost, the gold is stored as older releases stored it, and loses no answer. */
+static void read_lineage(struct evd_call *call, struct evd_gold_publication *publication, evd_uuid form,
+                         struct evd_comparison *comparison) {
+    const struct evd_lineage previous = evd_lineage_read(call, publication->previous);
+    const struct evd_published_gold gold = {.definition = comparison->definition,
+                                            .answers = publication->gold.answers,
+                                            .count = publication->gold.count,
+                                            .comparison = comparison,
+                                            .published_ms = call->now_ms,
+                                            .needs_results = previous.count > 0};
+    struct evd_lineage lineage = evd_lineage_next(&gold, &previous, evd_call_arena(call));
+    for (int64_t most = RECENT_VERSIONS; !evd_lineage_can_identify(&lineage, form, comparison->glossary); most *= 4) {
+        comparison->glossary = read_glossary(call, form, most);
+        if (comparison->glossary == NULL) return;
+    }
+    evd_lineage_identify(&lineage, form, comparison->glossary, evd_call_arena(call));
+    publication->lineage = lineage;
+    publication->snapshot.has_instances = true;
+}
+
 struct evd_gold_publication *evd_gold_read(struct evd_call *call, const struct evd_task_reads *read,
-                                           struct evd_gold_answers gold, struct evd_gold_snapshot snapshot) {
+                                           struct evd_comparison *comparison, struct evd_gold_answers gold,
+                                           struct evd_gold_snapshot snapshot) {
     struct evd_gold_publication *publication = EVD_NEW(evd_call_arena(call), struct evd_gold_publication);
     struct gold_slot *slots = EVD_NEW_ARRAY(evd_call_arena(call), struct gold_slot, gold.count);
     evd_uuid task = evd_task_id(read->study->base.id, read->task->form);
@@ -46,6 +83,7 @@ struct evd_gold_publication *evd_gold_read(struct evd_call *call, const struct e
         if (publication->queries[i] != NULL)
             EVD_WANT(call, ANNOTATION_REVISION, publication->queries[i]->revision, &publication->targets[i]);
     evd_reader_fetch(call);
+    if (comparison != NULL) read_lineage(call, publication, read->task->form, comparison);
     return publication;
 }
 
@@ -135,6 +173,10 @@ void evd_gold_write(struct evd_call *call, const struct evd_task_reads *read,
         pins[i] = (struct evd_pin){publication->slots[i].context, write_answer(call, publication, i)};
     (void)evd_pins_sort_changes(pins, count);
     struct evd_pin_map map = {.base.id = task->gold, .pins = evd_pins_pack((struct evd_pins){pins, count})};
+    if (publication->lineage.count > 0) {
+        map.instances.items = publication->lineage.instances;
+        map.instances.count = publication->lineage.count;
+    }
     EVD_INSERT_RECORD(call, pin_map, &map);
     EVD_INSERT_RECORD(call, gold_snapshot, snapshot);
     EVD_PUT_RECORD(call, gold_head, &head);

@@ -1,6 +1,8 @@
 /* Taking, assigning and releasing a task, and requesting a review. */
 #include "commands/gold/gold.h"
 
+#include "evidenced/runtime/level.h"
+
 enum { DEFAULT_ASSIGNMENT_MINUTES = 7 * 24 * 60, NEXT_PAGE = 64 };
 enum { NEXT_BUDGET = 8192, STUDY_COST = 64 }; /* one call's work, in entries read */
 
@@ -122,9 +124,11 @@ static void start_derive(struct evd_call *call) {
     if (task != NULL) task->claim = evd_editor_claim_new(call->caller, call->now_ms, evd_call_arena(call));
     if (task != NULL && renewed_generation(call) == 0) {
         task->generation++;
-        if (!task->scores_all || !evd_uuids_match(state->inputs, task->inputs)) task->inputs_since = task->generation;
+        const bool by_outcome = evd_call_level(call) >= EVD_LEVEL_IDS;
+        if (!task->scores_all || task->by_outcome != by_outcome || !evd_uuids_match(state->inputs, task->inputs)) task->inputs_since = task->generation;
         task->inputs = state->inputs;
         task->scores_all = true;
+        task->by_outcome = by_outcome;
     }
     evd_task_write(call, &state->read, 0);
 }

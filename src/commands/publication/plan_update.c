@@ -3,10 +3,10 @@
 #include "evidenced/domain/forms/measure.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
 #include "evidenced/runtime/level.h"
 #include "evidenced/synthesis/reports/stored/analysis_plan.h"
-
-#include <assert.h>
+#include "evidenced/workflow/glossary.h"
 
 enum { MOST_VERSIONS = 16 }; /* that one command reads to learn the former names of outcomes */
 
@@ -50,33 +50,50 @@ static bool name_form(struct evd_call *call, struct evd_analysis_plan *plan, evd
 }
 
 static bool needs_stored_names(struct evd_call *call, const struct evd_next_version *next) {
-    if (evd_call_level(call) >= EVD_LEVEL_MEANINGS || next->previous == NULL || next->version.seq - 1 > MOST_VERSIONS)
-        return false;
+    if (evd_call_level(call) >= EVD_LEVEL_MEANINGS || next->previous == NULL) return false;
     struct evd_arena *arena = evd_call_arena(call);
-    struct evd_outcome_history history;
-    evd_outcome_history_init(&history, arena);
-    evd_outcome_history_add(&history, evd_definition_version(next->previous), arena);
-    evd_outcome_history_add(&history, &next->version, arena);
-    return history.has_renames;
+    struct evd_glossary *glossary = evd_glossary_new(arena);
+    evd_glossary_add(glossary, evd_definition_version(next->previous), arena);
+    evd_glossary_add(glossary, &next->version, arena);
+    evd_glossary_finish(glossary, arena);
+    return glossary->has_renamed_outcomes;
 }
 
-/* False if no name changes. */
+/* False if no name changes. The plan means the same afterwards, so all versions stay. */
 static bool store_names(struct evd_call *call, struct evd_analysis_plan *plan, const struct evd_form_version *next) {
     struct evd_arena *arena = evd_call_arena(call);
-    const struct evd_form_version *versions[MOST_VERSIONS] = {NULL};
-    assert(next->seq - 1 <= MOST_VERSIONS);
-    for (int64_t seq = 1; seq < next->seq; seq++)
-        EVD_WANT(call, FORM_VERSION, evd_form_version_id(call->ids.project, next->form, seq), &versions[seq - 1]);
-    evd_reader_fetch(call);
-    struct evd_outcome_history history;
-    evd_outcome_history_init(&history, arena);
-    for (int64_t seq = 1; seq < next->seq; seq++) {
-        if (versions[seq - 1] == NULL) return false;
-        evd_outcome_history_add(&history, versions[seq - 1], arena);
+    evd_uuid form = next->form;
+    struct evd_glossary *glossary = evd_glossary_read_recent(call, (struct evd_uuids){&form, 1}, MOST_VERSIONS);
+    if (glossary == NULL || glossary->forms == NULL || glossary->forms->first_seq > 1) return false;
+    evd_glossary_add(glossary, next, arena);
+    evd_glossary_finish(glossary, arena);
+    const struct evd_analysis_plan *labelled =
+        evd_plan_without_ids(evd_plan_labelled(plan, glossary, INT64_MAX, NULL, arena), arena);
+    /* In the millisecond of a publication, a name still means the outcome that had it before. */
+    const int64_t written_ms = next->published_at + 1;
+    struct evd_errors errors;
+    bool is_changed = false;
+    for (size_t i = 0; i < plan->analyses.count; i++) {
+        struct evd_analysis analysis = labelled->analyses.items[i];
+        if (!evd_uuid_equal(analysis.definition->form, form) ||
+            evd_bson_equal(&evd_type_analysis, &analysis, &plan->analyses.items[i], arena))
+            continue;
+        evd_errors_init(&errors, arena);
+        evd_analysis_definition_check(analysis.definition, plan->sorting, &errors);
+        if (errors.total > 0) continue;
+        analysis.at = written_ms;
+        EVD_LIST_PUT(arena, plan->analyses, &plan->analyses.items[i], &analysis);
+        is_changed = true;
     }
-    evd_outcome_history_add(&history, next, arena);
-    evd_outcome_history_release_sorted(&history, plan, arena);
-    return evd_plan_store_names(plan, &history, next->published_at, arena);
+    if (plan->outcome_sorting == NULL ||
+        evd_bson_equal(&evd_type_outcome_sorting, labelled->outcome_sorting, plan->outcome_sorting, arena))
+        return is_changed;
+    evd_errors_init(&errors, arena);
+    evd_outcome_sorting_check(labelled->outcome_sorting, &errors);
+    if (errors.total > 0) return is_changed;
+    plan->outcome_sorting = labelled->outcome_sorting;
+    plan->outcomes_sorted_at = written_ms;
+    return true;
 }
 
 /* A new name can make a text too long for its field. */

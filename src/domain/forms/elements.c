@@ -5,21 +5,9 @@
 
 #include <assert.h>
 
-static const struct evd_dataset_option *find_option(const struct evd_dataset_question *question, struct evd_text id) {
-    for (size_t i = 0; i < question->option_count; i++)
-        if (evd_text_equal(question->options[i].id, id)) return &question->options[i];
-    return NULL;
-}
-
 static struct evd_text option_label(const struct evd_dataset_question *question, struct evd_text id) {
-    const struct evd_dataset_option *option = find_option(question, id);
+    const struct evd_dataset_option *option = evd_dataset_option(question, id);
     return option == NULL ? id : option->label;
-}
-
-/* A label is in the terms that its publication brought, so it dates from just after that. */
-static int64_t option_named_ms(const struct evd_dataset_question *question, struct evd_text id) {
-    const struct evd_dataset_option *option = find_option(question, id);
-    return option == NULL ? 0 : option->labelled_ms + 1;
 }
 
 static int compare_ids(const void *left, const void *right) {
@@ -54,7 +42,6 @@ struct evd_elements evd_elements_of(const struct evd_dataset *dataset, const str
                                                     .question = question,
                                                     .id = row->path[depth].element,
                                                     .name = option_label(question, row->path[depth].element),
-                                                    .named_ms = option_named_ms(question, row->path[depth].element),
                                                     .depth = depth + 1};
         }
         open[depth]->name = row->name;
@@ -87,6 +74,7 @@ struct evd_text evd_elements_answer_text(const struct evd_elements *elements, co
     const struct evd_answer_value *value = &answer->revision->value;
     if (answer->depth < answer->revision->path.count)
         return option_label(answer->question, answer->revision->path.items[answer->depth].element);
+    if (answer->label.size_bytes > 0) return answer->label;
     if (value->kind == EVD_ANSWER_TEXT) return option_label(answer->question, value->text);
     if (value->kind != EVD_ANSWER_TEXTS) return evd_dataset_value_text(value, arena);
     struct evd_buffer out;

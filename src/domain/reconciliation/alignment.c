@@ -1,5 +1,6 @@
 #include "domain/reconciliation/alignment.h"
 
+#include "evidenced/domain/forms/measure.h"
 #include "domain/forms/answer_private.h"
 #include "evidenced/base/ascii.h"
 #include "evidenced/base/uuid_map.h"
@@ -22,6 +23,8 @@ struct instance {
     const struct evd_answer *answer; /* its name; the answers below it follow */
     const struct instance *parent;
     struct evd_text folded_name;
+    evd_uuid outcome; /* a hash of its unit and the option that it picks; nil: none */
+    struct instance *next_of_outcome;
     evd_uuid frame, key, id;             /* hashes of its parent and unit, and of those with its name */
     char text[EVD_UUID_TEXT_BYTES + 1];  /* `id`, which follows from the name alone until the instance is placed */
     struct features references, answers; /* only where the name is ambiguous; a time point counts as a reference */
@@ -167,10 +170,6 @@ static evd_uuid name_key(evd_uuid frame, struct evd_text folded_name) {
     return evd_uuid_derive("instanceName", parts, 2);
 }
 
-evd_uuid evd_outermost_instance_id(evd_uuid task, struct evd_text question, struct evd_text folded_name) {
-    return made_id(task, name_key(evd_answer_context(question, NULL, 0), folded_name), 0);
-}
-
 static size_t count_below(const struct instance *instance) {
     const struct evd_answer *end = instance->side->answers + instance->side->candidate->count;
     size_t count = 0;
@@ -190,6 +189,87 @@ static const struct evd_answer *find_measured(const struct aligner *aligner, con
     }
     return NULL;
 }
+
+/* Picked outcomes. */
+
+bool evd_answer_picks_outcome(const struct evd_question *question, const struct evd_answer_value *value) {
+    if (evd_question_measure(question) != EVD_MEASURE_LISTED_OUTCOME || value->kind != EVD_ANSWER_TEXT) return false;
+    const struct evd_question_option *option = evd_question_find_option(question, value->text);
+    return option == NULL || option->outcome != NULL;
+}
+
+static evd_uuid picked_outcome(const struct aligner *aligner, const struct instance *instance) {
+    const struct evd_answer *pick = find_measured(aligner, instance, EVD_MEASURE_LISTED_OUTCOME);
+    if (pick == NULL ||
+        !evd_answer_picks_outcome(evd_definition_question(aligner->comparison->definition, pick->question), pick->value))
+        return evd_uuid_nil();
+    const struct evd_text parts[] = {instance->answer->question, pick->value->text};
+    return evd_uuid_derive("pickedOutcome", parts, 2);
+}
+
+/* Does each candidate who picked the outcome use this name for it? A candidate's instances follow one another. */
+static bool is_name_shared(const struct instance *first, struct evd_text folded_name) {
+    bool is_used = false;
+    for (const struct instance *each = first; each != NULL; each = each->next_of_outcome) {
+        is_used |= evd_text_equal(each->folded_name, folded_name);
+        if (each->next_of_outcome != NULL && each->next_of_outcome->side == each->side) continue;
+        if (!is_used) return false;
+        is_used = false;
+    }
+    return true;
+}
+
+static bool is_older(const struct instance *a, const struct instance *b) {
+    const int64_t seqs[] = {a->side->candidate->form_version_seq, b->side->candidate->form_version_seq};
+    return seqs[0] != seqs[1] ? seqs[0] < seqs[1] : evd_text_compare(a->folded_name, b->folded_name) < 0;
+}
+
+/* They take the oldest name, because earlier gold has the ids that follow from it. */
+static void unify_names(struct instance *first, struct evd_arena *arena) {
+    size_t count = 0;
+    for (const struct instance *each = first; each != NULL; each = each->next_of_outcome)
+        count++;
+    struct instance **unshared = EVD_NEW_ARRAY(arena, struct instance *, count), *oldest = NULL;
+    count = 0;
+    for (struct instance *each = first; each != NULL; each = each->next_of_outcome) {
+        if (is_name_shared(first, each->folded_name)) continue;
+        unshared[count++] = each;
+        if (oldest == NULL || is_older(each, oldest)) oldest = each;
+    }
+    for (size_t i = 0; i < count; i++)
+        unshared[i]->folded_name = oldest->folded_name;
+}
+
+static evd_uuid unit_name_key(const struct instance *instance) {
+    const struct evd_text parts[] = {instance->answer->question, instance->folded_name};
+    return evd_uuid_derive("unitName", parts, 2);
+}
+
+static void line_up_outcomes(struct aligner *aligner) {
+    struct instance *const end = aligner->instances + aligner->count;
+    struct evd_uuid_map firsts, holders; /* by outcome; by name, with `end` for one that two outcomes have */
+    evd_uuid_map_init(&firsts, aligner->arena, aligner->count + 1);
+    evd_uuid_map_init(&holders, aligner->arena, aligner->count + 1);
+    for (struct instance *each = aligner->instances; each < end; each++) {
+        each->outcome = picked_outcome(aligner, each);
+        if (evd_uuid_is_nil(each->outcome)) continue;
+        each->next_of_outcome = evd_uuid_map_get(&firsts, each->outcome);
+        evd_uuid_map_put(&firsts, each->outcome, each);
+    }
+    for (struct instance *each = aligner->instances; each < end; each++)
+        if (evd_uuid_map_get(&firsts, each->outcome) == each) unify_names(each, aligner->arena);
+    for (struct instance *each = aligner->instances; each < end; each++) {
+        if (evd_uuid_is_nil(each->outcome)) continue;
+        const struct instance *holder = evd_uuid_map_get(&holders, unit_name_key(each));
+        const bool is_contested = holder != NULL && (holder == end || !evd_uuid_equal(holder->outcome, each->outcome));
+        evd_uuid_map_put(&holders, unit_name_key(each), is_contested ? end : each);
+    }
+    for (struct instance *each = aligner->instances; each < end; each++)
+        if (!evd_uuid_is_nil(each->outcome) && evd_uuid_map_get(&holders, unit_name_key(each)) == end)
+            each->folded_name = evd_uuid_part(&each->outcome);
+}
+
+/* Placing. */
 
 /* The arm that a row of results refers to, if it lies further out and is therefore placed first. */
 static const struct instance *find_arm(const struct aligner *aligner, const struct instance *instance) {
@@ -408,7 +488,7 @@ static void place_namesakes(struct aligner *aligner, struct group group) {
     for (size_t from = 0; from < group.count;) {
         struct group run = run_at(group, from);
         bool is_scored = run.items != model.items &&
-                         (aligner->comparison->rules == EVD_RULES_CURRENT || model.count <= MOST_SCORED_0_4);
+                         (aligner->comparison->rules < EVD_RULES_0_4 || model.count <= MOST_SCORED_0_4);
         if (is_scored) place_by_score(aligner, run, model, ids);
         for (size_t i = 0; !is_scored && i < run.count; i++)
             place(aligner, run.items[i], ids[i]);
@@ -511,6 +591,7 @@ const struct evd_alignment *evd_align(const struct evd_comparison *comparison, c
         aligner.sides[i].candidate = &comparison->candidates[i];
         collect(&aligner, &aligner.sides[i]);
     }
+    if (comparison->rules == EVD_RULES_CURRENT) line_up_outcomes(&aligner);
     for (size_t depth = 1; place_level(&aligner, depth);)
         depth++;
     for (size_t i = 0; i < comparison->candidate_count; i++) {

@@ -3,7 +3,8 @@
  *
  * An instance's id is replaced by one derived from its parent, its name (NFC, case-folded, trimmed) and, for a row of
  * results, its arm. Where a candidate has several such namesakes, they are matched by their time point and what they
- * refer to, and then by their other answers. The reviewers' own ids decide nothing.
+ * refer to, and then by their other answers. The reviewers' own ids decide nothing. Instances that pick one
+ * outcome take one name first, so a rename between two reviewers does not part them.
  */
 #ifndef EVIDENCED_SRC_DOMAIN_ALIGNMENT_H
 #define EVIDENCED_SRC_DOMAIN_ALIGNMENT_H
@@ -13,8 +14,8 @@
 /** The name in NFC and case-folded, in the arena. */
 struct evd_text evd_name_folded(struct evd_text name, struct evd_arena *arena);
 
-/** The shared id of an outermost instance that no candidate has twice, and that the reconciler leaves in its place. */
-evd_uuid evd_outermost_instance_id(evd_uuid task, struct evd_text question, struct evd_text folded_name);
+/** Does the answer pick one of the review's outcomes? An option that the form has lost was one. */
+bool evd_answer_picks_outcome(const struct evd_question *question, const struct evd_answer_value *value);
 
 /** Order of answers: an instance sorts before everything below it. */
 int evd_answer_outermost_first(const void *a, const void *b);

@@ -166,6 +166,28 @@ static void find_agreement(const struct evd_comparison *comparison, struct evd_c
     row->agreed = removed_option(comparison, row->first).size_bytes == 0;
 }
 
+/* Where all picked one outcome, its name is only a label. Gold takes the form's, or else the longest. */
+static void agree_on_label(const struct evd_comparison *comparison, const struct evd_compared *pick) {
+    const struct evd_answer *first = pick->first;
+    if (!pick->agreed || first->path_count == 0 || !evd_answer_picks_outcome(pick->question, pick->value)) return;
+    const struct evd_question_option *option = evd_question_find_option(pick->question, pick->value->text);
+    struct evd_compared *name = evd_uuid_map_get(
+        &comparison->by_context,
+        evd_answer_context(first->path[first->path_count - 1].question, first->path, first->path_count));
+    if (name == NULL || name->question->kind.value != EVD_QUESTION_UNIT) return;
+    name->is_label = true;
+    if (name->agreed) return;
+    for (size_t i = 0; i < comparison->candidate_count; i++)
+        if (name->answers[i] == NULL) return;
+    name->agreed = true;
+    for (size_t i = 0; i < comparison->candidate_count; i++) {
+        const struct evd_answer_value *own = name->answers[i]->value;
+        const bool is_label = option != NULL && evd_text_equal(own->text, option->label);
+        if (is_label || own->text.size_bytes > name->value->text.size_bytes) name->value = own;
+        if (is_label) return;
+    }
+}
+
 void evd_compare(struct evd_comparison *comparison, const struct evd_resolution *resolution,
                  struct evd_errors *errors) {
     struct evd_arena *arena = errors->arena;
@@ -189,6 +211,8 @@ void evd_compare(struct evd_comparison *comparison, const struct evd_resolution 
         evd_uuid_map_put(&comparison->by_context, row->context, row); /* sorting moved it */
         find_agreement(comparison, row, arena);
     }
+    for (size_t i = 0; comparison->rules == EVD_RULES_CURRENT && i < comparison->row_count; i++)
+        agree_on_label(comparison, &comparison->rows[i]);
 }
 
 const struct evd_compared *evd_comparison_find(const struct evd_comparison *comparison, evd_uuid context) {
@@ -293,7 +317,7 @@ static void add_agreed(const struct evd_comparison *comparison, const struct evd
     for (size_t i = 0; i < comparison->row_count; i++) {
         const struct evd_compared *row = &comparison->rows[i];
         const struct evd_answer *own = evd_uuid_map_get(&given, row->context);
-        if (own != NULL && row->agreed && same_value(comparison, row, own, arena))
+        if (own != NULL && row->agreed && (row->is_label ? evd_text_equal(own->value->text, row->value->text) : same_value(comparison, row, own, arena)))
             gold->origins[own - gold->answers] = origin;
         else if (own != NULL)
             gold->overrules[own - gold->answers] = row->agreed;

@@ -77,6 +77,11 @@ static uint32_t option_number(const struct evd_dataset_question *question, struc
     return NO_OPTION;
 }
 
+const struct evd_dataset_option *evd_dataset_option(const struct evd_dataset_question *question, struct evd_text id) {
+    const uint32_t number = option_number(question, id);
+    return number == NO_OPTION ? NULL : &question->options[number];
+}
+
 static struct evd_dataset_option copy_option(const struct evd_question_option *from, struct evd_arena *arena) {
     struct evd_dataset_option option = {.id = evd_text_copy(arena, from->id),
                                         .label = evd_text_copy(arena, from->label)};
@@ -84,6 +89,11 @@ static struct evd_dataset_option copy_option(const struct evd_question_option *f
     option.is_outcome = true;
     option.unit = evd_text_copy(arena, from->outcome->unit);
     option.direction = evd_text_copy(arena, evd_name_text(&evd_names_benefit_direction, from->outcome->direction));
+    if (from->outcome->event != NULL) {
+        const struct evd_outcome_event event = {.name = evd_text_copy(arena, from->outcome->event->name),
+                                                .is = evd_name_of(from->outcome->event->is.value)};
+        option.event = evd_arena_copy(arena, &event, sizeof event);
+    }
     return option;
 }
 
@@ -104,20 +114,6 @@ static void add_options(struct evd_dataset *dataset, struct evd_dataset_question
     question->option_count = count;
 }
 
-static void date_labels(struct evd_dataset_question *question, const struct evd_question *from,
-                        const struct evd_form_version *version) {
-    for (size_t i = 0; i < from->options.count; i++) {
-        const uint32_t number = option_number(question, from->options.items[i].id);
-        assert(number < question->option_count);
-        struct evd_dataset_option *option = &question->options[number];
-        const bool is_unchanged = option->labelled_seq == version->seq + 1 &&
-                                  evd_text_equal_ignoring_case(option->label, from->options.items[i].label);
-        if (option->labelled_seq != 0 && !is_unchanged) continue;
-        option->labelled_seq = version->seq;
-        option->labelled_ms = version->published_at;
-    }
-}
-
 static bool number_columns(struct evd_dataset *dataset) {
     size_t column = 0;
     for (size_t i = 0; i < dataset->question_count; i++) {
@@ -135,7 +131,6 @@ bool evd_dataset_add(struct evd_dataset *dataset, const struct evd_form_version 
         struct evd_dataset_question *question = find(dataset, from->id);
         if (question == NULL) question = insert(dataset, from);
         add_options(dataset, question, from);
-        date_labels(question, from, version);
         dataset->measures |= EVD_MEASURE_BIT(question->measure);
         question->first_seq = version->seq;
         if (question->last_seq == 0) question->last_seq = version->seq;
@@ -228,7 +223,7 @@ static void cut_rows(const struct evd_dataset *dataset, struct evd_arena *arena,
     session->row_count = 1; /* the study's own, even if all there is stands under elements */
     session->rows[0].answers = session->answers;
     for (size_t i = 0; i < session->answer_count; i++) {
-        const struct evd_dataset_answer *answer = &session->answers[i];
+        struct evd_dataset_answer *answer = &session->answers[i];
         bool begins = i == 0 ? answer->depth > 0 : compare_rows(answer - 1, answer) != 0;
         if (begins)
             session->rows[session->row_count++] =

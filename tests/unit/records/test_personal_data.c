@@ -50,7 +50,8 @@ START_TEST(the_only_texts_in_evidence_are_ids_and_what_reviewers_type) {
                                               EVD_IN_GOLD_SNAPSHOT,   EVD_IN_GOLD_HEAD,
                                               EVD_IN_GOLD_QUERY,      EVD_IN_MEMBERSHIP,
                                               EVD_IN_INVITATION,      EVD_IN_INBOX_ITEM};
-    regex_t allowed;
+    regex_t allowed, in_gold; /* gold also keeps the names of its arms and outcomes */
+    ck_assert_int_eq(regcomp(&in_gold, "^name$", REG_EXTENDED), 0);
     ck_assert_int_eq(
         regcomp(
             &allowed,
@@ -61,10 +62,11 @@ START_TEST(the_only_texts_in_evidence_are_ids_and_what_reviewers_type) {
     ck_assert_str_eq(search(&evd_type_person, &allowed, false), "name");
     for (size_t i = 0; i < EVD_COUNT_OF(evidence); i++) {
         const struct evd_type *type = evd_type_of_collection(evidence[i]);
-        const char *key = search(type, &allowed, false);
+        const char *key = search(type, evidence[i] == EVD_IN_PIN_MAP ? &in_gold : &allowed, false);
         ck_assert_msg(key == NULL, "%s.%s: allow it here if it cannot hold a user's name", type->name, key);
     }
     regfree(&allowed);
+    regfree(&in_gold);
 }
 END_TEST
 

@@ -53,3 +53,12 @@ export function biasFormFor(form: string, forms: { id: string; judgesBias?: bool
   const judging = forms.filter(({ judgesBias }) => judgesBias).map(({ id }) => id);
   return judging.includes(form) ? form : judging.length === 1 ? judging[0] : undefined;
 }
+
+type NamedId = Schemas['NamedId'];
+
+/** The `known` ids, and the `offered` ones of the names that have none yet. */
+export function idsOf(names: string[], known: NamedId[] = [], offered: NamedId[] = []): NamedId[] {
+  const wanted = new Set(names.map(nameKey));
+  for (const { name } of known) wanted.delete(nameKey(name));
+  return [...known, ...offered.filter(({ name }) => wanted.has(nameKey(name)))];
+}

@@ -37,6 +37,7 @@ export function remedyOf({ id, kind, studies, studyCount, analysisId }: Finding,
   const ofStudy = study ? { label: 'Open the study', path: ['studies', study] } : undefined;
   switch (kind) {
     case 'analysis':
+    case 'unclearName':
       return { label: 'Open the analysis', path: ['analyses', `${analysisId}?study=${studies[0]?.id ?? ''}`] };
     case 'ungroupedStatements':
       return { label: 'Group the statements', path: ['syntheses', analysisId!] };

@@ -10,10 +10,10 @@ struct evd_element {
     const struct evd_element *parent;            /* NULL: the study */
     const struct evd_dataset_question *question; /* NULL: the study */
     struct evd_text id, name;
-    const struct evd_dataset_answer *answers;
+    struct evd_dataset_answer *answers;
     size_t answer_count, depth;
-    int64_t named_ms; /* when its name last changed. Of an instance: 0 unless the caller sets it */
     bool has_children;
+    const struct evd_element_identity *identity; /* NULL until gold is identified */
 };
 
 struct evd_elements {

@@ -1,8 +1,8 @@
 /*
  * The blinded comparison of reviewers' answers, and the gold answers that follow from it. Pure.
  *
- * Candidates are ordered by a hash of their answers. Unit instances are lined up by name, then by what they refer to,
- * then by their answers, under derived ids that hide the reviewers' own.
+ * Candidates are ordered by a hash of their answers. Unit instances are lined up by the outcome that they pick or else
+ * by name, then by what they refer to, then by their answers, under derived ids that hide the reviewers' own.
  */
 #ifndef EVIDENCED_DOMAIN_COMPARISON_H
 #define EVIDENCED_DOMAIN_COMPARISON_H
@@ -14,22 +14,23 @@
 /* What an earlier release stored is read under its rules, because they decide the instance ids. */
 enum evd_comparison_rules {
     EVD_RULES_CURRENT,
-    EVD_RULES_0_4, /* more than 256 namesakes pair in the order of their hashes */
+    EVD_RULES_0_7, /* picked outcomes line up by their names */
+    EVD_RULES_0_4, /* also: more than 256 namesakes pair in the order of their hashes */
     EVD_RULES_0_3, /* also: decimals are texts, and measures play no part in lining up */
     EVD_RULES_0_2, /* also: only ASCII case is ignored, and namesakes pair by id */
 };
 
 static inline bool evd_rules_compare_by_value(enum evd_comparison_rules rules) {
-    return rules == EVD_RULES_CURRENT || rules == EVD_RULES_0_4;
+    return rules <= EVD_RULES_0_4;
 }
 
 static inline enum evd_comparison_rules evd_basis_rules(const struct evd_resolution_basis *basis) {
-    if (basis->scores_all) return EVD_RULES_CURRENT;
+    if (basis->scores_all) return basis->by_outcome ? EVD_RULES_CURRENT : EVD_RULES_0_7;
     return basis->by_value ? EVD_RULES_0_4 : EVD_RULES_0_3;
 }
 
 static inline enum evd_comparison_rules evd_gold_rules(const struct evd_gold_snapshot *gold) {
-    if (gold->scores_all) return EVD_RULES_CURRENT;
+    if (gold->scores_all) return gold->by_outcome ? EVD_RULES_CURRENT : EVD_RULES_0_7;
     if (gold->by_value) return EVD_RULES_0_4;
     return gold->mapped_seq == 0 ? EVD_RULES_0_2 : EVD_RULES_0_3;
 }
@@ -50,6 +51,7 @@ struct evd_compared {
     const struct evd_answer *first;
     const struct evd_answer **answers; /* by candidate; NULL: not answered */
     bool agreed;                       /* all gave the same value, and gold may take it; notes and quotes may differ */
+    bool is_label; /* the name of a picked outcome's instance, which agrees however it is spelt */
     const struct evd_answer_value *value; /* if agreed: its most precise spelling */
 };
 
@@ -63,6 +65,7 @@ struct evd_comparison {
     enum evd_comparison_rules rules;
     struct evd_candidate *candidates;
     size_t candidate_count;
+    const struct evd_glossary *glossary; /* for publishing; NULL until a typed name needs it */
     /* Set by evd_compare. */
     struct evd_compared *rows; /* by path, then in the form's order */
     size_t row_count;

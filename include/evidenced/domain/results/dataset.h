@@ -18,7 +18,8 @@ struct evd_dataset_option {
     struct evd_text id, label;
     bool is_outcome;                   /* one that the review lists */
     struct evd_text unit, direction;   /* of that outcome */
-    int64_t labelled_seq, labelled_ms; /* the publication since which it has had this label */
+    const struct evd_outcome_event *event; /* of that outcome; may be NULL */
+    evd_uuid outcome; /* its id in the glossary, if it is an outcome and the dataset was labelled */
 };
 
 struct evd_dataset_question {
@@ -31,6 +32,7 @@ struct evd_dataset_question {
     int64_t first_seq, last_seq;        /* of the versions that have it */
     struct evd_dataset_option *options; /* of all versions, the newest's first */
     size_t option_count;
+    evd_uuid outcome; /* as of an option, where the label names a result */
     size_t column; /* a multichoice's options have the columns behind it */
 };
 
@@ -54,6 +56,9 @@ bool evd_dataset_add(struct evd_dataset *dataset, const struct evd_form_version 
 /** The question of that id, or NULL. */
 const struct evd_dataset_question *evd_dataset_question(const struct evd_dataset *dataset, struct evd_text id);
 
+/** Likewise. */
+const struct evd_dataset_option *evd_dataset_option(const struct evd_dataset_question *question, struct evd_text id);
+
 /** The name of a column: `question`, or `question[option]`. In the arena. */
 struct evd_text evd_dataset_column_name(const struct evd_dataset_question *question,
                                         const struct evd_dataset_option *option, struct evd_arena *arena);
@@ -69,13 +74,16 @@ struct evd_dataset_answer {
     const uint32_t *order; /* of its path: two numbers a step */
     size_t depth;          /* of its row: steps of its path. A split option's own answer is in the row above */
     size_t option;         /* of a split option's own answer: the option's number */
+    /* Of a typed name, once it is identified. */
+    struct evd_text label;
+    evd_uuid outcome;
 };
 
 struct evd_dataset_row {
     const struct evd_path_step *path;
     size_t depth;
     struct evd_text name;                     /* the instance's, or the option's label; of the study's own row: none */
-    const struct evd_dataset_answer *answers; /* in the columns' order */
+    struct evd_dataset_answer *answers; /* in the columns' order */
     size_t answer_count;
 };
 

@@ -184,6 +184,7 @@ types:
       raisedAt: When the file was imported.
       confirmedBy: Who confirmed it.
       confirmedAt: When. Absent while it is open.
+      ids: What `outcome` refers to.
   sort_outcomes_request:
     description: The next sorting of outcomes and times.
     members: {outcomeSorting: All sorted names.}
@@ -199,6 +200,7 @@ types:
       version: 0 before the first sorting. In a request, the version that you saw.
       outcomes: The sorted outcomes. Those in the form's list or in a stored analysis need no entry.
       times: The sorted times. A duration, such as "8 weeks", and "Baseline" need no entry.
+      ids: What the names in `outcomes` refer to. Send them back. A name without one means what has that label now.
   time_window:
     description: A range of follow-up times, with both ends. Each member is a duration, such as "3 months".
     members:
@@ -225,6 +227,7 @@ types:
       arm: The name. Case and outer spaces are ignored.
       studyId: Makes this an exception for one study.
       interventionId: Absent for an arm that is not analysed, such as a sham.
+      armKey: In an exception, the study's `armKey` from the proposals. The exception then stays with that arm, whatever it is called.
   arm_sorting:
     description: How the review's arms are sorted into interventions.
     members:
@@ -269,6 +272,7 @@ types:
     members:
       studyId: The study.
       results: From the study's `options`. Several must be subgroups that share no participant.
+      ids: For each of `results`, its key from the study's `optionKeys`. The key decides, for as long as that result exists.
   analysis_definition:
     description: What one meta-analysis pools, and how.
     members:
@@ -320,6 +324,7 @@ types:
       axisFrom: The left end of the forest plot's axis, as a decimal. A ratio is given as a ratio.
       axisTo: Its right end.
       subgroupHeading: "With `subgroupsWithin: participants`: what the subgroups are formed by, in the plot and the methods."
+      ids: What its outcomes and subgroups refer to. Send them back. A name without one means what has that label now.
   analysis:
     description: A stored analysis.
     members: {id: Its id., version: Rises with each update., definition: What it pools., actorId: Who stored this version., at: When it was stored.}
@@ -409,6 +414,7 @@ types:
       options: Results that describe the same participants, for `choices`.
       offeredConversions: Members of the definition's `conversions`. Each would give numbers to this study, which has no row.
       obstacles: The first few additions that would bring the study, or more of it, into the analysis.
+      optionKeys: One for each of `options`.
   result_not_pooled:
     description: A final result that is in no analysis. Arms that are left out for the same reason are one entry.
     members:
@@ -520,6 +526,7 @@ types:
       cautions: Why the result is fragile, with the numbers of the other model.
       regression: The meta-regression, if the definition has moderators.
       bubbleSvg: The bubble plot, for a regression with a numeric moderator.
+      unclearNames: Words that it rests on, and that may mean something else. The checks list them too.
   reported_name:
     description: A name in the final answers.
     members:
@@ -534,11 +541,24 @@ types:
       times: Its times, the most frequent first.
       units: Its units or scales, likewise.
       subgroups: The subgroups of participants that it is reported for, likewise.
+  unclear_name:
+    description: A word whose meaning a person should confirm.
+    members:
+      studyId: The study that uses it. Absent if the analysis itself does.
+      text: What is unclear, and how to settle it.
+  named_id:
+    description: What a name refers to. Without an id it is a typed text, which is never renamed.
+    members:
+      name: The name, as it stands in the same record.
+      formId: The form of the outcome or option.
+      id: The id of the outcome or option, or the key of a result.
+      at: When a result was chosen without its key.
   arm_study:
     description: A study that uses a name.
     members:
       id: The study.
       label: Its label.
+      armKey: The key of its arm of this name, if it has exactly one.
   reported_arm:
     description: An arm's name in the final answers.
     members:
@@ -579,6 +599,7 @@ types:
       questions: Its choice and yes-or-no questions about the study.
       biasResults: The results whose risk of bias it judges.
       moderators: Its numeric, choice and yes-or-no questions about the study, the experiment or the arm.
+      ids: The outcomes and options that a definition can name, with their present labels.
   analysis_proposal:
     description: An analysis that the data allow, and that is not stored yet.
     members:

@@ -6,12 +6,15 @@
 #include "evidenced/runtime/level.h"
 #include "evidenced/synthesis/commands/bodies.h"
 #include "evidenced/synthesis/domain/analysis/views.h"
+#include "evidenced/synthesis/domain/identity/arms.h"
 #include "evidenced/synthesis/domain/imported/doubts.h"
 #include "evidenced/synthesis/reports/stored/analysis_plan.h"
 
 #include <assert.h>
 
 #define ANALYSES_PATH "/v1/projects/{project}/analyses"
+
+enum { MOST_BYTES_WITH_IDS = 4 * EVD_LIMIT_ANALYSIS_PLAN_BYTES };
 
 struct edit {
     /* The request. */
@@ -24,18 +27,31 @@ struct edit {
     /* The reads. */
     const struct evd_analysis_head *head;
     const struct evd_analysis_plan *plan;
+    const struct evd_analysis_definition *replaced; /* labelled */
     const struct evd_form *form, *bias_form;
 };
 
-/* The form's versions are read only where an event depends on them. */
-static void keep_omitted(struct evd_call *call, struct edit *edit, const struct evd_analysis *stored) {
-    struct evd_outcome_history history = {0};
-    const bool omits_event = stored->definition->event != NULL && edit->definition->event == NULL;
-    if (omits_event && edit->form != NULL && !evd_outcome_history_read(call, edit->plan, edit->form, &history))
-        edit->plan = NULL; /* refused as corrupt */
+/* Gives the request its ids. A daemon of 0.7.0 may drop them, and then its labels are read by their time. */
+static void identify(struct evd_call *call, struct edit *edit) {
     struct evd_arena *arena = evd_call_arena(call);
-    const bool keeps_outcomes = evd_analysis_keeps_outcomes(&history, stored, edit->definition, arena);
-    edit->definition = evd_analysis_with_kept_event(stored->definition, edit->definition, keeps_outcomes, arena);
+    const struct evd_uuids forms = {edit->definition == NULL ? NULL : &edit->definition->form,
+                                    edit->definition != NULL};
+    const struct evd_glossary *glossary = evd_plan_glossary_read(call, edit->plan, forms);
+    if (glossary == NULL) {
+        edit->plan = NULL;
+        return;
+    }
+    const struct evd_request_naming naming = {glossary, evd_plan_labelled(edit->plan, glossary, INT64_MAX, NULL, arena),
+                                              call->now_ms, arena};
+    if (edit->outcome_sorting != NULL) edit->outcome_sorting = evd_sorting_identify(edit->outcome_sorting, naming);
+    if (edit->definition == NULL) return;
+    const struct evd_analysis *stored = evd_analysis_find(naming.plan, call->ids.analysis);
+    edit->replaced = stored == NULL ? NULL : stored->definition;
+    edit->definition = evd_definition_identify(edit->definition, edit->replaced, naming);
+    if (stored != NULL && !edit->resets_omitted)
+        edit->definition = evd_analysis_with_kept_event(
+            edit->replaced, edit->definition, evd_definitions_share_outcomes(edit->replaced, edit->definition, arena),
+            arena);
 }
 
 static void edit_read(struct evd_call *call, struct edit request) {
@@ -48,8 +64,7 @@ static void edit_read(struct evd_call *call, struct edit request) {
     }
     evd_reader_fetch(call);
     edit->plan = evd_analysis_plan_at(call, edit->head, INT64_MAX);
-    const struct evd_analysis *stored = edit->plan == NULL ? NULL : evd_analysis_find(edit->plan, call->ids.analysis);
-    if (stored != NULL && edit->definition != NULL && !edit->resets_omitted) keep_omitted(call, edit, stored);
+    if (edit->plan != NULL && (edit->definition != NULL || edit->outcome_sorting != NULL)) identify(call, edit);
 }
 
 static evd_uuid analysis_id(const struct evd_call *call, const struct edit *edit) {
@@ -94,8 +109,15 @@ static struct evd_outcome refuse_content(struct evd_call *call, const struct edi
     struct evd_errors *errors = EVD_NEW(arena, struct evd_errors);
     if (next.analyses.count > EVD_LIMIT_ANALYSES)
         return evd_size_exceeded(arena, EVD_LIMIT_ANALYSES, "analyses in a project");
-    if (evd_bson_encode(&evd_type_analysis_plan, &next, arena).size_bytes > EVD_LIMIT_ANALYSIS_PLAN_BYTES)
+    /* The limit is on what people enter. */
+    if (evd_bson_encode(&evd_type_analysis_plan, evd_plan_without_ids(&next, arena), arena).size_bytes >
+        EVD_LIMIT_ANALYSIS_PLAN_BYTES)
         return evd_size_exceeded(arena, EVD_LIMIT_ANALYSIS_PLAN_BYTES, "bytes for all analyses of a project");
+    const struct evd_image image = evd_bson_encode(&evd_type_analysis_plan, &next, arena);
+    if (image.size_bytes > MOST_BYTES_WITH_IDS ||
+        evd_bson_decode(&evd_type_analysis_plan, image.bson, image.size_bytes, arena,
+                        EVD_NEW(arena, struct evd_analysis_plan)) == EVD_DECODED_CORRUPT)
+        return evd_size_exceeded(arena, EVD_LIMIT_ARM_NAMES, "names in one analysis or sorting");
     evd_errors_init(errors, arena);
     if (edit->definition != NULL) {
         if (edit->form == NULL || edit->form->published_seq == 0)
@@ -104,8 +126,7 @@ static struct evd_outcome refuse_content(struct evd_call *call, const struct edi
             evd_errors_note(errors, EVD_TEXT("/definition/biasFormId"), EVD_ERROR_UNKNOWN_FORM);
         evd_analysis_definition_check(edit->definition, next.sorting, errors);
         if (edit->base_version > 0 && !edit->resets_omitted)
-            evd_analysis_update_check(evd_analysis_find(edit->plan, analysis_id(call, edit))->definition,
-                                      edit->definition, errors);
+            evd_analysis_update_check(edit->replaced, edit->definition, errors);
     }
     if (edit->sorting != NULL && errors->total == 0) evd_arm_sorting_check(&next, errors);
     if (edit->outcome_sorting != NULL) evd_outcome_sorting_check(edit->outcome_sorting, errors);
@@ -130,6 +151,9 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
         return evd_stale_number(call, "sorting", edit->outcome_sorting->version, names_version);
     if (edit->definition != NULL && evd_analysis_level(edit->definition) > evd_call_level(call))
         return evd_call_require_level(call, evd_analysis_level(edit->definition));
+    for (size_t i = 0; edit->sorting != NULL && evd_call_level(call) < EVD_LEVEL_IDS && i < edit->sorting->arms.count;
+         i++)
+        if (!evd_uuid_is_nil(edit->sorting->arms.items[i].key)) return evd_call_require_level(call, EVD_LEVEL_IDS);
     return refuse_content(call, edit);
 }
 
@@ -137,6 +161,7 @@ static void edit_derive(struct evd_call *call) {
     const struct edit *edit = call->state;
     assert(edit->plan != NULL);
     struct evd_analysis_plan next = next_plan(call, edit);
+    if (edit->sorting != NULL) evd_plan_date_arms(&next, edit->plan, call->now_ms, evd_call_arena(call));
     struct evd_analysis_head head = {.base.id = call->ids.project};
     if (edit->head != NULL) head = *edit->head;
     head.seq = next.seq;
@@ -206,15 +231,16 @@ static void confirm_import_doubts_read(struct evd_call *call) {
 EDIT(create_analysis, "CreateAnalysis", ANALYSES_PATH, REFUSALS, EVD_REFUSED);
 EDIT(update_analysis, "UpdateAnalysis", ANALYSES_PATH "/{analysis}", REFUSALS, EVD_REFUSED);
 EDIT(delete_analysis, "DeleteAnalysis", ANALYSES_PATH "/{analysis}/delete", EVD_STALE_BASE);
-EDIT(sort_arms, "SortArms", "/v1/projects/{project}/interventions", REFUSALS);
+EDIT(sort_arms, "SortArms", "/v1/projects/{project}/interventions", REFUSALS, EVD_REFUSED);
 EDIT(sort_outcomes, "SortOutcomes", "/v1/projects/{project}/outcome-sorting", REFUSALS);
 EDIT(confirm_import_doubts, "ConfirmImportDoubts", "/v1/projects/{project}/import-doubts/confirm",
      EVD_SIZE_LIMIT_EXCEEDED);
 
 static void list_read(struct evd_call *call) {
-    struct evd_outcome_history history;
     struct edit *edit = EVD_CALL_STATE(call, edit);
-    edit->plan = evd_analysis_plan_read_named(call, INT64_MAX, (struct evd_uuids){0}, &history);
+    edit->plan = evd_labelled_plan_read(call, INT64_MAX).plan;
+    if (edit->plan != NULL && evd_call_level(call) < EVD_LEVEL_IDS)
+        edit->plan = evd_plan_without_ids(edit->plan, evd_call_arena(call));
 }
 
 static struct evd_outcome list_refuse(struct evd_call *call) {

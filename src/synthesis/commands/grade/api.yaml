@@ -137,6 +137,7 @@ types:
       narrative: The result in words, where nothing was pooled.
       studyCount: The studies of a narrative. Without any, there is no evidence to rate.
       participants: The participants of a narrative.
+      ids: What its subgroup, and the outcome in its title, refer to. Send them back.
   grade_definition:
     description: What a summary-of-findings table shows.
     members:

@@ -2,6 +2,7 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/runtime/level.h"
 #include "evidenced/synthesis/commands/bodies.h"
+#include "evidenced/synthesis/domain/identity/findings.h"
 #include "evidenced/synthesis/reports/analyses/grade_result.h"
 #include "evidenced/synthesis/reports/stored/analysis_plan.h"
 #include "evidenced/synthesis/reports/stored/synthesis_set.h"
@@ -21,6 +22,15 @@ static const struct evd_grade_definition *stored_definition(const struct edit *e
     return edit->stored.table == NULL ? NULL : edit->stored.table->definition;
 }
 
+static void identify(struct evd_call *call, struct edit *edit) {
+    struct evd_arena *arena = evd_call_arena(call);
+    const struct evd_glossary *glossary = evd_plan_glossary_read(call, edit->plan, (struct evd_uuids){0});
+    edit->plan = glossary == NULL ? NULL : evd_plan_labelled(edit->plan, glossary, INT64_MAX, NULL, arena);
+    if (edit->plan == NULL) return;
+    edit->definition = evd_grade_definition_identify(
+        edit->definition, (struct evd_request_naming){glossary, edit->plan, call->now_ms, arena});
+}
+
 static void edit_read(struct evd_call *call, struct edit request) {
     static const struct evd_synthesis_set unread;
     struct edit *edit = EVD_CALL_STATE(call, edit);
@@ -35,7 +45,10 @@ static void edit_read(struct evd_call *call, struct edit request) {
     edit->counts_studies = call->parts.committed == 0 && edit->definition != NULL &&
                            evd_authority_has(call->membership, call->command->needs) &&
                            evd_grade_claims_more(edit->definition, stored_definition(edit));
-    if (edit->counts_studies) edit->included_count = evd_grade_included_read(call);
+    if (edit->counts_studies)
+        edit->included_count = evd_grade_included_read(call);
+    else if (edit->definition != NULL && edit->plan != NULL && edit->plan->analyses.count > 0)
+        identify(call, edit);
 }
 
 static struct evd_grade_table next_table(struct evd_call *call, const struct edit *edit) {
@@ -127,31 +140,28 @@ const struct evd_command evd_command_delete_grade_table = {
 
 struct listing {
     struct evd_grade_stored stored;
-    const struct evd_analysis_plan *plan;
-    struct evd_outcome_history history;
+    struct evd_labelled_plan labelled;
 };
 
 static void list_read(struct evd_call *call) {
     struct listing *listing = EVD_CALL_STATE(call, listing);
     evd_grade_stored_read(call, &listing->stored);
-    listing->plan = evd_analysis_plan_read_named(call, INT64_MAX, (struct evd_uuids){0}, &listing->history);
+    listing->labelled = evd_labelled_plan_read(call, INT64_MAX);
 }
 
 static struct evd_outcome list_refuse(struct evd_call *call) {
     const struct listing *listing = call->state;
-    return listing->plan == NULL ? evd_outcome_of(EVD_STORE_IS_CORRUPT)
-                                 : evd_grade_stored_refuse(&listing->stored, false);
+    return listing->labelled.plan == NULL ? evd_outcome_of(EVD_STORE_IS_CORRUPT)
+                                          : evd_grade_stored_refuse(&listing->stored, false);
 }
 
-/* With today's names, because an update that sends a definition back is read by those. */
 static void list_derive(struct evd_call *call) {
     const struct listing *listing = call->state;
     const struct evd_grade_set *set = listing->stored.set;
-    struct evd_arena *arena = evd_call_arena(call);
     const struct evd_grade_table_list list = {
-        .items = {EVD_NEW_ARRAY(arena, struct evd_grade_table, set->tables.count), set->tables.count}};
-    for (size_t i = 0; i < set->tables.count; i++)
-        list.items.items[i] = *evd_grade_table_renamed(&set->tables.items[i], listing->plan, &listing->history, arena);
+        .items = {evd_grade_tables_shown(set, listing->labelled.plan, listing->labelled.glossary,
+                                         evd_call_level(call) >= EVD_LEVEL_IDS, evd_call_arena(call)),
+                  set->tables.count}};
     evd_call_receipt(call, &evd_type_grade_table_list, &list);
 }
 

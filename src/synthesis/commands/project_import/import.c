@@ -20,6 +20,7 @@
 #include "evidenced/runtime/pacing.h"
 #include "evidenced/synthesis/commands/bodies.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
+#include "evidenced/synthesis/domain/identity/plan.h"
 #include "evidenced/synthesis/reports/versions/version.h"
 #include "evidenced/workflow/protocol_write.h"
 #include "synthesis/commands/project_import/passes.h"
@@ -173,6 +174,16 @@ static void begin(struct evd_call *call) {
     write_stages(call, call->parts.state);
 }
 
+static struct evd_analysis_plan with_ids(const struct evd_analysis_plan *plan,
+                                         const struct evd_imported_project *project, struct evd_arena *arena) {
+    struct evd_glossary *glossary = evd_glossary_new(arena);
+    struct evd_form_version version = project->version;
+    version.form = project->form;
+    evd_glossary_add(glossary, &version, arena);
+    evd_glossary_finish(glossary, arena);
+    return *evd_plan_labelled(plan, glossary, 0, NULL, arena);
+}
+
 static void write_analyses(struct evd_call *call, const struct evd_imported_project *project) {
     struct evd_analysis_plan plan = project->plan;
     struct evd_analysis_head head = {.base.id = call->ids.project, .seq = plan.seq};
@@ -188,6 +199,7 @@ static void write_analyses(struct evd_call *call, const struct evd_imported_proj
             evd_arena_copy(evd_call_arena(call), plan.doubts.items, plan.doubts.count * sizeof *plan.doubts.items);
     for (size_t i = 0; i < plan.doubts.count; i++)
         plan.doubts.items[i].raised_at = call->now_ms;
+    plan = with_ids(&plan, project, evd_call_arena(call));
     EVD_INSERT_RECORD(call, analysis_plan, &plan);
     EVD_INSERT_RECORD(call, analysis_head, &head);
 }

@@ -11,10 +11,9 @@ struct report_reads {
 
 static void report_read(struct evd_call *call) {
     struct report_reads *reads = EVD_CALL_STATE(call, report_reads);
-    struct evd_outcome_history history;
     EVD_WANT(call, PROJECT, call->ids.project, &reads->project);
     EVD_WANT(call, ORIGIN_REPORT, call->ids.project, &reads->stored);
-    reads->plan = evd_analysis_plan_read_named(call, INT64_MAX, (struct evd_uuids){0}, &history);
+    reads->plan = evd_labelled_plan_read(call, INT64_MAX).plan;
 }
 
 static struct evd_outcome report_refuse(struct evd_call *call) {

@@ -107,7 +107,7 @@ struct evd_candidates evd_candidates_find(const struct evd_analysis_rules *rules
 struct evd_obstacle evd_obstacle_of_eligibility(const struct evd_analysis_rules *rules,
                                                 enum evd_eligibility eligibility);
 
-/** Sets its name, its participants and its label, which must be empty. */
+/** Sets its name and its label, which must be empty. */
 void evd_candidate_describe(struct evd_candidate *candidate, struct evd_arena *arena);
 
 /** Adds an estimate's covariates to its label, and its numbers where a twin would otherwise have the same. */
@@ -135,12 +135,13 @@ void evd_candidates_note_unsorted_times(struct evd_candidates candidates, struct
 const struct evd_analysis_choice *evd_analysis_choice_of(const struct evd_analysis_definition *definition,
                                                          evd_uuid study);
 
-/** Is this its label, or the one that it had before an arm's name was corrected or its covariates were entered? */
-bool evd_candidate_has_label(const struct evd_candidate *candidate, struct evd_text label, struct evd_arena *scratch);
+/** Is it the choice's result at this place? */
+bool evd_candidate_is_choice(const struct evd_candidate *candidate, const struct evd_analysis_choice *choice, size_t at,
+                             struct evd_arena *scratch);
 
-/** Says which of its arms are sorted by a former name. */
-void evd_candidate_note_renamed_arms(const struct evd_candidate *candidate, const struct evd_analysis_rules *rules,
-                                     struct evd_analysis_study *study);
+/** Does the choice have it? Accepts NULL. */
+bool evd_candidate_is_chosen(const struct evd_candidate *candidate, const struct evd_analysis_choice *choice,
+                             struct evd_arena *scratch);
 
 /** Might a participant be in both? */
 bool evd_candidates_overlap(const struct evd_candidate *a, const struct evd_candidate *b);

@@ -63,7 +63,8 @@ static bool was_sought(const struct search *search) {
     const struct evd_analysis_rules *rules = search->rules;
     const struct evd_study_data *study = search->study;
     for (size_t i = 0; i < rules->definition->outcomes.count; i++) {
-        const int64_t since = evd_outcome_asked_since(rules->history, rules->form->id, rules->named_outcomes[i]);
+        const struct evd_glossary_entry *listed = evd_glossary_find(rules->glossary, rules->named_outcomes[i].key);
+        const int64_t since = listed == NULL ? 0 : listed->first_seq;
         if (since <= study->form_seq && (!study->is_imported || since > 1)) return true;
     }
     /* The caller has found no result that is not blank. */
@@ -228,7 +229,6 @@ struct evd_text evd_study_result_kind(const struct evd_study_result *result, str
 void evd_candidate_describe(struct evd_candidate *candidate, struct evd_arena *arena) {
     const struct evd_study_result *result = candidate->first;
     const struct evd_text none = EVD_TEXT("");
-    candidate->participants = evd_study_result_participants(result, arena);
     candidate->name = evd_names_join(result->subgroup.name, ", ",
                                      candidate->stratum == NULL ? none : candidate->stratum->name.name, arena);
     const struct evd_text parts[] = {result->outcome.name,
@@ -317,6 +317,7 @@ struct evd_candidates evd_candidates_find(const struct evd_analysis_rules *rules
     for (size_t i = 0; i < search.found.count; i++) {
         struct evd_candidate *candidate = search.found.items[i];
         if (is_other_experiment(&search, candidate)) continue;
+        candidate->participants = evd_analysis_participants(rules, candidate->first);
         evd_candidate_describe(candidate, rules->arena);
         candidate->is_beside_lower_scale = has_lower_scale;
         evd_candidate_derive(candidate, rules);

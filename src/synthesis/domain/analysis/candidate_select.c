@@ -103,17 +103,10 @@ const struct evd_analysis_choice *evd_analysis_choice_of(const struct evd_analys
     return NULL;
 }
 
-static bool is_chosen(const struct evd_candidate *candidate, const struct evd_analysis_choice *choice,
-                      struct evd_arena *arena) {
-    for (size_t i = 0; choice != NULL && i < choice->results.count; i++)
-        if (evd_candidate_has_label(candidate, choice->results.items[i], arena)) return true;
-    return false;
-}
-
 static void apply_choice(struct evd_candidates eligible, const struct evd_analysis_choice *choice,
                          struct evd_arena *arena) {
     for (size_t i = 0; i < eligible.count; i++)
-        eligible.items[i]->is_selected |= is_chosen(eligible.items[i], choice, arena);
+        eligible.items[i]->is_selected |= evd_candidate_is_chosen(eligible.items[i], choice, arena);
 }
 
 /*
@@ -127,7 +120,8 @@ static bool defer_bare_twins(struct evd_candidates all, const struct evd_analysi
         has_other |= all.items[i]->obstacle.reason == EVD_POOLED && !all.items[i]->is_bare_twin;
     for (size_t i = 0; has_other && i < all.count; i++) {
         struct evd_candidate *each = all.items[i];
-        if (!each->is_bare_twin || each->obstacle.reason != EVD_POOLED || is_chosen(each, choice, arena)) continue;
+        if (!each->is_bare_twin || each->obstacle.reason != EVD_POOLED || evd_candidate_is_chosen(each, choice, arena))
+            continue;
         each->obstacle.reason = EVD_UNPOOLED_NEEDS_CHOICE;
         is_deferred = true;
     }
@@ -169,22 +163,28 @@ static void select_everybody(struct evd_candidate *candidate, struct evd_candida
 }
 
 /* Those that another subgroup has not listed already. */
-static void add_options(struct evd_analysis_study *study, struct evd_texts options, struct evd_arena *arena) {
+static void add_options(struct evd_analysis_study *study, struct evd_candidates options, struct evd_arena *arena) {
     const struct evd_texts earlier = study->options;
     if (options.count == 0) return;
+    const struct evd_uuids earlier_keys = study->option_keys;
     study->options.items = EVD_NEW_ARRAY(arena, struct evd_text, earlier.count + options.count);
-    for (size_t i = 0; i < earlier.count; i++)
+    study->option_keys.items = EVD_NEW_ARRAY(arena, evd_uuid, earlier.count + options.count);
+    for (size_t i = 0; i < earlier.count; i++) {
         study->options.items[i] = earlier.items[i];
+        study->option_keys.items[i] = earlier_keys.items[i];
+    }
     for (size_t i = 0; i < options.count && study->options.count < EVD_LIMIT_ANALYSIS_ROWS; i++) {
         bool is_new = true;
         for (size_t at = 0; is_new && at < earlier.count; at++)
-            is_new = !evd_text_equal(earlier.items[at], options.items[i]);
-        if (is_new) study->options.items[study->options.count++] = options.items[i];
+            is_new = !evd_text_equal(earlier.items[at], options.items[i]->label);
+        if (!is_new) continue;
+        study->options.items[study->options.count++] = options.items[i]->label;
+        study->option_keys.items[study->option_keys.count++] = options.items[i]->first->key;
     }
 }
 
 /* Selects those without a rival, and lists the others as options. False unless the choice settles all of these. */
-static bool settle(struct evd_candidates eligible, struct evd_texts *options) {
+static bool settle(struct evd_candidates eligible, struct evd_candidates *options) {
     bool is_settled = true;
     for (size_t i = 0; i < eligible.count; i++) {
         struct evd_candidate *each = eligible.items[i];
@@ -198,7 +198,7 @@ static bool settle(struct evd_candidates eligible, struct evd_texts *options) {
             if (each->is_selected && rival->is_selected)
                 is_settled &= evd_names_are_disjoint(each->first->subgroup, rival->first->subgroup);
         }
-        if (has_rival) options->items[options->count++] = each->label;
+        if (has_rival) options->items[options->count++] = each;
         each->is_selected |= !has_rival;
         is_settled &= is_decided || !has_rival;
     }
@@ -298,13 +298,30 @@ static void note_covariates(const struct evd_candidate *candidate, struct evd_an
                             arena);
 }
 
+static void note_renamed(const struct evd_study_arm *arm, const struct evd_analysis_rules *rules,
+                         struct evd_analysis_study *study) {
+    const struct evd_arm_assignment *sorted =
+        arm == NULL || arm->identity.count == 0 ? NULL : evd_study_arm_assignment(&rules->arms, study->id, arm);
+    if (sorted == NULL || !evd_uuid_is_nil(sorted->key) ||
+        evd_terms_equal(evd_term_of(sorted->arm, rules->arena), arm->name))
+        return;
+    evd_analysis_study_note(
+        study,
+        evd_text_print(rules->arena, "The arm “" EVD_TEXT_FMT "” is sorted by its former name, “" EVD_TEXT_FMT "”.",
+                       EVD_TEXT_ARG(arm->name.name), EVD_TEXT_ARG(sorted->arm)),
+        rules->arena);
+}
+
 static void note_selected(const struct evd_candidate *candidate, struct evd_candidates all,
                           const struct evd_analysis_rules *rules, struct evd_analysis_study *study) {
     struct evd_arena *arena = rules->arena;
     evd_analysis_study_note(study, candidate->conversion_note, arena);
     note_covariates(candidate, study, arena);
     note_controls(candidate, study, arena);
-    evd_candidate_note_renamed_arms(candidate, rules, study);
+    for (const struct evd_candidate_member *each = candidate->members; each != NULL; each = each->next) {
+        note_renamed(each->result->arm, rules, study);
+        note_renamed(each->result->comparator, rules, study);
+    }
     note_subgroups(candidate, all, study, rules);
     if (candidate->missing_arms.size_bytes > 0)
         evd_analysis_study_warn(study,
@@ -335,7 +352,7 @@ void evd_candidates_note_unsorted_times(struct evd_candidates candidates, struct
 /* Offers the deferred twins beside what is pooled. Unless a choice has passed them over, they are a finding. */
 static void note_deferred(struct evd_candidates all, bool has_choice, struct evd_analysis_study *study,
                           struct evd_arena *arena) {
-    struct evd_texts options = {.items = EVD_NEW_ARRAY(arena, struct evd_text, all.count)};
+    struct evd_candidates options = {.items = EVD_NEW_ARRAY(arena, struct evd_candidate *, all.count)};
     for (size_t i = 0; i < all.count; i++) {
         const struct evd_candidate *each = all.items[i];
         bool is_deferred = each->obstacle.reason == EVD_UNPOOLED_NEEDS_CHOICE, is_outranked = false;
@@ -343,7 +360,7 @@ static void note_deferred(struct evd_candidates all, bool has_choice, struct evd
             is_outranked |= all.items[at]->is_selected && all.items[at]->rank < each->rank &&
                             evd_candidates_overlap(all.items[at], each);
         if (is_outranked || (!is_deferred && !each->is_selected)) continue;
-        options.items[options.count++] = each->label;
+        options.items[options.count++] = all.items[i];
         if (is_deferred && !(has_choice && is_covered(each, all, true)))
             evd_analysis_study_warn(study, "Not used unless it is chosen:", each->label, arena);
     }
@@ -360,7 +377,7 @@ struct evd_obstacle evd_candidates_select(struct evd_candidates candidates, cons
     const bool has_deferred = defer_bare_twins(candidates, choice, rules->arena);
     const struct evd_candidates eligible = eligible_among(candidates, rules);
     if (eligible.count == 0) return nearest_obstacle(candidates);
-    struct evd_texts options = {.items = EVD_NEW_ARRAY(rules->arena, struct evd_text, eligible.count)};
+    struct evd_candidates options = {.items = EVD_NEW_ARRAY(rules->arena, struct evd_candidate *, eligible.count)};
     apply_choice(eligible, choice, rules->arena);
     for (size_t i = 0; i < eligible.count; i++)
         select_everybody(eligible.items[i], eligible);

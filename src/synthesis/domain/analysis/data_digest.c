@@ -74,9 +74,13 @@ static void add_arm(struct evd_sha256_running *running, const struct evd_form_da
     take_text(running, &arm.name.name);
     take_text(running, &arm.experiment.name);
     take_arm(running, study, &arm.control);
-    add_terms(running, arm.former, arm.former_count);
+    for (size_t i = 0; i < arm.identity.count; i++) {
+        add_text(running, arm.identity.names[i].term.name);
+        evd_sha256_add(running, &arm.identity.names[i].since_ms, sizeof(int64_t));
+        evd_sha256_add(running, &arm.identity.names[i].is_exchanged, sizeof(bool));
+    }
     add_traits(running, arm.traits, form->moderator_count);
-    arm.former = NULL;
+    arm.identity.names = NULL;
     arm.traits = NULL;
     ADD(running, arm);
 }
@@ -86,7 +90,12 @@ static void add_appraisal(struct evd_sha256_running *running, const struct evd_f
     take_text(running, &row.name);
     take_text(running, &row.summary);
     add_array(running, row.judgements, form->tools[row.tool].column_count * sizeof *row.judgements);
+    for (size_t i = 0; i < row.outcome_count; i++) {
+        evd_sha256_add(running, &row.outcomes[i].id, sizeof(evd_uuid));
+        add_text(running, row.outcomes[i].rest);
+    }
     row.judgements = NULL;
+    row.outcomes = NULL;
     ADD(running, row);
 }
 
@@ -149,12 +158,12 @@ static void add_study(struct evd_data_digests *digests, const struct evd_form_da
 const struct evd_data_digests *evd_data_digests_of(const struct evd_review_data *data, struct evd_arena *arena) {
     struct evd_data_digests *digests = EVD_NEW(arena, struct evd_data_digests);
     struct evd_review_scope scope = data->scope;
-    const evd_uuid history = evd_outcome_history_digest(&data->history);
+    const evd_uuid labels = data->glossary == NULL ? evd_uuid_nil() : data->glossary->digest;
     assert(data->item_count <= EVD_MOST_ANALYSED_ITEMS && !data->keeps_sources);
     digests->data = data;
     evd_uuid_map_init(&digests->by_key, arena, EXPECTED_OUTCOMES);
     evd_sha256_begin(&digests->shared);
-    evd_sha256_add(&digests->shared, &history, sizeof history);
+    evd_sha256_add(&digests->shared, &labels, sizeof labels);
     ADD(&digests->shared, scope);
     for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next) {
         evd_sha256_add(&digests->shared, &form->id, sizeof form->id);
@@ -168,12 +177,12 @@ const struct evd_data_digests *evd_data_digests_of(const struct evd_review_data 
 /* An analysis that is read alone has only these outcomes' results too, and must give the same. */
 evd_uuid evd_analysis_data_digest(const struct evd_data_digests *digests, const struct evd_analysis_plan *plan,
                                   const struct evd_analysis *analysis, struct evd_arena *scratch) {
-    struct evd_review_data alone = {.arena = scratch, .history = digests->data->history};
+    struct evd_review_data alone = {.arena = scratch, .glossary = digests->data->glossary};
     struct evd_sha256_running running = digests->shared;
     evd_review_data_restrict(&alone, plan, analysis, 1);
     for (const struct outcome *each = digests->outcomes; each != NULL; each = each->next) {
         if (evd_uuid_map_get(&alone.outcomes, each->name.key) == NULL &&
-            evd_uuid_map_get(&alone.outcomes, evd_namesake_key(&alone.history, each->name, scratch)) == NULL)
+            evd_uuid_map_get(&alone.outcomes, evd_namesake_key(alone.glossary, each->name, scratch)) == NULL)
             continue;
         const struct evd_sha256 results = evd_sha256_so_far(&each->results);
         evd_sha256_add(&running, &results, sizeof results);

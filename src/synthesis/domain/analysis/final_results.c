@@ -3,7 +3,6 @@
 #include "evidenced/base/array.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/synthesis/domain/analysis/study_summary.h"
-#include "evidenced/synthesis/domain/appraisal/names.h"
 #include "evidenced/synthesis/domain/results/printed_result.h"
 #include "synthesis/domain/results/arm_results.h"
 #include "synthesis/domain/results/reported.h"
@@ -43,6 +42,7 @@ static struct evd_final_result copy_result(struct evd_arena *arena, const struct
     const double participants = evd_result_number(evd_result_reported(from, EVD_MEASURE_PARTICIPANTS), scratch);
     return (struct evd_final_result){
         .outcome = keep(arena, from->subject.outcome),
+        .outcome_id = from->subject.outcome_id,
         .time = keep(arena, from->subject.time),
         .subgroup = keep(arena, from->subject.subgroup),
         .unit = keep(arena, evd_result_reported(from, EVD_MEASURE_SCALE)),
@@ -66,8 +66,7 @@ static bool has_final_results(const struct evd_result_form *form, const struct e
            !evd_reported_is_superseded(form->definition, &study->elements);
 }
 
-const struct evd_final_study *evd_final_study_of(const struct evd_outcome_history *history,
-                                                 const struct evd_result_form *form,
+const struct evd_final_study *evd_final_study_of(const struct evd_result_form *form,
                                                  const struct evd_result_study *study, struct evd_arena *arena,
                                                  struct evd_arena *scratch) {
     struct evd_final_study *copy = EVD_NEW(arena, struct evd_final_study);
@@ -83,8 +82,6 @@ const struct evd_final_study *evd_final_study_of(const struct evd_outcome_histor
     evd_uuid_map_init(&repeats, scratch, count);
     for (size_t i = 0; i < count; i++) {
         if (found[i].result.value.size_bytes == 0 || (study->waiting != NULL && study->waiting->results[i])) continue;
-        found[i].result.subject.outcome =
-            evd_result_outcome_name(history, form->id, &study->elements, &found[i].result, scratch);
         copy->results[i] = copy_result(arena, &found[i].result, scratch);
         copy->results[i].is_of_control = is_control(found[i].arm);
         copy->results[i].group = group_of(&found[i], &repeats, scratch);

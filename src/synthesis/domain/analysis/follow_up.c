@@ -115,3 +115,8 @@ struct evd_follow_up evd_follow_up_of(struct evd_text name) {
 bool evd_time_is_unstated(struct evd_text name) {
     return name.size_bytes == 0 || evd_text_equal_ignoring_case(name, EVD_TEXT("Not specified"));
 }
+
+bool evd_time_may_be_day_of_outcome(struct evd_text time) {
+    return time.size_bytes > 0 && memchr(time.bytes, '0', time.size_bytes) != NULL &&
+           evd_follow_up_of(time).kind == EVD_FOLLOW_UP_BASELINE;
+}

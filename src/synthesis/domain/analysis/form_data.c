@@ -6,7 +6,7 @@
 #include "evidenced/records/bson.h"
 #include "evidenced/synthesis/domain/analysis/sorted_names.h"
 #include "evidenced/synthesis/domain/analysis/study_summary.h"
-#include "evidenced/synthesis/domain/appraisal/names.h"
+#include "evidenced/synthesis/domain/identity/printed.h"
 #include "evidenced/synthesis/domain/results/effect_measure.h"
 #include "evidenced/synthesis/domain/results/printed_result.h"
 #include "synthesis/domain/analysis/form_questions.h"
@@ -14,6 +14,7 @@
 #include "synthesis/domain/analysis/risk.h"
 #include "synthesis/domain/results/arm_results.h"
 #include "synthesis/domain/results/reported.h"
+#include "synthesis/domain/selection/judged.h"
 
 #include <assert.h>
 #include <math.h>
@@ -27,8 +28,9 @@ struct copying {
     const struct evd_review_data *data;
     const struct evd_form_data *form;
     const struct evd_elements *elements;
-    const struct evd_waiting *waiting;    /* may be NULL */
-    const struct evd_texts *former_names; /* by element; may be NULL */
+    const struct evd_waiting *waiting; /* may be NULL */
+    struct evd_found_result *found;    /* all of its results */
+    size_t found_count;
     struct evd_study_data *study;
     struct evd_study_arm **arm_of; /* by element; NULL for one that is no arm */
     struct evd_arena *arena, *scratch;
@@ -104,12 +106,6 @@ static const struct evd_study_arm *referenced_arm(const struct copying *copying,
     return arm_of(copying, evd_elements_find(copying->elements, value->texts.items[0]));
 }
 
-static void copy_former_names(const struct copying *copying, struct evd_texts names, struct evd_study_arm *arm) {
-    if (names.count > 0) arm->former = EVD_NEW_ARRAY(copying->arena, struct evd_term, names.count);
-    for (; arm->former_count < names.count; arm->former_count++)
-        arm->former[arm->former_count] = copy_name(copying, names.items[arm->former_count]);
-}
-
 static void copy_arms(struct copying *copying) {
     const struct evd_elements *elements = copying->elements;
     struct evd_study_data *study = copying->study;
@@ -125,8 +121,7 @@ static void copy_arms(struct copying *copying) {
         const struct evd_answer_value *value = NULL;
         if (arm == NULL) continue;
         arm->name = copy_name(copying, element->name);
-        if (copying->former_names != NULL)
-            copy_former_names(copying, copying->former_names[element - elements->items], arm);
+        arm->identity = evd_arm_identity_of(elements, element, copying->arena, copying->scratch);
         arm->experiment = copy_name(copying, experiment_of(element, copying->scratch));
         arm->list = (size_t)(element->parent - elements->items);
         if (copying->form->has_arm_moderators) arm->traits = traits_of(copying, element);
@@ -277,6 +272,27 @@ bool evd_study_result_has_test(const struct evd_study_result *result) {
            !(isnan(result->convertible->test.p) && isnan(result->convertible->test.t));
 }
 
+/* An outcome that is put together from several answers has no id of its own, but may spell out a listed one. */
+static struct evd_term outcome_of(const struct copying *copying, const struct evd_result_subject *subject) {
+    const struct evd_glossary *glossary = copying->data->glossary;
+    const struct evd_glossary_entry *spelt =
+        glossary == NULL || !evd_uuid_is_nil(subject->outcome_id)
+            ? NULL
+            : evd_glossary_holder(glossary, evd_outcome_scope(copying->form->id), subject->outcome, copying->scratch);
+    return evd_outcome_term(spelt == NULL ? subject->outcome_id : spelt->id, subject->outcome, copying->scratch);
+}
+
+static void identify_result(const struct copying *copying, const struct evd_found_result *found,
+                            struct evd_study_result *result) {
+    const struct evd_result *from = &found->result;
+    result->element = (size_t)(found->element - copying->elements->items);
+    if (found->element->identity == NULL || from->answer == NULL) return;
+    result->key = evd_glossary_id(found->element->identity->key, from->answer->question->id,
+                                  from->point_time.size_bytes > 0 ? from->point_time : EVD_TEXT(""));
+    for (const struct evd_element *each = found->element; each != NULL; each = each->parent)
+        result->is_doubtful |= each->identity->is_doubtful;
+}
+
 static struct evd_study_result copy_result(const struct copying *copying, const struct evd_found_result *found) {
     const struct evd_result *from = &found->result;
     const struct evd_text *values = from->reported->values;
@@ -290,7 +306,7 @@ static struct evd_study_result copy_result(const struct copying *copying, const 
         .is_blank = from->value.size_bytes == 0,
         .is_waiting = copying->waiting != NULL && copying->waiting->results[found->order],
         .arm = arm_of(copying, found->arm),
-        .outcome = copy_name(copying, from->subject.outcome),
+        .outcome = copy_term(copying, outcome_of(copying, &from->subject)),
         .time = copy_term(copying, evd_term_of_time(from->subject.time, scratch)),
         .subgroup = copy_name(copying, evd_names_join(from->subject.subgroup, ", ", group, scratch)),
         .unit = copy_name(copying, values[EVD_MEASURE_SCALE]),
@@ -310,6 +326,7 @@ static struct evd_study_result copy_result(const struct copying *copying, const 
         .participants = number_of(values[EVD_MEASURE_PARTICIPANTS], scratch),
         .person_time = number_of(values[EVD_MEASURE_PERSON_TIME], scratch)};
     result.order = found->order;
+    identify_result(copying, found, &result);
     if (is_estimate) describe_estimate(copying, from, &result);
     if (is_estimate) find_compared_arms(copying, from, &result);
     if (is_convertible(from, &result)) copy_convertible(copying, from, &result);
@@ -318,21 +335,20 @@ static struct evd_study_result copy_result(const struct copying *copying, const 
     return result;
 }
 
-static void copy_results(const struct copying *copying, const struct evd_effect_form *form) {
+static void copy_results(const struct copying *copying) {
     const struct evd_uuid_map *outcomes = &copying->data->outcomes;
     struct evd_study_data *study = copying->study;
-    struct evd_found_result *found;
-    size_t count = evd_arm_results_find(form, copying->elements, copying->scratch, &found);
+    struct evd_found_result *found = copying->found;
+    const size_t count = copying->found_count;
     struct evd_term *typed = EVD_NEW_ARRAY(copying->scratch, struct evd_term, count);
-    const struct evd_outcome_history *history = &copying->data->history;
+    const struct evd_glossary *glossary = copying->data->glossary;
     struct evd_uuid_map seen;
     evd_uuid_map_init(&seen, copying->scratch, count + 1);
     for (size_t i = 0; i < count; i++) {
-        struct evd_result *result = &found[i].result;
-        result->subject.outcome =
-            evd_result_outcome_name(history, copying->form->id, copying->elements, result, copying->scratch);
-        const struct evd_term outcome = evd_term_of(result->subject.outcome, copying->scratch);
+        const struct evd_result *result = &found[i].result;
+        const struct evd_term outcome = outcome_of(copying, &result->subject);
         bool is_typed = result->value.size_bytes > 0 && !evd_term_is_empty(outcome) &&
+                        evd_glossary_find(glossary, outcome.key) == NULL &&
                         evd_uuid_map_get(&copying->form->offered_outcomes, outcome.key) == NULL;
         if (is_typed && evd_uuid_map_get(&seen, outcome.key) == NULL) {
             evd_uuid_map_put(&seen, outcome.key, typed);
@@ -340,7 +356,7 @@ static void copy_results(const struct copying *copying, const struct evd_effect_
         }
         if (outcomes->arena == NULL || evd_uuid_map_get(outcomes, outcome.key) != NULL ||
             (!study->is_imported &&
-             evd_uuid_map_get(outcomes, evd_namesake_key(history, outcome, copying->scratch)) != NULL))
+             evd_uuid_map_get(outcomes, evd_namesake_key(glossary, outcome, copying->scratch)) != NULL))
             found[study->result_count++] = found[i];
     }
     if (study->typed_outcome_count > 0)
@@ -362,17 +378,12 @@ static void copy_bias(const struct copying *copying, const struct evd_result_stu
         const struct evd_bias_tool *tool = &form->bias.tools[row->tool];
         study->has_waiting_bias |= row->is_waiting;
         if (!row->is_complete) continue;
-        /* Every judgement of a repeated result applies. A typed name is the present one already. */
-        struct evd_text name = evd_bias_row_title(row);
-        if (row->typed_unit == 0 && name.size_bytes > 0) {
-            const struct evd_element *judged = &from->elements.items[row->element];
-            name =
-                evd_outcome_title(evd_naming_in(&copying->data->history, form->judged_form, judged, copying->scratch),
-                                  name, copying->scratch);
-        }
         struct evd_appraised_result *kept = &study->bias_rows[study->bias_count++];
         *kept = evd_appraised_result_of(tool, row, copying->data->keeps_sources, copying->arena);
-        kept->name = copy_name(copying, name).name;
+        kept->name =
+            copy_name(copying, evd_bias_row_title(row)).name; /* every judgement of a repeated result applies */
+        evd_appraised_result_locate(kept, copying->elements, row->element, copying->found, copying->found_count,
+                                    copying->arena);
     }
 }
 
@@ -386,7 +397,7 @@ static struct evd_form_data *add_form(struct evd_review_data *data, const struct
                                    .tool_count = from->bias.count,
                                    .has_results = from->effects.has_results};
     evd_uuid_map_init(&form->by_study, arena, EXPECTED_STUDIES);
-    if (form->has_results) evd_form_data_add_questions(form, from->definition, arena);
+    if (form->has_results) evd_form_data_add_questions(form, from, arena);
     data->forms = form;
     return form;
 }
@@ -398,21 +409,20 @@ struct evd_form_data *evd_review_data_form(const struct evd_review_data *data, e
     return each;
 }
 
-void evd_review_data_keep(struct evd_review_data *data, struct evd_text outcome) {
-    const struct evd_term name = evd_term_of(outcome, data->outcomes.arena);
-    evd_uuid_map_put(&data->outcomes, name.key, data);
-    evd_uuid_map_put(&data->outcomes, evd_namesake_key(&data->history, name, data->outcomes.arena), data);
-}
-
 void evd_review_data_restrict(struct evd_review_data *data, const struct evd_analysis_plan *plan,
                               const struct evd_analysis *analyses, size_t count) {
     assert(data->forms == NULL);
-    evd_uuid_map_init(&data->outcomes, data->arena, count + evd_outcome_sorting_of(plan)->outcomes.count + 1);
-    const struct evd_sorted_names sorted = evd_sorted_names_of(plan, data->arena);
+    if (data->outcomes.arena == NULL)
+        evd_uuid_map_init(&data->outcomes, data->arena, count + evd_outcome_sorting_of(plan)->outcomes.count + 1);
+    struct evd_arena *arena = data->outcomes.arena;
+    struct evd_sorted_names sorted = {0};
     for (size_t i = 0; i < count; i++) {
-        const struct evd_texts names = evd_analysis_outcome_names(&sorted, analyses[i].definition, data->arena);
-        for (size_t at = 0; at < names.count; at++)
-            evd_review_data_keep(data, names.items[at]);
+        evd_sorted_names_for(&sorted, plan, analyses[i].definition->form, arena);
+        const struct evd_terms outcomes = evd_analysis_outcomes(&sorted, analyses[i].definition, arena);
+        for (size_t at = 0; at < outcomes.count; at++) {
+            evd_uuid_map_put(&data->outcomes, outcomes.items[at].key, data);
+            evd_uuid_map_put(&data->outcomes, evd_namesake_key(data->glossary, outcomes.items[at], arena), data);
+        }
     }
 }
 
@@ -431,9 +441,9 @@ static bool is_new(const struct evd_review_data *data, const struct evd_study *s
 
 evd_uuid evd_review_data_digest(const struct evd_review_data *data) {
     const evd_uuid outcomes = evd_uuid_map_digest(&data->outcomes),
-                   history = evd_outcome_history_digest(&data->history);
+                   labels = data->glossary == NULL ? evd_uuid_nil() : data->glossary->digest;
     const char flags[] = {(char)data->keeps_sources, (char)(data->outcomes.arena == NULL)};
-    const struct evd_text parts[] = {evd_uuid_part(&outcomes), evd_uuid_part(&history), {flags, sizeof flags}};
+    const struct evd_text parts[] = {evd_uuid_part(&outcomes), evd_uuid_part(&labels), {flags, sizeof flags}};
     return evd_uuid_derive("reviewData", parts, EVD_COUNT_OF(parts));
 }
 
@@ -448,13 +458,12 @@ const struct evd_study_data *evd_study_data_of(struct evd_review_data *data, con
     if (!study->is_included || data->item_count > EVD_MOST_ANALYSED_ITEMS) return NULL;
     /* Only what evd_review_data_digest covers. */
     const struct evd_review_data settings = {
-        .outcomes = data->outcomes, .history = data->history, .keeps_sources = data->keeps_sources};
+        .outcomes = data->outcomes, .glossary = data->glossary, .keeps_sources = data->keeps_sources};
     struct evd_study_data *copy = EVD_NEW(arena, struct evd_study_data);
     struct copying copying = {.data = &settings,
                               .form = find_or_add_form(data, form),
                               .elements = &study->elements,
                               .waiting = study->waiting,
-                              .former_names = study->former_names,
                               .study = copy,
                               .arena = arena,
                               .scratch = scratch};
@@ -465,28 +474,34 @@ const struct evd_study_data *evd_study_data_of(struct evd_review_data *data, con
     copy->is_imported = study->study != NULL && study->study->origin != NULL && study->study->origin->has_answers;
     if (study->study != NULL) copy->year = (int)study->study->year;
     if (copy->reason == EVD_NOT_OMITTED) {
+        if (copying.form->has_results)
+            copying.found_count = evd_arm_results_find(&form->effects, &study->elements, scratch, &copying.found);
         copy_bias(&copying, study, form);
         if (evd_reported_is_superseded(form->definition, &study->elements)) copy->reason = EVD_OMITTED_FORM_CHANGED;
     }
     if (copy->reason == EVD_NOT_OMITTED && copying.form->has_results) {
         copy_arms(&copying);
-        copy_results(&copying, &form->effects);
+        copy_results(&copying);
         copy->traits = traits_of(&copying, &study->elements.items[0]);
         if (study->waiting != NULL) copy->waiting_traits = waiting_traits_of(&copying);
     }
     return copy;
 }
 
-static struct evd_term untaken_term(const struct evd_result_form *form, const struct evd_untaken_outcome *untaken,
-                                    struct evd_arena *arena) {
-    const struct evd_form_version *version = evd_definition_version(form->definition);
-    struct evd_text name = untaken->name;
-    for (size_t i = 0; i < version->questions.count && untaken->option.size_bytes > 0; i++) {
-        const struct evd_question *question = &version->questions.items[i];
-        const struct evd_question_option *option = evd_question_find_option(question, untaken->option);
-        if (option != NULL && evd_question_measure(question) == EVD_MEASURE_LISTED_OUTCOME) name = option->label;
+static struct evd_term untaken_term(const struct evd_review_data *data, const struct evd_result_form *form,
+                                    const struct evd_untaken_outcome *untaken) {
+    struct evd_arena *arena = data->arena;
+    for (size_t i = 0; i < form->dataset.question_count && untaken->option.size_bytes > 0; i++) {
+        const struct evd_dataset_question *question = &form->dataset.questions[i];
+        const struct evd_dataset_option *option = evd_dataset_option(question, untaken->option);
+        if (option != NULL && question->measure == EVD_MEASURE_LISTED_OUTCOME)
+            return evd_outcome_term(option->outcome, evd_text_copy(arena, option->label), arena);
     }
-    return evd_term_of(evd_text_copy(arena, name), arena);
+    if (data->glossary == NULL) return evd_term_of(evd_text_copy(arena, untaken->name), arena);
+    const evd_uuid scope = evd_outcome_scope(form->id);
+    const struct evd_text label = evd_label_now(data->glossary, scope, untaken->name, untaken->adopted_at, arena);
+    const struct evd_glossary_entry *entry = evd_glossary_holder(data->glossary, scope, label, arena);
+    return evd_outcome_term(entry == NULL ? evd_uuid_nil() : entry->id, evd_text_copy(arena, label), arena);
 }
 
 void evd_review_data_append(struct evd_review_data *data, const struct evd_result_form *form,
@@ -500,7 +515,7 @@ void evd_review_data_append(struct evd_review_data *data, const struct evd_resul
     if (study->untaken_count > 0)
         copy->untaken_outcomes = EVD_NEW_ARRAY(data->arena, struct evd_term, study->untaken_count);
     for (size_t i = 0; i < study->untaken_count; i++)
-        copy->untaken_outcomes[copy->untaken_outcome_count++] = untaken_term(form, &study->untaken[i], data->arena);
+        copy->untaken_outcomes[copy->untaken_outcome_count++] = untaken_term(data, form, &study->untaken[i]);
     *(to->last_study == NULL ? &to->studies : &to->last_study->next) = copy;
     to->last_study = copy;
     to->study_count++;

@@ -57,31 +57,34 @@ static void add_offered_outcomes(struct evd_form_data *form, const struct evd_qu
         evd_uuid_map_put(&form->offered_outcomes, evd_term_of(question->options.items[i].label, arena).key, form);
 }
 
-static void add_events(struct evd_form_data *form, const struct evd_question *question, struct evd_arena *arena) {
-    if (evd_question_measure(question) != EVD_MEASURE_LISTED_OUTCOME) return;
+/* Also of outcomes that have left the list. */
+static void add_events(struct evd_form_data *form, const struct evd_dataset_question *question,
+                       struct evd_arena *arena) {
+    if (question->measure != EVD_MEASURE_LISTED_OUTCOME) return;
     struct evd_listed_event *events =
-        EVD_NEW_ARRAY(arena, struct evd_listed_event, form->event_count + question->options.count);
+        EVD_NEW_ARRAY(arena, struct evd_listed_event, form->event_count + question->option_count);
     for (size_t i = 0; i < form->event_count; i++)
         events[i] = form->events[i];
     form->events = events;
-    for (size_t i = 0; i < question->options.count; i++) {
-        const struct evd_question_option *option = &question->options.items[i];
-        if (option->outcome == NULL || option->outcome->event == NULL) continue;
-        events[form->event_count++] = (struct evd_listed_event){
-            .outcome = evd_term_of(option->label, arena).key,
-            .meaning = {.name = evd_text_copy(arena, evd_text_trim(option->outcome->event->name)),
-                        .value = option->outcome->event->is.value}};
+    for (size_t i = 0; i < question->option_count; i++) {
+        const struct evd_dataset_option *option = &question->options[i];
+        if (option->event == NULL) continue;
+        events[form->event_count++] =
+            (struct evd_listed_event){.outcome = evd_outcome_term(option->outcome, option->label, arena).key,
+                                      .meaning = {.name = evd_text_copy(arena, evd_text_trim(option->event->name)),
+                                                  .value = option->event->is.value}};
     }
 }
 
-void evd_form_data_add_questions(struct evd_form_data *form, const struct evd_definition *definition,
+void evd_form_data_add_questions(struct evd_form_data *form, const struct evd_result_form *from,
                                  struct evd_arena *arena) {
-    const struct evd_form_version *version = evd_definition_version(definition);
+    const struct evd_form_version *version = evd_definition_version(from->definition);
     form->moderators = EVD_NEW_ARRAY(arena, struct evd_moderator_question, version->questions.count);
     evd_uuid_map_init(&form->offered_outcomes, arena, version->questions.count + 1);
     for (size_t i = 0; i < version->questions.count; i++) {
-        add_moderator(form, definition, &version->questions.items[i], arena);
+        add_moderator(form, from->definition, &version->questions.items[i], arena);
         add_offered_outcomes(form, &version->questions.items[i], arena);
-        add_events(form, &version->questions.items[i], arena);
     }
+    for (size_t i = 0; i < from->dataset.question_count; i++)
+        add_events(form, &from->dataset.questions[i], arena);
 }

@@ -5,7 +5,7 @@
 #include "evidenced/synthesis/domain/analysis/form_data.h"
 
 /** Copies the form's moderators, and the outcomes that it offers, to the arena. */
-void evd_form_data_add_questions(struct evd_form_data *form, const struct evd_definition *definition,
+void evd_form_data_add_questions(struct evd_form_data *form, const struct evd_result_form *from,
                                  struct evd_arena *arena);
 
 #endif

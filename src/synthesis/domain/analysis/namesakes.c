@@ -17,8 +17,9 @@ static struct evd_text stem_of(struct evd_text name) {
     return name;
 }
 
-evd_uuid evd_namesake_key(const struct evd_outcome_history *history, struct evd_term name, struct evd_arena *scratch) {
-    name = evd_outcome_first_name(history, name);
+evd_uuid evd_namesake_key(const struct evd_glossary *glossary, struct evd_term name, struct evd_arena *scratch) {
+    const struct evd_glossary_entry *entry = evd_glossary_find(glossary, name.key);
+    if (entry != NULL) name = evd_term_of(entry->first_label, scratch);
     const struct evd_text stem = stem_of(name.name);
     const evd_uuid key = stem.size_bytes == name.name.size_bytes ? name.key : evd_term_of(stem, scratch).key;
     const struct evd_text part = evd_uuid_part(&key);
@@ -27,8 +28,8 @@ evd_uuid evd_namesake_key(const struct evd_outcome_history *history, struct evd_
 
 static bool are_namesakes(const struct evd_analysis_rules *rules, struct evd_term a, struct evd_term b) {
     struct evd_arena_mark mark = evd_arena_mark(rules->arena);
-    const bool are_alike = evd_uuid_equal(evd_namesake_key(rules->history, a, rules->arena),
-                                          evd_namesake_key(rules->history, b, rules->arena));
+    const bool are_alike = evd_uuid_equal(evd_namesake_key(rules->glossary, a, rules->arena),
+                                          evd_namesake_key(rules->glossary, b, rules->arena));
     evd_arena_rewind(rules->arena, mark);
     return are_alike;
 }

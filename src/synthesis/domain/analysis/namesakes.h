@@ -5,7 +5,7 @@
 #include "synthesis/domain/analysis/candidate.h"
 
 /** The same for all namesakes, by their names at the import, and never the key of a name. */
-evd_uuid evd_namesake_key(const struct evd_outcome_history *history, struct evd_term name, struct evd_arena *scratch);
+evd_uuid evd_namesake_key(const struct evd_glossary *glossary, struct evd_term name, struct evd_arena *scratch);
 
 /**
  * For a study that lacks the analysis's outcome: an obstacle if it was added after the import and reports a namesake.

@@ -197,8 +197,8 @@ struct listing {
 
 static struct entry *add_entry(struct listing *listing, const struct evd_final_study *study,
                                const struct evd_final_result *result, const struct evd_result_verdict *why) {
-    const struct evd_sorted_name sorted =
-        evd_sorted_name_find(&listing->names.outcomes, study->id, evd_term_of(result->outcome, listing->arena));
+    const struct evd_sorted_name sorted = evd_sorted_name_find(
+        &listing->names.outcomes, study->id, evd_outcome_term(result->outcome_id, result->outcome, listing->arena));
     struct entry *entry = &listing->entries[listing->count++];
     if (evd_uuid_map_get(&listing->outcomes, sorted.term.key) == NULL)
         evd_uuid_map_put(&listing->outcomes, sorted.term.key, entry);
@@ -290,13 +290,14 @@ struct evd_results_not_pooled evd_results_not_pooled_of(const struct evd_final_r
         for (size_t i = 0; i < study->result_count; i++)
             most += is_listed(&study->results[i]);
     if (most == 0) return list;
-    struct listing listing = {
-        .names = evd_sorted_names_of(plan, arena), .entries = EVD_NEW_ARRAY(arena, struct entry, most), .arena = arena};
+    struct listing listing = {.entries = EVD_NEW_ARRAY(arena, struct entry, most), .arena = arena};
     struct evd_uuid_map groups;
     evd_uuid_map_init(&groups, arena, most);
     evd_uuid_map_init(&listing.outcomes, arena, EVD_LIMIT_ANALYSIS_NAMES);
-    for (const struct evd_final_study *study = finals->studies; study != NULL; study = study->next)
+    for (const struct evd_final_study *study = finals->studies; study != NULL; study = study->next) {
+        evd_sorted_names_for(&listing.names, plan, study->form, arena);
         add_study(&listing, study, &groups);
+    }
     qsort(listing.entries, listing.count, sizeof *listing.entries, by_outcome);
     list.results.items = EVD_NEW_ARRAY(arena, struct evd_result_not_pooled, listing.count);
     for (size_t i = 0; i < listing.count; i++)

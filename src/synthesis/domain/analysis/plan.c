@@ -1,5 +1,6 @@
 #include "evidenced/synthesis/domain/analysis/plan.h"
 
+#include "evidenced/domain/identity/glossary.h"
 #include "evidenced/domain/forms/result_name.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/level.h"
@@ -62,6 +63,20 @@ struct evd_term evd_term_of_time(struct evd_text name, struct evd_arena *scratch
     return term_of(EVD_MEASURE_TIME, name, scratch);
 }
 
+struct evd_term evd_outcome_term(evd_uuid id, struct evd_text label, struct evd_arena *scratch) {
+    const struct evd_text name = evd_text_trim(evd_text_cut(evd_text_trim(label), EVD_LIMIT_RESULT_NAME_BYTES));
+    if (name.size_bytes == 0) return (struct evd_term){.name = EVD_TEXT("")};
+    return (struct evd_term){.name = name, .key = evd_uuid_is_nil(id) ? evd_name_key(evd_typed_text(name), scratch) : id};
+}
+
+struct evd_term evd_named_outcome(struct evd_named_ids ids, evd_uuid form, struct evd_text name,
+                                  struct evd_arena *scratch) {
+    for (size_t i = 0; i < ids.count; i++)
+        if (evd_text_equal(ids.items[i].name, name) && evd_uuid_equal(ids.items[i].form, form))
+            return evd_outcome_term(ids.items[i].id, name, scratch);
+    return evd_outcome_term(evd_uuid_nil(), name, scratch);
+}
+
 struct evd_text evd_names_join(struct evd_text first, const char *separator, struct evd_text second,
                                struct evd_arena *arena) {
     struct evd_text joined = first.size_bytes == 0 ? second : first;
@@ -83,12 +98,18 @@ evd_uuid evd_assignment_key(evd_uuid study, struct evd_term name) {
     return name.key;
 }
 
+evd_uuid evd_arm_assignment_key(const struct evd_arm_assignment *assignment, struct evd_arena *scratch) {
+    const bool is_by_key = !evd_uuid_is_nil(assignment->study) && !evd_uuid_is_nil(assignment->key);
+    return evd_assignment_key(assignment->study,
+                              is_by_key ? ((struct evd_term){.key = assignment->key}) : evd_term_of(assignment->arm, scratch));
+}
+
 struct evd_uuid_map evd_arm_sorting_index(const struct evd_arm_sorting *sorting, struct evd_arena *arena) {
     struct evd_uuid_map index;
     evd_uuid_map_init(&index, arena, sorting->arms.count + 1);
     for (size_t i = 0; i < sorting->arms.count; i++) {
         struct evd_arm_assignment *each = &sorting->arms.items[i];
-        evd_uuid_map_put(&index, evd_assignment_key(each->study, evd_term_of(each->arm, arena)), each);
+        evd_uuid_map_put(&index, evd_arm_assignment_key(each, arena), each);
     }
     return index;
 }

@@ -47,7 +47,7 @@ void evd_arm_sorting_check(const struct evd_analysis_plan *plan, struct evd_erro
     }
     for (size_t i = 0; i < sorting->arms.count; i++) {
         const struct evd_arm_assignment *each = &sorting->arms.items[i];
-        if (is_repeated(&arms, evd_assignment_key(each->study, evd_term_of(each->arm, arena))))
+        if (is_repeated(&arms, evd_arm_assignment_key(each, arena)))
             note_item(errors, "/sorting/arms", i, "This arm is sorted twice.");
         if (is_unknown(sorting, each->intervention))
             note_item(errors, "/sorting/arms", i, "The review has no such intervention.");

@@ -9,6 +9,7 @@
 #include "synthesis/domain/conversion/donors.h"
 #include "synthesis/domain/conversion/offers.h"
 #include "synthesis/domain/selection/placement.h"
+#include "synthesis/domain/selection/unclear_names.h"
 
 #include <assert.h>
 
@@ -224,7 +225,9 @@ static void take_doubts(const struct run *run, const struct evd_analysis_plan *p
         const struct evd_import_doubt *doubt = &plan->doubts.items[i];
         if (!evd_import_doubt_is_open(doubt) || !evd_uuid_equal(doubt->form, rules->definition->form)) continue;
         if (doubt->outcome.size_bytes > 0 &&
-            !evd_analysis_has_outcome(rules, evd_uuid_nil(), evd_term_of(doubt->outcome, rules->arena)))
+            !evd_analysis_has_outcome(
+                rules, evd_uuid_nil(),
+                evd_named_outcome(EVD_NAMED_IDS(doubt), doubt->form, doubt->outcome, rules->arena)))
             continue;
         if (view->doubts.count == 0)
             view->doubts.items = EVD_NEW_ARRAY(rules->arena, struct evd_import_doubt, plan->doubts.count - i);
@@ -400,6 +403,7 @@ static struct evd_pooling *pool(const struct evd_analysis *analysis, const struc
     if (!omits_leave_one_out) evd_conversions_offer(&run.rows, pooling->view.studies.items);
     take_doubts(&run, plan);
     take_rows(&run);
+    evd_unclear_names_find(&run.rules, data, &pooling->view);
     struct evd_meta_settings settings = settings_of(&run);
     settings.omits_leave_one_out = omits_leave_one_out;
     pooling->meta = evd_meta_analyse(settings, run.rows.items, run.rows.count, arena);

@@ -1,6 +1,7 @@
 #include "evidenced/synthesis/domain/analysis/proposals.h"
 
 #include "evidenced/base/array.h"
+#include "evidenced/base/buffer.h"
 #include "synthesis/domain/analysis/candidate.h"
 #include "synthesis/domain/analysis/sortable_names.h"
 #include "synthesis/domain/analysis/suggested_arms.h"
@@ -24,7 +25,8 @@ struct group {
 
 struct survey {
     struct evd_sorted_names names;
-    struct evd_uuid_map arms;
+    struct evd_sorted_arms arms;
+    struct evd_uuid_map followed_up;   /* the outcomes that have a result after the baseline */
     struct evd_name_tally comparisons; /* named by their outcomes, each with a group */
     struct evd_arena *arena;
 };
@@ -37,7 +39,9 @@ static struct group *add_to_group(struct evd_name_tally *tally, struct evd_term 
     struct group *group = count->extra;
     const struct evd_term participants = evd_study_result_participants(result, arena);
     evd_name_tally_add(&group->times, result->time, study, arena);
-    if (!evd_term_is_empty(participants)) evd_name_tally_add(&group->subgroups, participants, study, arena);
+    if (!evd_term_is_empty(participants) && (!evd_subgroup_means_everybody(participants.name) ||
+                                             evd_text_equal_ignoring_case(participants.name, EVD_TEXT("total"))))
+        evd_name_tally_add(&group->subgroups, participants, study, arena);
     evd_name_tally_add(&group->units, result->unit, study, arena)->is_better[result->better] = true;
     evd_name_tally_add(&group->units_by_direction[result->better], result->unit, study, arena);
     group->scores[result->score]++;
@@ -101,10 +105,29 @@ static void add_comparison(struct survey *survey, const struct evd_form_data *fo
     ++*(evd_text_equal(group->intervention, wanted.intervention) ? &group->forward : &group->backward);
 }
 
+static bool is_baseline(struct evd_text time) {
+    return evd_follow_up_of(time).kind == EVD_FOLLOW_UP_BASELINE;
+}
+
+static bool is_followed_up(const struct survey *survey, struct evd_term outcome) {
+    return evd_uuid_map_get(&survey->followed_up, outcome.key) != NULL;
+}
+
+static void find_follow_ups(struct survey *survey, const struct evd_study_data *study) {
+    for (const struct evd_study_result *each = study->results; each < study->results + study->result_count; each++) {
+        const struct evd_term outcome = evd_sorted_name_find(&survey->names.outcomes, study->id, each->outcome).term;
+        if (!each->is_blank && !is_followed_up(survey, outcome) && !is_baseline(each->time.name))
+            evd_uuid_map_put(&survey->followed_up, outcome.key, survey);
+    }
+}
+
 static void add_comparisons(struct survey *survey, const struct evd_form_data *form, const struct evd_study_data *study,
                             const struct evd_study_result *result) {
     const struct evd_study_arm *arm = result->arm;
-    if (result->reason != EVD_NOT_OMITTED || evd_follow_up_of(result->time.name).kind == EVD_FOLLOW_UP_BASELINE) return;
+    if (result->reason != EVD_NOT_OMITTED) return;
+    if (is_baseline(result->time.name) &&
+        (is_followed_up(survey, result->outcome) || !evd_time_may_be_day_of_outcome(result->time.name)))
+        return;
     if (result->type >= EVD_RESULT_ESTIMATE) {
         add_comparison(survey, form, study, result, result->comparator);
         return;
@@ -139,9 +162,32 @@ static void show_questions(const struct evd_form_data *form, struct evd_analysed
                 (struct evd_subgroup_question){.id = form->moderators[i].id, .label = form->moderators[i].label};
 }
 
+static bool can_be_named(const struct evd_glossary *glossary, const struct evd_form_data *form,
+                         const struct evd_glossary_entry *entry) {
+    bool can = evd_uuid_equal(entry->scope, evd_outcome_scope(form->id)) ||
+               evd_uuid_equal(entry->scope, evd_subgroup_scope(form->id));
+    for (size_t i = 0; !can && i < form->moderator_count; i++)
+        can = evd_uuid_equal(entry->scope, evd_question_scope(glossary, form->id, form->moderators[i].id));
+    return can;
+}
+
+static void show_ids(const struct evd_glossary *glossary, const struct evd_form_data *form,
+                     struct evd_analysed_form *view, struct evd_arena *arena) {
+    struct evd_buffer ids;
+    evd_buffer_init(&ids, arena, EVD_KIB);
+    for (const struct evd_glossary_entry *each = glossary->entries; each != NULL; each = each->next)
+        if (each->main == each && evd_uuid_equal(each->form, form->id) && can_be_named(glossary, form, each))
+            evd_buffer_add(&ids, &(struct evd_named_id){.name = each->label, .form = form->id, .id = each->id},
+                           sizeof(struct evd_named_id));
+    view->ids.items = (struct evd_named_id *)ids.bytes;
+    view->ids.count = ids.size_bytes / sizeof(struct evd_named_id);
+}
+
 static struct evd_analysed_form survey_form(struct survey *survey, const struct evd_form_data *form) {
     struct evd_arena *arena = survey->arena;
     struct evd_name_tally outcomes = {0}, judged = {0};
+    for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next)
+        find_follow_ups(survey, study);
     for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next) {
         for (size_t i = 0; i < study->result_count; i++)
             add_result(survey, &outcomes, form, study, study->results[i]);
@@ -295,18 +341,19 @@ static struct evd_analysis_proposal proposal_of(struct evd_name_count *compariso
 }
 
 static bool is_of_baseline(const struct evd_analysis_definition *definition) {
-    return definition->window == NULL && definition->times.count == 1 &&
-           evd_follow_up_of(definition->times.items[0]).kind == EVD_FOLLOW_UP_BASELINE;
+    return definition->window == NULL && definition->times.count == 1 && is_baseline(definition->times.items[0]);
 }
 
 static void drop_stored(struct survey *survey, const struct evd_analysis_plan *plan) {
     for (size_t i = 0; survey->comparisons.count > 0 && i < plan->analyses.count; i++) {
         const struct evd_analysis_definition *stored = plan->analyses.items[i].definition;
-        for (size_t at = 0; !is_of_baseline(stored) && at < stored->outcomes.count; at++) {
-            const struct evd_term name = evd_term_of(stored->outcomes.items[at], survey->arena),
+        evd_sorted_names_for(&survey->names, plan, stored->form, survey->arena);
+        for (size_t at = 0; at < stored->outcomes.count; at++) {
+            const struct evd_term name = evd_named_outcome(EVD_NAMED_IDS(stored), stored->form,
+                                                           stored->outcomes.items[at], survey->arena),
                                   own = evd_sorted_name_find(&survey->names.outcomes, evd_uuid_nil(), name).term;
             struct evd_name_count *same = evd_uuid_map_get(&survey->comparisons.by_key, comparison_key(stored, own));
-            if (same != NULL) same->study_count = 0;
+            if (same != NULL && !(is_of_baseline(stored) && is_followed_up(survey, own))) same->study_count = 0;
         }
     }
 }
@@ -318,16 +365,20 @@ struct evd_analysis_proposals evd_analyses_propose(const struct evd_analysis_pla
     size_t form_count = 0;
     assert(data->item_count <= EVD_MOST_ANALYSED_ITEMS);
     view.outcome_sorting = evd_arena_copy(arena, evd_outcome_sorting_of(plan), sizeof *view.outcome_sorting);
-    evd_arms_suggest(plan->sorting, data, &view, arena);
-    struct survey survey = {
-        .names = evd_sorted_names_of(plan, arena), .arms = evd_arm_sorting_index(view.sorting, arena), .arena = arena};
+    evd_arms_suggest(plan, data, &view, arena);
+    struct survey survey = {.arms = evd_sorted_arms_of(plan, view.sorting, arena), .arena = arena};
+    evd_uuid_map_init(&survey.followed_up, arena, EVD_LIMIT_ANALYSES);
     for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next)
         form_count++;
     view.forms.items = EVD_NEW_ARRAY(arena, struct evd_analysed_form, form_count);
-    for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next)
-        if (form->has_results || form->tool_count > 0)
-            view.forms.items[view.forms.count++] = survey_form(&survey, form);
-    evd_sortable_names_show(&survey.names, data, &view, arena);
+    for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next) {
+        if (!form->has_results && form->tool_count == 0) continue;
+        evd_sorted_names_for(&survey.names, plan, form->id, arena);
+        struct evd_analysed_form *shown = &view.forms.items[view.forms.count++];
+        *shown = survey_form(&survey, form);
+        if (data->glossary != NULL) show_ids(data->glossary, form, shown, arena);
+    }
+    evd_sortable_names_show(plan, data, &view, arena);
     drop_stored(&survey, plan);
     evd_name_tally_sort(&survey.comparisons);
     for (size_t i = 0; i < survey.comparisons.count && i < EVD_LIMIT_ANALYSES; i++) {

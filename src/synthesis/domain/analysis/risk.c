@@ -1,5 +1,7 @@
 #include "synthesis/domain/analysis/risk.h"
 
+#include "synthesis/domain/selection/judged.h"
+
 #include <assert.h>
 
 /* Is the assessed outcome, at this time or at any (NULL), that of a pooled result? */
@@ -20,20 +22,45 @@ static bool is_pooled(const struct evd_analysis_rules *rules, evd_uuid study, st
     return pooled.count == 0;
 }
 
-/* An assessment is of the study, or of a result such as "Pain", "Pain at 6 weeks" or "Pain, 6 weeks". */
-static bool applies(const struct evd_analysis_rules *rules, evd_uuid study, struct evd_text name,
-                    struct evd_candidates pooled) {
-    for (size_t at = 1; at < name.size_bytes; at++) {
-        const struct evd_text outcome = {name.bytes, at}, rest = {name.bytes + at, name.size_bytes - at};
-        size_t skipped = evd_text_starts_with(rest, EVD_TEXT(" at ")) ? 4 : rest.bytes[0] == ',';
-        const struct evd_text time = {rest.bytes + skipped, rest.size_bytes - skipped};
-        if (skipped == 0) continue;
-        const struct evd_analysed_time assessed = evd_analysis_time(rules, study, evd_term_of_time(time, rules->arena));
-        if (is_pooled(rules, study, evd_term_of(outcome, rules->arena), &assessed, pooled)) return true;
+static bool is_in_table(const struct evd_appraised_result *row, const struct evd_study_result *result) {
+    return result->element >= row->first_element && result->element < row->end_element;
+}
+
+/* Has its table a pooled result or, if there are none, one that the analysis might pool? */
+static bool is_table_pooled(const struct evd_analysis_rules *rules, const struct evd_study_data *study,
+                            const struct evd_appraised_result *row, struct evd_candidates pooled) {
+    for (size_t i = 0; i < pooled.count; i++)
+        for (const struct evd_candidate_member *each = pooled.items[i]->members; each != NULL; each = each->next)
+            if (is_in_table(row, each->result)) return true;
+    for (size_t i = 0; pooled.count == 0 && i < study->result_count; i++)
+        if (is_in_table(row, &study->results[i]) &&
+            evd_study_result_is_of_outcome(rules, study->id, &study->results[i]))
+            return true;
+    return false;
+}
+
+static bool names_pooled(const struct evd_analysis_rules *rules, evd_uuid study, const struct evd_appraised_result *row,
+                         struct evd_candidates pooled) {
+    struct evd_judged_subject subject = {0};
+    while (evd_judged_subject_next(rules, row, &subject)) {
+        const struct evd_analysed_time time = evd_analysis_time(rules, study, subject.time);
+        if (is_pooled(rules, study, subject.outcome, subject.has_time ? &time : NULL, pooled)) return true;
     }
-    const struct evd_term whole = evd_term_of(name, rules->arena);
-    return name.size_bytes == 0 || is_pooled(rules, study, whole, NULL, pooled) ||
-           evd_uuid_map_get(&rules->bias_results, whole.key) != NULL;
+    return false;
+}
+
+/* An assessment is of the study, of the table that it is in, or of the result that it names. */
+static bool applies(const struct evd_analysis_rules *rules, const struct evd_form_data *bias_form,
+                    const struct evd_study_data *study, const struct evd_appraised_result *row,
+                    struct evd_candidates pooled) {
+    if (row->name.size_bytes == 0 ||
+        evd_uuid_map_get(&rules->bias_results, evd_term_of(row->name, rules->arena).key) != NULL)
+        return true;
+    if (bias_form == rules->form && row->end_element > 0) {
+        if (!is_table_pooled(rules, study, row, pooled)) return false;
+        if (row->is_of_table) return true;
+    }
+    return names_pooled(rules, study->id, row, pooled);
 }
 
 struct evd_risk evd_risk_of(const struct evd_analysis_rules *rules, const struct evd_form_data *bias_form,
@@ -42,7 +69,7 @@ struct evd_risk evd_risk_of(const struct evd_analysis_rules *rules, const struct
     struct evd_risk worst = {0};
     for (size_t i = 0; judged != NULL && i < judged->bias_count; i++) {
         const struct evd_appraised_result *row = &judged->bias_rows[i];
-        if (applies(rules, study, row->name, pooled))
+        if (applies(rules, bias_form, judged, row, pooled))
             worst = evd_risk_worse(
                 worst, (struct evd_risk){.judgements = row->judgements, .overall = row->risk, .is_appraised = true});
     }

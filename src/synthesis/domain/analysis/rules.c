@@ -29,8 +29,7 @@ static uint64_t outcome_bits_of(const struct evd_analysis_rules *rules) {
     for (size_t i = 0; i < rules->definition->outcomes.count; i++)
         bits |= bit_of(evd_sorted_name_find(index, evd_uuid_nil(), rules->named_outcomes[i]).term);
     for (size_t i = 0; i < index->count; i++)
-        if (evd_uuid_map_get(&rules->outcomes, index->sorted[i].term.key) != NULL)
-            bits |= bit_of(evd_term_of(index->assignments[i].name, rules->arena));
+        if (evd_uuid_map_get(&rules->outcomes, index->sorted[i].term.key) != NULL) bits |= bit_of(index->reported[i]);
     return bits;
 }
 
@@ -253,8 +252,8 @@ struct evd_subgroup evd_subgroup_of_arm(const struct evd_analysis_rules *rules, 
     if (rules->question != EVD_NO_QUESTION)
         return evd_subgroup_of_answer(rules, evd_trait_at(arm->traits, rules->question).name);
     struct evd_subgroup subgroup = evd_subgroup_named(rules, arm->name);
-    for (size_t i = 0; subgroup.listed == EVD_NOT_LISTED && i < arm->former_count; i++) {
-        const struct evd_subgroup former = evd_subgroup_named(rules, arm->former[i]);
+    for (size_t i = 1; subgroup.listed == EVD_NOT_LISTED && i < arm->identity.count; i++) {
+        const struct evd_subgroup former = evd_subgroup_named(rules, arm->identity.names[i].term);
         if (former.listed != EVD_NOT_LISTED) subgroup = former;
     }
     const char *name = evd_text_copy(rules->arena, subgroup.term.name).bytes;
@@ -273,7 +272,15 @@ struct evd_term evd_study_result_participants(const struct evd_study_result *res
         size_t skipped = experiment.size_bytes + (name.size_bytes > experiment.size_bytes);
         name = evd_text_trim((struct evd_text){name.bytes + skipped, name.size_bytes - skipped});
     }
-    return evd_term_of(evd_subgroup_means_everybody(name) ? EVD_TEXT("") : name, arena);
+    return evd_term_of(name, arena);
+}
+
+struct evd_term evd_analysis_participants(const struct evd_analysis_rules *rules,
+                                          const struct evd_study_result *result) {
+    const struct evd_term name = evd_study_result_participants(result, rules->arena);
+    const bool is_listed = rules->definition->subgroups_within.value == EVD_WITHIN_PARTICIPANTS && !is_unstated(name) &&
+                           evd_uuid_map_get(&rules->subgroups, name.key) != NULL;
+    return evd_subgroup_means_everybody(name.name) && !is_listed ? evd_term_of(EVD_TEXT(""), rules->arena) : name;
 }
 
 struct evd_subgroup evd_subgroup_of_result(const struct evd_analysis_rules *rules, evd_uuid study,
@@ -282,9 +289,10 @@ struct evd_subgroup evd_subgroup_of_result(const struct evd_analysis_rules *rule
     assert(rules->split == EVD_SPLIT_RESULTS);
     if (within == EVD_WITHIN_SCALE) return evd_subgroup_named(rules, result->unit);
     if (within == EVD_WITHIN_OUTCOME)
-        return evd_subgroup_named(rules, evd_sorted_name_find(&rules->names.outcomes, study, result->outcome).term);
-    if (within == EVD_WITHIN_PARTICIPANTS)
-        return evd_subgroup_named(rules, evd_study_result_participants(result, rules->arena));
+        return evd_subgroup_named(
+            rules,
+            evd_term_of(evd_sorted_name_find(&rules->names.outcomes, study, result->outcome).term.name, rules->arena));
+    if (within == EVD_WITHIN_PARTICIPANTS) return evd_subgroup_named(rules, evd_analysis_participants(rules, result));
     const struct evd_analysed_time time = evd_analysis_time(rules, study, result->time);
     if (time.listed != EVD_NOT_LISTED) return listed_subgroup(rules, time.listed);
     if (evd_term_is_empty(time.term)) return evd_subgroup_named(rules, time.term);
@@ -302,14 +310,31 @@ static struct evd_uuid_map map_for(size_t count, struct evd_arena *arena) {
     return map;
 }
 
-static struct evd_uuid_map index_of(struct evd_texts names, const struct evd_name_index *sorting,
-                                    struct evd_term (*term_of)(struct evd_text, struct evd_arena *),
-                                    struct evd_arena *arena) {
-    struct evd_uuid_map index = map_for(names.count, arena);
-    for (size_t i = names.count; i-- > 0;)
-        evd_uuid_map_put(&index, evd_sorted_name_find(sorting, evd_uuid_nil(), term_of(names.items[i], arena)).term.key,
+static void index_outcomes(struct evd_analysis_rules *rules) {
+    const struct evd_analysis_definition *definition = rules->definition;
+    const struct evd_texts names = definition->outcomes;
+    rules->named_outcomes = EVD_NEW_ARRAY(rules->arena, struct evd_term, names.count);
+    rules->outcomes = map_for(names.count, rules->arena);
+    for (size_t i = names.count; i-- > 0;) {
+        rules->named_outcomes[i] =
+            evd_named_outcome(EVD_NAMED_IDS(definition), definition->form, names.items[i], rules->arena);
+        evd_uuid_map_put(
+            &rules->outcomes,
+            evd_sorted_name_find(&rules->names.outcomes, evd_uuid_nil(), rules->named_outcomes[i]).term.key,
+            &names.items[i]);
+    }
+    if (names.count == 1) rules->only_outcome = rules->named_outcomes[0];
+    rules->outcome_bits = outcome_bits_of(rules);
+}
+
+static void index_times(struct evd_analysis_rules *rules) {
+    const struct evd_texts names = rules->definition->times;
+    rules->times = map_for(names.count, rules->arena);
+    for (size_t i = names.count; i-- > 0;) {
+        const struct evd_term time = evd_term_of_time(names.items[i], rules->arena);
+        evd_uuid_map_put(&rules->times, evd_sorted_name_find(&rules->names.times, evd_uuid_nil(), time).term.key,
                          &names.items[i]);
-    return index;
+    }
 }
 
 static evd_uuid subgroup_key(const struct evd_analysis_rules *rules, struct evd_text name) {
@@ -392,10 +417,10 @@ struct evd_analysis_rules evd_analysis_rules_of(const struct evd_analysis_defini
     int within = definition->subgroups_within.value;
     struct evd_analysis_rules rules = {.definition = definition,
                                        .form = form,
-                                       .history = &data->history,
+                                       .glossary = data->glossary,
                                        .scope = data->scope,
-                                       .names = evd_sorted_names_of(plan, arena),
-                                       .arms = evd_arm_sorting_index(plan->sorting, arena),
+                                       .names = evd_sorted_names_of(plan, definition->form, arena),
+                                       .arms = evd_sorted_arms_of(plan, plan->sorting, arena),
                                        .unit = evd_term_of(definition->unit, arena),
                                        .has_imported_study = has_imported_study(form),
                                        .measure = evd_analysis_measure(definition),
@@ -406,13 +431,8 @@ struct evd_analysis_rules evd_analysis_rules_of(const struct evd_analysis_defini
                                        .known_times = EVD_NEW(arena, struct evd_known_times),
                                        .arena = arena};
     if (within != 0) rules.split = within == EVD_WITHIN_ARM ? EVD_SPLIT_ARMS : EVD_SPLIT_RESULTS;
-    rules.named_outcomes = EVD_NEW_ARRAY(arena, struct evd_term, definition->outcomes.count);
-    for (size_t i = 0; i < definition->outcomes.count; i++)
-        rules.named_outcomes[i] = evd_term_of(definition->outcomes.items[i], arena);
-    if (definition->outcomes.count == 1) rules.only_outcome = rules.named_outcomes[0];
-    rules.outcomes = index_of(definition->outcomes, &rules.names.outcomes, evd_term_of, arena);
-    rules.outcome_bits = outcome_bits_of(&rules);
-    rules.times = index_of(definition->times, &rules.names.times, evd_term_of_time, arena);
+    index_outcomes(&rules);
+    index_times(&rules);
     index_lists(&rules);
     index_signs(&rules);
     find_subgroup_question(&rules, form);

@@ -21,11 +21,12 @@ enum evd_split { EVD_SPLIT_NONE, EVD_SPLIT_RESULTS, EVD_SPLIT_ARMS };
 struct evd_analysis_rules {
     const struct evd_analysis_definition *definition;
     const struct evd_form_data *form;
-    const struct evd_outcome_history *history;
+    const struct evd_glossary *glossary; /* may be NULL */
     struct evd_review_scope scope;
     struct evd_sorted_names names;
+    struct evd_sorted_arms arms;
     /* To the items of the sorting and the definition. Outcomes and times have the keys of the review's own names. */
-    struct evd_uuid_map arms, outcomes, times, scales, changes, signs, subgroups, bias_results;
+    struct evd_uuid_map outcomes, times, scales, changes, signs, subgroups, bias_results;
     struct evd_uuid_map directions; /* of subgroups by outcome or scale: to the benefit_direction of their results */
     struct evd_term unit;
     struct evd_term *named_outcomes; /* parallel to the definition's outcomes */
@@ -99,8 +100,12 @@ struct evd_subgroup evd_subgroup_of_arm(const struct evd_analysis_rules *rules, 
 struct evd_subgroup evd_subgroup_of_result(const struct evd_analysis_rules *rules, evd_uuid study,
                                            const struct evd_study_result *result);
 
-/** The name of its participants without that of its experiment. Empty for everybody. */
+/** The name of its participants as it was entered, without that of its experiment. */
 struct evd_term evd_study_result_participants(const struct evd_study_result *result, struct evd_arena *arena);
+
+/** The same, but empty for a word such as "Total" unless the analysis lists that as a subgroup. */
+struct evd_term evd_analysis_participants(const struct evd_analysis_rules *rules,
+                                          const struct evd_study_result *result);
 
 enum evd_sex { EVD_SEX_UNNAMED, EVD_SEX_MEN, EVD_SEX_WOMEN, EVD_SEX_BOYS, EVD_SEX_GIRLS };
 

@@ -4,7 +4,7 @@
 #include "synthesis/domain/analysis/tally.h"
 
 struct tallies {
-    struct evd_name_tally outcomes, times; /* a use is marked if it waits to be sorted */
+    struct evd_name_tally outcomes, times; /* by label, for all forms. A use is marked if it waits to be sorted */
 };
 
 static void add_study(struct tallies *tallies, const struct evd_sorted_names *names, const struct evd_study_data *study,
@@ -12,15 +12,15 @@ static void add_study(struct tallies *tallies, const struct evd_sorted_names *na
     for (size_t i = 0; i < study->result_count; i++) {
         const struct evd_study_result *result = &study->results[i];
         if (result->is_blank || evd_term_is_empty(result->outcome)) continue;
-        evd_name_tally_add(&tallies->outcomes, result->outcome, study, arena);
+        evd_name_tally_add(&tallies->outcomes, evd_term_of(result->outcome.name, arena), study, arena);
         if (evd_time_is_unstated(result->time.name)) continue;
         evd_name_tally_add(&tallies->times, result->time, study, arena)->uses->is_marked =
             evd_follow_up_of(result->time.name).kind == EVD_FOLLOW_UP_UNKNOWN &&
             !evd_sorted_name_find(&names->times, study->id, result->time).is_sorted;
     }
     for (size_t i = 0; i < study->typed_outcome_count; i++)
-        evd_name_tally_add(&tallies->outcomes, study->typed_outcomes[i], study, arena)->uses->is_marked =
-            !evd_sorted_name_find(&names->outcomes, study->id, study->typed_outcomes[i]).is_sorted;
+        evd_name_tally_add(&tallies->outcomes, evd_term_of(study->typed_outcomes[i].name, arena), study, arena)
+            ->uses->is_marked = !evd_sorted_name_find(&names->outcomes, study->id, study->typed_outcomes[i]).is_sorted;
 }
 
 static struct evd_sortable_name *shown(struct evd_name_tally *tally, struct evd_arena *arena) {
@@ -50,15 +50,18 @@ static void suggest_times(const struct evd_name_tally *times, const struct evd_n
     }
 }
 
-void evd_sortable_names_show(const struct evd_sorted_names *names, const struct evd_review_data *data,
+void evd_sortable_names_show(const struct evd_analysis_plan *plan, const struct evd_review_data *data,
                              struct evd_analysis_proposals *view, struct evd_arena *arena) {
     struct tallies tallies = {0};
-    for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next)
+    struct evd_sorted_names names = {0};
+    for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next) {
+        evd_sorted_names_for(&names, plan, form->id, arena);
         for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next)
-            add_study(&tallies, names, study, arena);
+            add_study(&tallies, &names, study, arena);
+    }
     view->outcomes.items = shown(&tallies.outcomes, arena);
     view->outcomes.count = tallies.outcomes.count;
     view->times.items = shown(&tallies.times, arena);
     view->times.count = tallies.times.count;
-    suggest_times(&tallies.times, &names->times, view->times.items, arena);
+    suggest_times(&tallies.times, &names.times, view->times.items, arena);
 }

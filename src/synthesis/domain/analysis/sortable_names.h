@@ -6,7 +6,7 @@
 #include "evidenced/synthesis/domain/analysis/sorted_names.h"
 
 /** Sets the view's `outcomes` and `times`, borrowing from the data. */
-void evd_sortable_names_show(const struct evd_sorted_names *names, const struct evd_review_data *data,
+void evd_sortable_names_show(const struct evd_analysis_plan *plan, const struct evd_review_data *data,
                              struct evd_analysis_proposals *view, struct evd_arena *arena);
 
 #endif

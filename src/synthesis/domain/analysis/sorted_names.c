@@ -1,6 +1,13 @@
 #include "evidenced/synthesis/domain/analysis/sorted_names.h"
 
-typedef struct evd_term term_reader(struct evd_text name, struct evd_arena *scratch);
+#include "evidenced/base/buffer.h"
+
+/* `ids` has those of the sorting's outcomes, by their labels. It is NULL for times. */
+static struct evd_term term_of(const struct evd_uuid_map *ids, struct evd_text name, struct evd_arena *arena) {
+    if (ids == NULL) return evd_term_of_time(name, arena);
+    const evd_uuid *id = evd_uuid_map_get(ids, evd_term_of(name, arena).key);
+    return evd_outcome_term(id == NULL ? evd_uuid_nil() : *id, name, arena);
+}
 
 static void add_own_name(struct evd_name_index *index, struct evd_term name, struct evd_arena *arena) {
     const struct evd_sorted_name own = {.term = name, .is_sorted = true};
@@ -8,13 +15,15 @@ static void add_own_name(struct evd_name_index *index, struct evd_term name, str
         evd_uuid_map_put(&index->by_key, name.key, evd_arena_copy(arena, &own, sizeof own));
 }
 
-static struct evd_name_index index_of(const struct evd_name_assignment *items, size_t count, term_reader *term_of,
-                                      struct evd_arena *arena) {
+static struct evd_name_index index_of(const struct evd_name_assignment *items, size_t count,
+                                      const struct evd_uuid_map *ids, struct evd_arena *arena) {
     struct evd_sorted_name *sorted = EVD_NEW_ARRAY(arena, struct evd_sorted_name, count);
-    struct evd_name_index index = {.assignments = items, .sorted = sorted, .count = count};
+    struct evd_term *reported = EVD_NEW_ARRAY(arena, struct evd_term, count);
+    struct evd_name_index index = {.reported = reported, .sorted = sorted, .count = count};
     evd_uuid_map_init(&index.by_key, arena, 2 * count + EVD_LIMIT_ANALYSES);
     for (size_t i = 0; i < count; i++) {
-        const struct evd_term name = term_of(items[i].name, arena), own = term_of(items[i].sorted_as, arena);
+        const struct evd_term name = reported[i] = term_of(ids, items[i].name, arena),
+                              own = term_of(ids, items[i].sorted_as, arena);
         sorted[i] = (struct evd_sorted_name){.term = evd_term_is_empty(own) ? name : own,
                                              .is_sorted = true,
                                              .is_ignored = evd_term_is_empty(own),
@@ -27,17 +36,31 @@ static struct evd_name_index index_of(const struct evd_name_assignment *items, s
     return index;
 }
 
-struct evd_sorted_names evd_sorted_names_of(const struct evd_analysis_plan *plan, struct evd_arena *arena) {
+struct evd_sorted_names evd_sorted_names_of(const struct evd_analysis_plan *plan, evd_uuid form,
+                                            struct evd_arena *arena) {
     const struct evd_outcome_sorting *sorting = evd_outcome_sorting_of(plan);
-    struct evd_sorted_names names = {
-        .outcomes = index_of(sorting->outcomes.items, sorting->outcomes.count, evd_term_of, arena),
-        .times = index_of(sorting->times.items, sorting->times.count, evd_term_of_time, arena)};
+    struct evd_uuid_map ids;
+    evd_uuid_map_init(&ids, arena, sorting->ids.count + 1);
+    for (size_t i = 0; i < sorting->ids.count; i++)
+        if (evd_uuid_equal(sorting->ids.items[i].form, form))
+            evd_uuid_map_put(&ids, evd_term_of(sorting->ids.items[i].name, arena).key, &sorting->ids.items[i].id);
+    struct evd_sorted_names names = {.form = form,
+                                     .outcomes =
+                                         index_of(sorting->outcomes.items, sorting->outcomes.count, &ids, arena),
+                                     .times = index_of(sorting->times.items, sorting->times.count, NULL, arena)};
     for (size_t i = 0; i < plan->analyses.count; i++) {
-        const struct evd_texts outcomes = plan->analyses.items[i].definition->outcomes;
-        for (size_t at = 0; at < outcomes.count; at++)
-            add_own_name(&names.outcomes, evd_term_of(outcomes.items[at], arena), arena);
+        const struct evd_analysis_definition *each = plan->analyses.items[i].definition;
+        for (size_t at = 0; at < each->outcomes.count; at++)
+            add_own_name(&names.outcomes, evd_named_outcome(EVD_NAMED_IDS(each), form, each->outcomes.items[at], arena),
+                         arena);
     }
     return names;
+}
+
+void evd_sorted_names_for(struct evd_sorted_names *names, const struct evd_analysis_plan *plan, evd_uuid form,
+                          struct evd_arena *arena) {
+    if (names->outcomes.by_key.arena == NULL || !evd_uuid_equal(names->form, form))
+        *names = evd_sorted_names_of(plan, form, arena);
 }
 
 struct evd_sorted_name evd_sorted_name_find(const struct evd_name_index *index, evd_uuid study, struct evd_term name) {
@@ -47,27 +70,31 @@ struct evd_sorted_name evd_sorted_name_find(const struct evd_name_index *index, 
     return found == NULL ? ((struct evd_sorted_name){.term = name}) : *found;
 }
 
-struct evd_texts evd_analysis_outcome_names(const struct evd_sorted_names *names,
-                                            const struct evd_analysis_definition *definition, struct evd_arena *arena) {
-    struct evd_texts found = {.items = EVD_NEW_ARRAY(arena, struct evd_text, 2 * definition->outcomes.count)};
-    size_t capacity = 2 * definition->outcomes.count;
+struct evd_terms evd_analysis_outcomes(const struct evd_sorted_names *names,
+                                       const struct evd_analysis_definition *definition, struct evd_arena *arena) {
+    struct evd_buffer found;
     struct evd_uuid_map own;
+    evd_buffer_init(&found, arena, (2 * definition->outcomes.count + 1) * sizeof(struct evd_term));
     evd_uuid_map_init(&own, arena, definition->outcomes.count + 1);
     for (size_t i = 0; i < definition->outcomes.count; i++) {
-        const struct evd_term name = evd_term_of(definition->outcomes.items[i], arena),
+        const struct evd_term name = evd_named_outcome(EVD_NAMED_IDS(definition), definition->form,
+                                                       definition->outcomes.items[i], arena),
                               sorted = evd_sorted_name_find(&names->outcomes, evd_uuid_nil(), name).term;
-        found.items[found.count++] = name.name;
-        if (!evd_terms_equal(name, sorted)) found.items[found.count++] = sorted.name;
-        evd_uuid_map_put(&own, sorted.key, found.items);
+        evd_buffer_add(&found, &name, sizeof name);
+        if (!evd_terms_equal(name, sorted)) evd_buffer_add(&found, &sorted, sizeof sorted);
+        evd_uuid_map_put(&own, sorted.key, &own);
     }
     for (size_t i = 0; i < names->outcomes.count; i++)
-        capacity += evd_uuid_map_get(&own, names->outcomes.sorted[i].term.key) != NULL;
-    const struct evd_text *first = found.items;
-    found.items = EVD_NEW_ARRAY(arena, struct evd_text, capacity);
-    for (size_t i = 0; i < found.count; i++)
-        found.items[i] = first[i];
-    for (size_t i = 0; i < names->outcomes.count; i++)
         if (evd_uuid_map_get(&own, names->outcomes.sorted[i].term.key) != NULL)
-            found.items[found.count++] = names->outcomes.assignments[i].name;
-    return found;
+            evd_buffer_add(&found, &names->outcomes.reported[i], sizeof(struct evd_term));
+    return (struct evd_terms){(struct evd_term *)found.bytes, found.size_bytes / sizeof(struct evd_term)};
+}
+
+struct evd_texts evd_analysis_outcome_names(const struct evd_sorted_names *names,
+                                            const struct evd_analysis_definition *definition, struct evd_arena *arena) {
+    const struct evd_terms outcomes = evd_analysis_outcomes(names, definition, arena);
+    const struct evd_texts labels = {EVD_NEW_ARRAY(arena, struct evd_text, outcomes.count), outcomes.count};
+    for (size_t i = 0; i < outcomes.count; i++)
+        labels.items[i] = outcomes.items[i].name;
+    return labels;
 }

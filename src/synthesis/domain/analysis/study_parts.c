@@ -149,17 +149,18 @@ static struct evd_obstacle divide(struct division *division, struct evd_candidat
     return (struct evd_obstacle){0};
 }
 
-static bool has_label(const struct evd_study_parts *parts, struct evd_text label, struct evd_arena *arena) {
+static bool has_chosen(const struct evd_study_parts *parts, const struct evd_analysis_choice *choice, size_t chosen,
+                       struct evd_arena *arena) {
     for (size_t i = 0; i < parts->count; i++)
         for (size_t at = 0; at < parts->items[i].selected.count; at++)
-            if (evd_candidate_has_label(parts->items[i].selected.items[at], label, arena)) return true;
+            if (evd_candidate_is_choice(parts->items[i].selected.items[at], choice, chosen, arena)) return true;
     return false;
 }
 
 static void note_stale_choice(const struct division *division) {
     const struct evd_analysis_choice *choice = evd_analysis_choice_of(division->rules->definition, division->study->id);
     for (size_t i = 0; choice != NULL && i < choice->results.count; i++)
-        if (!has_label(&division->parts, choice->results.items[i], division->rules->arena))
+        if (!has_chosen(&division->parts, choice, i, division->rules->arena))
             evd_analysis_study_warn(division->view,
                                     "The result that was chosen no longer applies:", choice->results.items[i],
                                     division->rules->arena);

@@ -15,12 +15,25 @@ static struct evd_name_tally tally_arms(const struct evd_review_data *data, stru
     return tally;
 }
 
+/* Nil if several of its arms have the name. */
+static evd_uuid key_in(const struct evd_study_data *study, struct evd_term name) {
+    const struct evd_study_arm *found = NULL;
+    for (const struct evd_study_arm *arm = study->arms; arm < study->arms + study->arm_count; arm++) {
+        if (!evd_terms_equal(arm->name, name)) continue;
+        if (found != NULL) return evd_uuid_nil();
+        found = arm;
+    }
+    return found == NULL ? evd_uuid_nil() : found->identity.key;
+}
+
 static struct evd_reported_arm show_arm(const struct evd_name_count *count, struct evd_arena *arena) {
     struct evd_reported_arm arm = {.name = count->term.name,
                                    .studies = {evd_name_count_studies(count, arena), count->study_count}};
-    size_t controls = 0;
-    for (const struct evd_name_use *use = count->uses; use != NULL; use = use->earlier)
+    size_t controls = 0, at = count->study_count;
+    for (const struct evd_name_use *use = count->uses; use != NULL; use = use->earlier) {
         controls += use->is_marked;
+        arm.studies.items[--at].arm_key = key_in(use->study, count->term);
+    }
     arm.is_control = 2 * controls > count->study_count;
     return arm;
 }
@@ -37,11 +50,11 @@ static size_t count_renamed(const struct evd_review_data *data) {
     for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next)
         for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next)
             for (size_t i = 0; i < study->arm_count; i++)
-                count += study->arms[i].former_count > 0;
+                count += study->arms[i].identity.count > 0;
     return count;
 }
 
-static struct evd_uuid_map unsorted_names(const struct evd_uuid_map *stored, const struct evd_review_data *data,
+static struct evd_uuid_map unsorted_names(const struct evd_sorted_arms *stored, const struct evd_review_data *data,
                                           struct evd_arena *arena) {
     struct evd_uuid_map names;
     evd_uuid_map_init(&names, arena, 1);
@@ -53,32 +66,52 @@ static struct evd_uuid_map unsorted_names(const struct evd_uuid_map *stored, con
     return names;
 }
 
-/*
- * A corrected name takes over the intervention of the former one, as a rule. It is an exception for its study if
- * another study has that name in another intervention, or in none yet.
- */
-static void carry_renamed(struct evd_arm_sorting *sorting, const struct evd_review_data *data,
-                          struct evd_arena *arena) {
-    const struct evd_uuid_map stored = evd_arm_sorting_index(sorting, arena),
-                              unsorted = unsorted_names(&stored, data, arena);
-    struct evd_uuid_map added;
-    evd_uuid_map_init(&added, arena, count_renamed(data) + 1);
+struct carrying {
+    struct evd_arm_sorting *sorting;
+    struct evd_sorted_arms stored;
+    struct evd_uuid_map unsorted, added;
+};
+
+/* A corrected name becomes a rule, unless another study has it in another intervention, or in none yet. */
+static void add_name(struct carrying *carrying, evd_uuid study, struct evd_term name, struct evd_text intervention) {
+    const struct evd_arm_assignment *rule = evd_uuid_map_get(&carrying->added, name.key);
+    if (rule != NULL && evd_text_equal(rule->intervention, intervention)) return;
+    const bool is_rule = rule == NULL && evd_uuid_map_get(&carrying->unsorted, name.key) == NULL;
+    const evd_uuid owner = is_rule ? evd_uuid_nil() : study;
+    if (evd_uuid_map_get(&carrying->added, evd_assignment_key(owner, name)) != NULL) return;
+    struct evd_arm_assignment *next = &carrying->sorting->arms.items[carrying->sorting->arms.count++];
+    *next = (struct evd_arm_assignment){.arm = name.name, .study = owner, .intervention = intervention};
+    evd_uuid_map_put(&carrying->added, evd_assignment_key(owner, name), next);
+}
+
+/* Shows the intervention that a renamed arm has under its present name. */
+static void carry_arm(struct carrying *carrying, evd_uuid study, const struct evd_study_arm *arm) {
+    struct evd_arm_sorting *sorting = carrying->sorting;
+    const struct evd_arm_assignment *own = evd_study_arm_assignment(&carrying->stored, study, arm),
+                                    *named = evd_arm_assignment_find(&carrying->stored.by_key, study, arm->name);
+    if (own == NULL) return;
+    const struct evd_arm_assignment exception = {
+        .arm = arm->name.name, .study = study, .key = arm->identity.key, .intervention = own->intervention};
+    if (evd_uuid_equal(own->key, arm->identity.key))
+        sorting->arms.items[own - sorting->arms.items] = exception;
+    else if (named == NULL)
+        add_name(carrying, study, arm->name, own->intervention);
+    else if (!evd_text_equal(named->intervention, own->intervention))
+        sorting->arms
+            .items[evd_uuid_is_nil(own->study) || !evd_uuid_is_nil(own->key) ? sorting->arms.count++
+                                                                             : (size_t)(own - sorting->arms.items)] =
+            exception;
+}
+
+static void carry_renamed(const struct evd_analysis_plan *plan, struct evd_arm_sorting *sorting,
+                          const struct evd_review_data *data, struct evd_arena *arena) {
+    struct carrying carrying = {.sorting = sorting, .stored = evd_sorted_arms_of(plan, sorting, arena)};
+    carrying.unsorted = unsorted_names(&carrying.stored, data, arena);
+    evd_uuid_map_init(&carrying.added, arena, count_renamed(data) + 1);
     for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next)
         for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next)
-            for (const struct evd_study_arm *arm = study->arms; arm < study->arms + study->arm_count; arm++) {
-                if (arm->former_count == 0 || evd_arm_assignment_find(&stored, study->id, arm->name) != NULL) continue;
-                const struct evd_arm_assignment *former = evd_study_arm_assignment(&stored, study->id, arm),
-                                                *rule = evd_uuid_map_get(&added, arm->name.key);
-                if (former == NULL || (rule != NULL && evd_text_equal(rule->intervention, former->intervention)))
-                    continue;
-                const bool is_rule = rule == NULL && evd_uuid_map_get(&unsorted, arm->name.key) == NULL;
-                const evd_uuid owner = is_rule ? evd_uuid_nil() : study->id;
-                if (evd_uuid_map_get(&added, evd_assignment_key(owner, arm->name)) != NULL) continue;
-                struct evd_arm_assignment *next = &sorting->arms.items[sorting->arms.count++];
-                *next = (struct evd_arm_assignment){
-                    .arm = arm->name.name, .study = owner, .intervention = former->intervention};
-                evd_uuid_map_put(&added, evd_assignment_key(owner, arm->name), next);
-            }
+            for (const struct evd_study_arm *arm = study->arms; arm < study->arms + study->arm_count; arm++)
+                if (arm->identity.count > 0) carry_arm(&carrying, study->id, arm);
 }
 
 /* With room for the new names, and with the names spelt as in the tally. */
@@ -112,11 +145,11 @@ static struct evd_text *add_intervention(struct evd_arm_sorting *sorting, struct
     return &added->id;
 }
 
-void evd_arms_suggest(const struct evd_arm_sorting *stored, const struct evd_review_data *data,
+void evd_arms_suggest(const struct evd_analysis_plan *plan, const struct evd_review_data *data,
                       struct evd_analysis_proposals *view, struct evd_arena *arena) {
     const struct evd_name_tally tally = tally_arms(data, arena);
-    struct evd_arm_sorting *sorting = view->sorting = copy_sorting(stored, &tally, count_renamed(data), arena);
-    carry_renamed(sorting, data, arena);
+    struct evd_arm_sorting *sorting = view->sorting = copy_sorting(plan->sorting, &tally, count_renamed(data), arena);
+    carry_renamed(plan, sorting, data, arena);
     struct evd_reported_arm *arms = view->arms.items = EVD_NEW_ARRAY(arena, struct evd_reported_arm, tally.count);
     struct evd_uuid_map sorted = evd_arm_sorting_index(sorting, arena), treatments, ids; /* the last two by stem */
     evd_uuid_map_init(&treatments, arena, tally.count + 1);

@@ -7,7 +7,7 @@
  * Sets the view's arms and sorting. A new name joins the intervention of another that differs only in its dose, or
  * else gets its own. So different drugs or comparators are never put together unless a person does so.
  */
-void evd_arms_suggest(const struct evd_arm_sorting *stored, const struct evd_review_data *data,
+void evd_arms_suggest(const struct evd_analysis_plan *plan, const struct evd_review_data *data,
                       struct evd_analysis_proposals *view, struct evd_arena *arena);
 
 #endif

@@ -1,7 +1,6 @@
 #include "evidenced/synthesis/domain/appraisal/changes.h"
 
 #include "evidenced/base/buffer.h"
-#include "evidenced/synthesis/domain/appraisal/names.h"
 
 struct comparison {
     struct evd_form_pairing forms;
@@ -93,7 +92,7 @@ static void compare_result(struct comparison *comparison, struct evd_text study,
 }
 
 /* Results of one name are paired in their order. */
-static void compare_study(struct comparison *comparison, struct evd_naming naming, const struct evd_study_data *before,
+static void compare_study(struct comparison *comparison, const struct evd_study_data *before,
                           const struct evd_study_data *after) {
     bool *is_paired = EVD_NEW_ARRAY(comparison->scratch, bool, after->bias_count);
     for (size_t at = 0; at < before->bias_count; at++) {
@@ -101,11 +100,10 @@ static void compare_study(struct comparison *comparison, struct evd_naming namin
         const struct evd_analysed_tool *tool =
             counterpart(comparison->forms.after, &comparison->forms.before->tools[earlier->tool]);
         if (tool == NULL) continue;
-        const struct evd_text name = evd_outcome_title(naming, earlier->name, comparison->scratch);
         for (size_t i = 0; i < after->bias_count; i++) {
             const struct evd_appraised_result *later = &after->bias_rows[i];
             if (is_paired[i] || &comparison->forms.after->tools[later->tool] != tool ||
-                !evd_text_equal(name, later->name))
+                !evd_text_equal(earlier->name, later->name))
                 continue;
             is_paired[i] = true;
             compare_result(comparison, after->label, earlier, later);
@@ -118,12 +116,10 @@ static void compare_form(struct comparison *comparison, const struct evd_review_
     evd_arena_reset(comparison->scratch);
     comparison->forms = evd_form_pairing_of(pair, form, comparison->scratch);
     compare_tools(comparison);
-    const evd_uuid judged = evd_judged_form(pair->after.plan, form, comparison->forms.after->has_results);
-    const struct evd_naming naming = evd_review_pair_naming(pair, judged);
     for (const struct evd_study_data *study = comparison->forms.before->studies; study != NULL; study = study->next) {
         const struct evd_study_data *later = evd_uuid_map_get(&comparison->forms.successors, study->id);
         const struct evd_arena_mark mark = evd_arena_mark(comparison->scratch);
-        if (later != NULL) compare_study(comparison, naming, study, later);
+        if (later != NULL) compare_study(comparison, study, later);
         evd_arena_rewind(comparison->scratch, mark);
     }
 }

@@ -42,6 +42,27 @@ static void check_result(struct evd_checks *checks, size_t at, const struct evd_
     evd_other_forms_check(checks, at, name, result);
 }
 
+/* Several analyses may rest on one word, which is one finding. */
+static void check_names(struct evd_checks *checks, const struct evd_analysis_result *result,
+                        struct evd_uuid_map *seen) {
+    const struct evd_analysis *analysis = result->analysis;
+    for (size_t i = 0; i < result->unclear_names.count; i++) {
+        const struct evd_unclear_name *each = &result->unclear_names.items[i];
+        const bool is_of_study = !evd_uuid_is_nil(each->study);
+        const struct evd_text detail =
+            is_of_study ? each->text : evd_names_join(analysis->definition->name, ": ", each->text, checks->scratch);
+        const evd_uuid key =
+            evd_uuid_derive("unclearName", (struct evd_text[]){evd_uuid_part(&each->study), detail}, 2);
+        if (evd_uuid_map_get(seen, key) != NULL) continue;
+        evd_uuid_map_put(seen, key, seen);
+        evd_checklist_add(checks->checklist, (struct evd_checklist_case){.kind = EVD_CHECKLIST_UNCLEAR_NAME,
+                                                                         .form = analysis->definition->form,
+                                                                         .analysis = analysis->id,
+                                                                         .study = each->study,
+                                                                         .detail = detail});
+    }
+}
+
 static void check_doubts(struct evd_checks *checks, const struct evd_analysis_plan *plan) {
     for (size_t i = 0; i < plan->doubts.count; i++) {
         const struct evd_import_doubt *doubt = &plan->doubts.items[i];
@@ -56,6 +77,8 @@ static void check_doubts(struct evd_checks *checks, const struct evd_analysis_pl
 void evd_check_analyses(struct evd_checks *checks, const struct evd_analysis_plan *plan,
                         const struct evd_review_data *data, struct evd_pooling_observer observer) {
     const struct evd_outcome refusal = evd_review_data_refuse(data, checks->scratch);
+    struct evd_uuid_map unclear;
+    evd_uuid_map_init(&unclear, checks->arena, plan->analyses.count + 1);
     check_doubts(checks, plan);
     for (size_t i = 0; i < plan->analyses.count; i++) {
         const struct evd_analysis *analysis = &plan->analyses.items[i];
@@ -63,6 +86,7 @@ void evd_check_analyses(struct evd_checks *checks, const struct evd_analysis_pla
         if (refusal.code == EVD_OK) {
             const struct evd_pooling *pooling = evd_analysis_pool_totals(analysis, plan, data, checks->scratch);
             check_result(checks, i, pooling);
+            check_names(checks, &pooling->view, &unclear);
             if (observer.see != NULL) observer.see(observer.self, i, pooling, checks->scratch);
         } else {
             note(checks, analysis, analysis->definition->name, evd_uuid_nil(), refusal.detail);

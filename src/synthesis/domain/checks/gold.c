@@ -11,6 +11,7 @@
 #include "evidenced/synthesis/domain/analysis/sorted_names.h"
 #include "evidenced/synthesis/domain/checks/other_forms.h"
 #include "evidenced/synthesis/domain/checks/registrations.h"
+#include "evidenced/synthesis/domain/identity/gold.h"
 
 #include <assert.h>
 
@@ -124,7 +125,7 @@ static void check_quotes(const struct evd_form_checks *results, const struct evd
             add_item(&detail,
                      evd_elements_answer_text(&study->elements, &element->answers[i], results->checks->scratch));
     for (; element != NULL; element = element->parent)
-        add_item(&detail, element->name);
+        add_item(&detail, element->identity == NULL ? element->name : element->identity->entered_name);
     struct evd_text numbers = shortened(evd_buffer_text(&missing), results->checks->scratch),
                     quote = shortened(revision->quotes.items[0].text, results->checks->scratch);
     evd_buffer_print(&detail, ": " EVD_TEXT_FMT " is not in “" EVD_TEXT_FMT "”", EVD_TEXT_ARG(numbers),
@@ -369,7 +370,7 @@ static void mark_listed_outcomes(struct evd_form_checks *results) {
 
 void evd_form_checks_finish(struct evd_form_checks *results, const struct evd_analysis_plan *plan) {
     struct evd_arena *scratch = results->checks->scratch;
-    const struct evd_sorted_names sorted = evd_sorted_names_of(plan, scratch);
+    const struct evd_sorted_names sorted = evd_sorted_names_of(plan, results->form->id, scratch);
     for (size_t i = 0; i < plan->analyses.count; i++) {
         const struct evd_analysis_definition *definition = plan->analyses.items[i].definition;
         if (evd_uuid_equal(definition->form, results->form->id))

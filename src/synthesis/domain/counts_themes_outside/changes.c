@@ -81,6 +81,19 @@ static void compare_group(const struct evd_synthesis_group *before, const struct
                        state, EVD_TEXT_ARG(evd_buffer_text(&out)));
 }
 
+/* Up to 0.7.0 an outcome's key was its name, which begins with "t". It is now its id, which begins with "i". */
+static evd_uuid earlier_id(const struct evd_synthesis_summary *before, const struct evd_uuid_map *unmatched,
+                           const struct evd_synthesis_group *group) {
+    if (evd_uuid_map_get(unmatched, group_id(group)) != NULL || !evd_text_starts_with(group->key, EVD_TEXT("i")))
+        return group_id(group);
+    for (size_t i = 0; i < before->groups.count; i++) {
+        const struct evd_synthesis_group *each = &before->groups.items[i];
+        if (evd_text_starts_with(each->key, EVD_TEXT("t")) && evd_text_equal_ignoring_case(each->name, group->name))
+            return group_id(each);
+    }
+    return group_id(group);
+}
+
 static struct evd_texts details_of(const struct evd_synthesis_summary *before,
                                    const struct evd_synthesis_summary *after, struct evd_arena *arena) {
     struct evd_texts details = {
@@ -97,7 +110,7 @@ static struct evd_texts details_of(const struct evd_synthesis_summary *before,
     for (size_t i = 0; i < before->groups.count; i++)
         evd_uuid_map_put(&unmatched, group_id(&before->groups.items[i]), &before->groups.items[i]);
     for (size_t i = 0; i < after->groups.count; i++) {
-        const evd_uuid id = group_id(&after->groups.items[i]);
+        const evd_uuid id = earlier_id(before, &unmatched, &after->groups.items[i]);
         compare_group(evd_uuid_map_get(&unmatched, id), &after->groups.items[i], &details, arena);
         evd_uuid_map_put(&unmatched, id, NULL);
     }

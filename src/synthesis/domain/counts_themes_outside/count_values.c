@@ -126,6 +126,15 @@ static struct evd_count_value value_of_written(const struct evd_counted_axis *ax
     return isfinite(number) ? evd_count_value_of_number(axis, number, arena) : value_of_text(text, arena);
 }
 
+/* A name that is an outcome of the glossary counts as that, whatever the study calls it. */
+static struct evd_count_value value_of_name(const struct evd_dataset_answer *answer, struct evd_arena *arena) {
+    struct evd_count_value value = value_of_text(answer->label, arena);
+    char id[EVD_UUID_TEXT_BYTES + 1];
+    evd_uuid_format(answer->outcome, id);
+    if (!evd_uuid_is_nil(answer->outcome)) value.key = evd_text_print(arena, "i%s", id);
+    return value;
+}
+
 /* A study's values. */
 
 static void add(struct evd_buffer *values, struct evd_count_value value, const struct evd_dataset_answer *answer) {
@@ -139,7 +148,11 @@ static void add_answer(const struct evd_counted_axis *axis, const struct evd_dat
     const bool is_split_option = answer->depth < answer->revision->path.count;
     struct evd_arena *arena = values->arena;
     switch (value->kind) {
-    case EVD_ANSWER_TEXT: add(values, value_of_written(axis, value->text, arena), answer); break;
+    case EVD_ANSWER_TEXT:
+        add(values,
+            answer->label.size_bytes > 0 ? value_of_name(answer, arena) : value_of_written(axis, value->text, arena),
+            answer);
+        break;
     case EVD_ANSWER_INTEGER: add(values, evd_count_value_of_number(axis, (double)value->integer, arena), answer); break;
     case EVD_ANSWER_BOOLEAN:
         if (!is_split_option)

@@ -47,7 +47,7 @@ static bool add_comparison(struct run *run, struct evd_network_study *study, str
 }
 
 /* Likewise. */
-static bool add_study(struct run *run, const struct evd_uuid_map *sorted, const struct evd_study_data *from) {
+static bool add_study(struct run *run, const struct evd_sorted_arms *sorted, const struct evd_study_data *from) {
     const struct evd_intervention **own = EVD_NEW_ARRAY(run->scratch, const struct evd_intervention *, from->arm_count);
     size_t count = 0;
     for (size_t i = 0; i < from->arm_count; i++) {
@@ -159,7 +159,7 @@ struct evd_network evd_network_of(const struct evd_analysis *analysis, const str
     run.network.measure = evd_analysis_measure(&definition)->id;
     run.network.problem = problem_of(&definition, form);
     if (run.network.problem != NULL || form == NULL) return run.network;
-    const struct evd_uuid_map sorted = evd_arm_sorting_index(plan->sorting, scratch);
+    const struct evd_sorted_arms sorted = evd_sorted_arms_of(plan, plan->sorting, scratch);
     run.network.studies = EVD_NEW_ARRAY(arena, struct evd_network_study, form->study_count);
     run.is_listed = EVD_NEW_ARRAY(scratch, bool, form->study_count);
     for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next)

@@ -115,8 +115,8 @@ static void summarise(struct evd_synthesis_result *result, struct evd_arena *are
                                                                                       .figure = definition->figure};
 }
 
-void evd_outside_finish(struct evd_synthesis_result *result, const struct evd_outside_data *data, const char *problem,
-                        struct evd_arena *arena) {
+void evd_outside_finish(struct evd_synthesis_result *result, const struct evd_outside_data *data, evd_uuid id_then,
+                        const char *problem, struct evd_arena *arena) {
     assert((data == NULL) != (problem == NULL));
     const struct evd_outside_definition *definition = result->synthesis->definition->outside;
     struct evd_outside_result *outside = result->outside = EVD_NEW(arena, struct evd_outside_result);
@@ -125,7 +125,8 @@ void evd_outside_finish(struct evd_synthesis_result *result, const struct evd_ou
     else
         outside->problem = evd_text_from(problem);
     outside->is_outdated = !evd_uuid_is_nil(definition->source->data) &&
-                           (data == NULL || !evd_uuid_equal(data->id, definition->source->data));
+                           (data == NULL || !(evd_uuid_equal(data->id, definition->source->data) ||
+                                              evd_uuid_equal(id_then, definition->source->data)));
     if (definition->estimate != NULL) outside->estimate = estimate_text(definition->estimate, arena);
     summarise(result, arena);
 }

@@ -3,6 +3,7 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/synthesis/domain/counts_themes_outside/outside.h"
+#include "evidenced/synthesis/domain/identity/printed.h"
 
 #include <math.h>
 
@@ -60,29 +61,45 @@ struct evd_outside_data evd_outside_data_of_network(const struct evd_network *ne
     return data;
 }
 
-static void add_row(struct evd_buffer *fact, const struct evd_pooling *pooling, size_t at) {
+static struct evd_text label_then(struct evd_labels_then then, evd_uuid scope, struct evd_text label,
+                                  struct evd_arena *scratch) {
+    return then.glossary == NULL ? label : evd_label_then(then.glossary, scope, label, then.at_ms, scratch);
+}
+
+static void add_row(struct evd_buffer *fact, const struct evd_pooling *pooling, size_t at,
+                    struct evd_labels_then then) {
+    const struct evd_analysis_definition *definition =
+        then.glossary == NULL ? NULL : pooling->view.analysis->definition;
+    const evd_uuid subgroups = definition == NULL ? evd_uuid_nil() : evd_subgroups_scope(definition, then.glossary);
     const struct evd_meta_row *row = &pooling->meta.rows[at];
     add_arm(fact, &row->data.intervention);
     add_arm(fact, &row->data.comparator);
     add_number(fact, pooling->meta.row_results[at].effect.estimate);
     add_number(fact, pooling->meta.row_results[at].effect.variance);
-    evd_buffer_print(fact, " " EVD_TEXT_FMT, EVD_TEXT_ARG(row->subgroup));
+    const struct evd_text subgroup = label_then(then, subgroups, row->subgroup, fact->arena);
+    evd_buffer_print(fact, " " EVD_TEXT_FMT, EVD_TEXT_ARG(subgroup));
     for (size_t i = 0; row->moderators != NULL && i < pooling->meta.settings.moderator_count; i++) {
         const struct evd_meta_value *value = &row->moderators[i];
-        evd_buffer_print(fact, "\n" EVD_TEXT_FMT, EVD_TEXT_ARG(value->choice));
+        const evd_uuid options =
+            definition == NULL || i >= definition->moderators.count
+                ? evd_uuid_nil()
+                : evd_question_scope(then.glossary, definition->form, definition->moderators.items[i]);
+        const struct evd_text choice = label_then(then, options, value->choice, fact->arena);
+        evd_buffer_print(fact, "\n" EVD_TEXT_FMT, EVD_TEXT_ARG(choice));
         if (value->is_present && pooling->meta.settings.moderators[i].is_numeric) add_number(fact, value->number);
     }
     evd_buffer_print(fact, "\n" EVD_TEXT_FMT, EVD_TEXT_ARG(pooling->view.rows.items[at].risk));
 }
 
-struct evd_outside_data evd_outside_data_of_rows(const struct evd_pooling *pooling, struct evd_arena *scratch) {
+struct evd_outside_data evd_outside_data_of_rows(const struct evd_pooling *pooling, struct evd_labels_then then,
+                                                 struct evd_arena *scratch) {
     struct evd_outside_data data =
         evd_outside_data_empty(evd_meta_measure_info(pooling->meta.settings.measure)->metafor);
     struct evd_buffer fact;
     evd_buffer_init(&fact, scratch, 256);
     for (size_t i = 0; i < pooling->meta.row_count; i++) {
         fact.size_bytes = 0;
-        add_row(&fact, pooling, i);
+        add_row(&fact, pooling, i, then);
         add_fact(&data, pooling->meta.rows[i].study_id, evd_buffer_text(&fact));
     }
     for (size_t i = 0; i < pooling->view.studies.count; i++)

@@ -243,35 +243,3 @@ void evd_grade_claims_check(const struct evd_grade_definition *definition, const
         check_rules(&rule, 1, row_pointer(i, errors->arena), errors);
     }
 }
-
-/* Also where it ends the row's title, as in "Adverse events: Nausea". */
-static void rename_subgroup(struct evd_grade_row *row, struct evd_naming naming, struct evd_arena *arena) {
-    if (row->subgroup.size_bytes == 0) return;
-    const struct evd_text ending = evd_text_print(arena, ": " EVD_TEXT_FMT, EVD_TEXT_ARG(row->subgroup));
-    row->subgroup = evd_outcome_name(naming, row->subgroup, arena);
-    if (row->outcome.size_bytes <= ending.size_bytes) return;
-    const struct evd_text start = {row->outcome.bytes, row->outcome.size_bytes - ending.size_bytes};
-    if (evd_text_equal((struct evd_text){start.bytes + start.size_bytes, ending.size_bytes}, ending))
-        row->outcome = evd_names_join(start, ": ", row->subgroup, arena);
-}
-
-const struct evd_grade_table *evd_grade_table_renamed(const struct evd_grade_table *stored,
-                                                      const struct evd_analysis_plan *plan,
-                                                      const struct evd_outcome_history *history,
-                                                      struct evd_arena *arena) {
-    struct evd_grade_table *table = evd_arena_copy(arena, stored, sizeof *stored);
-    table->definition = evd_arena_copy(arena, stored->definition, sizeof *stored->definition);
-    table->definition->rows.items = EVD_NEW_ARRAY(arena, struct evd_grade_row, stored->definition->rows.count);
-    for (size_t i = 0; i < stored->definition->rows.count; i++) {
-        struct evd_grade_row *row = &table->definition->rows.items[i];
-        *row = stored->definition->rows.items[i];
-        const struct evd_analysis *analysis = evd_analysis_find(plan, row->analysis);
-        if (analysis == NULL) continue;
-        const struct evd_naming naming = {
-            .history = history, .form = analysis->definition->form, .written_ms = stored->at, .read_ms = EVD_TODAY};
-        row->outcome = evd_outcome_title(naming, row->outcome, arena);
-        if (analysis->definition->subgroups_within.value == EVD_WITHIN_OUTCOME) rename_subgroup(row, naming, arena);
-        row->outcome = evd_text_cut(row->outcome, EVD_LIMIT_NAME_BYTES);
-    }
-    return table;
-}

@@ -7,6 +7,7 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/forms/measure.h"
 #include "evidenced/domain/forms/result_name.h"
+#include "evidenced/synthesis/domain/identity/gold.h"
 #include "synthesis/domain/results/reported.h"
 
 #include <assert.h>
@@ -84,6 +85,7 @@ struct search {
 struct context {
     const struct evd_element *holder, *arm; /* the holder is the arm, or refers to it */
     struct evd_buffer outcome, time, subgroup, key;
+    evd_uuid outcome_id;
     bool asks_outcome;
 };
 
@@ -94,7 +96,9 @@ static void add_to_key(const struct search *search, struct context *context, enu
 }
 
 static void add_name(const struct search *search, struct context *context, enum evd_measure measure,
-                     struct evd_text name) {
+                     struct evd_text name, evd_uuid outcome) {
+    if (measure == EVD_MEASURE_OUTCOME)
+        context->outcome_id = context->outcome.size_bytes == 0 ? outcome : evd_uuid_nil();
     struct evd_buffer *part = measure == EVD_MEASURE_OUTCOME ? &context->outcome
                               : measure == EVD_MEASURE_TIME  ? &context->time
                                                              : &context->subgroup;
@@ -102,6 +106,13 @@ static void add_name(const struct search *search, struct context *context, enum 
     if (part->size_bytes > 0) evd_buffer_add_text(part, EVD_TEXT(", "));
     evd_buffer_add_text(part, name);
     add_to_key(search, context, measure, name);
+}
+
+static evd_uuid outcome_of(const struct evd_dataset_answer *answer) {
+    const struct evd_answer_value *value = &answer->revision->value;
+    const struct evd_dataset_option *option =
+        value->kind == EVD_ANSWER_TEXT ? evd_dataset_option(answer->question, value->text) : NULL;
+    return option == NULL ? answer->outcome : option->outcome;
 }
 
 static void add_answers(const struct search *search, struct context *context, const struct evd_element *element,
@@ -112,7 +123,8 @@ static void add_answers(const struct search *search, struct context *context, co
         enum evd_measure measure = measure_of(answer->question);
         bool is_element = answer->question == element->question || answer->depth < answer->revision->path.count;
         if (is_element || !evd_measure_is_in(measure, NAMING)) continue;
-        add_name(search, context, measure, evd_elements_answer_text(search->elements, answer, search->arena));
+        add_name(search, context, measure, evd_elements_answer_text(search->elements, answer, search->arena),
+                 outcome_of(answer));
         if (value->kind != EVD_ANSWER_TEXTS || value->texts.count == 0) continue;
         /* Two instances may share a name. */
         evd_buffer_add_text(&context->key, evd_dataset_value_text(value, search->arena));
@@ -141,7 +153,8 @@ static void add_chain(const struct search *search, struct context *context, cons
         bool is_declared = evd_measure_is_in(measure, NAMING);
         const struct evd_dataset_option *listed = evd_element_listed_outcome(element);
         if (is_declared || (element->parent != NULL && element != context->holder && element != context->arm))
-            add_name(search, context, measure, listed == NULL ? element->name : listed->label);
+            add_name(search, context, measure, listed == NULL ? element->name : listed->label,
+                     element->identity == NULL ? evd_uuid_nil() : element->identity->outcome);
         add_answers(search, context, element, true);
         context->asks_outcome |= asks(search->form, element, EVD_MEASURES(OUTCOME));
     }
@@ -229,6 +242,7 @@ static void add_answer(struct search *search, const struct evd_dataset_answer *a
         evd_buffer_add_text(&key, answer->question->id);
         model.key = evd_buffer_text(&key);
         model.result.subject.outcome = answer->question->label;
+        model.result.subject.outcome_id = answer->question->outcome;
     }
     struct evd_text treatment = evd_result_reported(&model.result, EVD_MEASURE_TREATMENT);
     if (treatment.size_bytes > 0) model.result.subject.arm = treatment;
@@ -257,9 +271,11 @@ static void add_element(struct search *search, const struct evd_element *element
     add_descriptions(search, &context, reported);
     struct evd_found_result model = {.result.subject = {.arm = context.arm == NULL ? EVD_TEXT("") : context.arm->name,
                                                         .outcome = evd_buffer_text(&context.outcome),
+                                                        .outcome_id = context.outcome_id,
                                                         .time = evd_buffer_text(&context.time),
                                                         .subgroup = evd_buffer_text(&context.subgroup)},
                                      .result.reported = reported,
+                                     .element = element,
                                      .arm = context.arm,
                                      .key = evd_buffer_text(&context.key)};
     if (context.asks_outcome && context.outcome.size_bytes == 0) model.reason = EVD_OMITTED_NO_OUTCOME;

@@ -6,8 +6,9 @@
 
 struct evd_found_result {
     struct evd_result result;
-    const struct evd_element *arm; /* NULL with a reason, or if it needs no control */
-    struct evd_text key;           /* equal for the same outcome, time and subgroup */
+    const struct evd_element *element; /* that holds its numbers */
+    const struct evd_element *arm;     /* NULL with a reason, or if it needs no control */
+    struct evd_text key;               /* equal for the same outcome, time and subgroup */
     size_t order;
     enum evd_omission_reason reason;
     bool is_sought; /* another arm's result looked for it as its control */

@@ -2,6 +2,7 @@
 
 #include "domain/forms/condition.h"
 #include "evidenced/base/arena.h"
+#include "evidenced/synthesis/domain/identity/gold.h"
 #include "synthesis/domain/results/reported.h"
 
 #include <assert.h>
@@ -91,6 +92,7 @@ static void judge(const struct evd_bias_form *form, const struct evd_element *el
 /* As in the effect table, so that an analysis finds the judgements of an outcome that was renamed or assigned later. */
 static struct evd_text name_of(const struct evd_element *element) {
     const struct evd_dataset_option *listed = evd_element_listed_outcome(element);
+    if (element->identity != NULL && element->identity->title.size_bytes > 0) return element->identity->title;
     return listed == NULL ? element->name : listed->label;
 }
 
@@ -103,26 +105,6 @@ static struct evd_text full_name(const struct evd_element *element, struct evd_a
     return name;
 }
 
-bool evd_bias_form_has_typed_names(const struct evd_bias_form *form) {
-    for (size_t i = 0; i < form->count; i++) {
-        const struct evd_question *frame[EVD_LIMIT_QUESTION_DEPTH];
-        if (form->tools[i].within != NULL &&
-            evd_definition_frame(form->definition, form->tools[i].columns[0], frame) > 0 &&
-            evd_question_measure(frame[0]) == EVD_NONE_OF_measure)
-            return true;
-    }
-    return false;
-}
-
-static size_t typed_unit_of(const struct evd_elements *elements, const struct evd_element *element) {
-    if (element->parent == NULL) return 0;
-    while (element->parent->parent != NULL)
-        element = element->parent;
-    const bool is_typed =
-        element->question->measure == EVD_NONE_OF_measure && evd_element_listed_outcome(element) == NULL;
-    return is_typed ? (size_t)(element - elements->items) : 0;
-}
-
 /* Rows of one name stay in the order of their elements. */
 static int compare_rows(const void *left, const void *right) {
     const struct evd_bias_row *a = left, *b = right;
@@ -131,9 +113,7 @@ static int compare_rows(const void *left, const void *right) {
     return order != 0 ? order : (a->element > b->element) - (a->element < b->element);
 }
 
-void evd_bias_rows_sort(struct evd_bias_row *rows, size_t count, struct evd_arena *arena) {
-    for (size_t i = 0; i < count; i++)
-        if (rows[i].number_bytes > 0) rows[i].name = evd_text_copy(arena, evd_bias_row_title(&rows[i]));
+static void sort_rows(struct evd_bias_row *rows, size_t count, struct evd_arena *arena) {
     qsort(rows, count, sizeof *rows, compare_rows);
     for (size_t first = 0, i = 0; i < count; i++) {
         if (rows[i].tool != rows[first].tool || !evd_text_equal(rows[i].name, rows[first].name))
@@ -170,12 +150,13 @@ static size_t add_rows(const struct evd_bias_form *form, size_t at, const struct
         *row = empty_row(form, at, arena);
         row->element = (size_t)(element - elements->items);
         row->name = full_name(element, arena);
-        row->typed_unit = typed_unit_of(elements, element);
-        if (element->parent != NULL && !evd_text_equal(name_of(element), element->name)) row->own_name = element->name;
+        if (element->parent != NULL && evd_element_listed_outcome(element) != NULL &&
+            !evd_text_equal(name_of(element), element->name))
+            row->own_name = element->name;
         judge(form, element, row);
     }
     if (!has_results && applies(form, tool, elements->items)) rows[count++] = empty_row(form, at, arena);
-    evd_bias_rows_sort(rows, count, arena);
+    sort_rows(rows, count, arena);
     return count;
 }
 

@@ -9,10 +9,10 @@
 #include <stdlib.h>
 
 /*
- * A number is found again by what it measures, or after a renaming by its place in the form. An arm that all reviewers
- * renamed has a new place too, so its numbers are found by their values.
+ * A number is found again by what it measures, in the arm of its key: first with its unit, whose label may have been
+ * corrected, and then without. Failing that, by its arm's name, by its place in the form, and last by its value.
  */
-enum { BY_SUBJECT, BY_PLACE, BY_VALUE, KEYS };
+enum { BY_ARM_KEY, BY_ANY_UNIT, BY_SUBJECT, BY_PLACE, BY_VALUE, KEYS };
 
 struct number {
     const struct evd_study_result *result;
@@ -42,6 +42,36 @@ static evd_uuid subject_key(const struct evd_study_result *result, const struct 
     return evd_uuid_derive("numberSubject", parts, EVD_COUNT_OF(parts));
 }
 
+struct side {
+    const struct evd_study_data *study;
+    const struct evd_sorted_arms *sorted;
+};
+
+/* An arm that has another role, as after a mix-up of names, counts as another. */
+static evd_uuid role_key(struct side side, const struct evd_study_arm *arm) {
+    const struct evd_arm_assignment *sorted = evd_study_arm_assignment(side.sorted, side.study->id, arm);
+    const struct evd_text parts[] = {evd_uuid_part(&arm->identity.key),
+                                     {(const char *)&arm->is_control, sizeof arm->is_control},
+                                     sorted == NULL || sorted->intervention.size_bytes == 0 ? EVD_TEXT("")
+                                                                                            : sorted->intervention};
+    return evd_uuid_derive("armRole", parts, EVD_COUNT_OF(parts));
+}
+
+static evd_uuid keyed_subject(struct side side, const struct evd_study_result *result,
+                              const struct evd_analysis_number *value, bool with_unit) {
+    struct evd_study_result keyed = *result;
+    if (!with_unit) keyed.unit = (struct evd_term){0};
+    const struct evd_study_arm **arms[] = {&keyed.arm, &keyed.comparator};
+    struct evd_study_arm copies[EVD_COUNT_OF(arms)];
+    for (size_t i = 0; i < EVD_COUNT_OF(arms); i++) {
+        const struct evd_study_arm *arm = *arms[i];
+        if (arm == NULL || evd_uuid_is_nil(arm->identity.key)) continue;
+        copies[i] = (struct evd_study_arm){.name.key = role_key(side, arm)};
+        *arms[i] = &copies[i];
+    }
+    return subject_key(&keyed, value);
+}
+
 static evd_uuid place_key(const struct evd_analysis_number *value) {
     struct evd_text parts[EVD_LIMIT_QUESTION_DEPTH + 1] = {value->question};
     for (size_t i = 0; i < value->path.count; i++)
@@ -50,18 +80,16 @@ static evd_uuid place_key(const struct evd_analysis_number *value) {
 }
 
 static evd_uuid value_key(const struct evd_study_result *result, const struct evd_analysis_number *value) {
-    const struct evd_study_result any_arm = {.outcome = result->outcome,
-                                             .time = result->time,
-                                             .subgroup = result->subgroup,
-                                             .unit = result->unit,
-                                             .score = result->score};
+    const struct evd_study_result any_arm = {
+        .outcome = result->outcome, .time = result->time, .subgroup = result->subgroup, .score = result->score};
     const evd_uuid subject = subject_key(&any_arm, value);
     const double shown = evd_shown_number(value->value);
     const struct evd_text parts[] = {evd_uuid_part(&subject), {(const char *)&shown, sizeof shown}};
     return evd_uuid_derive("numberValue", parts, EVD_COUNT_OF(parts));
 }
 
-static struct numbers numbers_of(const struct evd_study_data *study, struct evd_arena *scratch) {
+static struct numbers numbers_of(struct side side, struct evd_arena *scratch) {
+    const struct evd_study_data *study = side.study;
     struct numbers numbers = {0};
     size_t most = 0;
     for (size_t i = 0; i < study->result_count; i++)
@@ -72,7 +100,9 @@ static struct numbers numbers_of(const struct evd_study_data *study, struct evd_
             numbers.items[numbers.count++] =
                 (struct number){.result = result,
                                 .value = &result->numbers[i],
-                                .keys = {[BY_SUBJECT] = subject_key(result, &result->numbers[i]),
+                                .keys = {[BY_ARM_KEY] = keyed_subject(side, result, &result->numbers[i], true),
+                                         [BY_ANY_UNIT] = keyed_subject(side, result, &result->numbers[i], false),
+                                         [BY_SUBJECT] = subject_key(result, &result->numbers[i]),
                                          [BY_PLACE] = place_key(&result->numbers[i]),
                                          [BY_VALUE] = value_key(result, &result->numbers[i])}};
     return numbers;
@@ -191,10 +221,11 @@ static void sort_corrections(struct evd_buffer *out, size_t first_byte, struct e
         items[i] = sorted[i].correction;
 }
 
-static void compare_study(const struct evd_study_data *earlier, const struct evd_study_data *later, evd_uuid form,
-                          struct evd_buffer *out, struct evd_arena *scratch) {
+static void compare_study(struct side earlier, struct side later, evd_uuid form, struct evd_buffer *out,
+                          struct evd_arena *scratch) {
     const struct numbers before = numbers_of(earlier, scratch), after = numbers_of(later, scratch);
-    struct evd_number_correction correction = {.study = later->id, .study_label = later->label, .form = form};
+    struct evd_number_correction correction = {
+        .study = later.study->id, .study_label = later.study->label, .form = form};
     for (size_t key = 0; key < KEYS; key++)
         match(before, after, key, scratch);
     const struct evd_uuid_map unchanged = index_unchanged(after, scratch);
@@ -212,19 +243,6 @@ static void compare_study(const struct evd_study_data *earlier, const struct evd
     }
 }
 
-static struct evd_study_data with_later_outcomes(const struct evd_review_pair *pair, evd_uuid form,
-                                                 const struct evd_study_data *earlier, struct evd_arena *scratch) {
-    struct evd_study_data study = *earlier;
-    study.results = EVD_NEW_ARRAY(scratch, struct evd_study_result, study.result_count);
-    for (size_t i = 0; i < study.result_count; i++) {
-        const struct evd_text name = earlier->results[i].outcome.name,
-                              later = evd_review_pair_outcome(pair, form, name, scratch);
-        study.results[i] = earlier->results[i];
-        if (!evd_text_equal(name, later)) study.results[i].outcome = evd_term_of(later, scratch);
-    }
-    return study;
-}
-
 void evd_corrections_find(const struct evd_review_pair *pair, struct evd_review_changes *changes,
                           struct evd_arena *arena, struct evd_arena *scratch) {
     struct evd_buffer out;
@@ -232,13 +250,15 @@ void evd_corrections_find(const struct evd_review_pair *pair, struct evd_review_
     for (const struct evd_form_data *form = pair->before.data->forms; form != NULL; form = form->next) {
         evd_arena_reset(scratch);
         const struct evd_form_pairing pairing = evd_form_pairing_of(pair, form->id, scratch);
+        const struct evd_sorted_arms before =
+                                         evd_sorted_arms_of(pair->before.plan, pair->before.plan->sorting, scratch),
+                                     after = evd_sorted_arms_of(pair->after.plan, pair->after.plan->sorting, scratch);
         for (const struct evd_study_data *study = form->studies; study != NULL; study = study->next) {
             const struct evd_study_data *later = evd_uuid_map_get(&pairing.successors, study->id);
             if (later == NULL || study->reason != EVD_NOT_OMITTED || later->reason != EVD_NOT_OMITTED) continue;
             struct evd_arena_mark mark = evd_arena_mark(scratch);
             const size_t first_byte = out.size_bytes;
-            const struct evd_study_data earlier = with_later_outcomes(pair, form->id, study, scratch);
-            compare_study(&earlier, later, form->id, &out, scratch);
+            compare_study((struct side){study, &before}, (struct side){later, &after}, form->id, &out, scratch);
             sort_corrections(&out, first_byte, scratch);
             evd_arena_rewind(scratch, mark);
         }

@@ -1,7 +1,6 @@
 #include "evidenced/synthesis/domain/versions/pairing.h"
 
 #include "evidenced/base/buffer.h"
-#include "evidenced/synthesis/domain/analysis/sorted_names.h"
 
 #include <assert.h>
 
@@ -107,8 +106,7 @@ struct reported_names {
     struct evd_uuid_map arms, outcomes, times;
 };
 
-static struct reported_names reported_names_of(const struct evd_review_pair *pair, const struct evd_form_data *form,
-                                               struct evd_arena *arena) {
+static struct reported_names reported_names_of(const struct evd_form_data *form, struct evd_arena *arena) {
     struct reported_names names;
     evd_uuid_map_init(&names.arms, arena, EXPECTED_NAMES);
     evd_uuid_map_init(&names.outcomes, arena, EXPECTED_NAMES);
@@ -117,10 +115,7 @@ static struct reported_names reported_names_of(const struct evd_review_pair *pai
         for (size_t i = 0; i < study->arm_count; i++)
             evd_uuid_map_put(&names.arms, study->arms[i].name.key, study);
         for (size_t i = 0; i < study->result_count; i++) {
-            const struct evd_term outcome = study->results[i].outcome;
-            const struct evd_text later = evd_review_pair_outcome(pair, form->id, outcome.name, arena);
-            evd_uuid_map_put(&names.outcomes,
-                             evd_text_equal(later, outcome.name) ? outcome.key : evd_term_of(later, arena).key, study);
+            evd_uuid_map_put(&names.outcomes, evd_term_of(study->results[i].outcome.name, arena).key, study);
             evd_uuid_map_put(&names.times, study->results[i].time.key, study);
         }
     }
@@ -141,13 +136,12 @@ static struct evd_analysis_definition *carry_definition(const struct evd_form_pa
 struct evd_analysis_plan *evd_form_pairing_carry(const struct evd_form_pairing *pairing,
                                                  const struct evd_review_pair *pair, struct evd_analysis *analysis,
                                                  struct evd_arena *arena) {
-    const struct evd_analysis_plan *before =
-        evd_plan_renamed_again(pair->before.plan, &pair->after.data->history, pair->before_ms, arena);
+    const struct evd_analysis_plan *before = pair->corrected != NULL ? pair->corrected : pair->before.plan;
     const struct evd_analysis_plan *after = pair->after.plan;
     const struct evd_outcome_sorting *earlier = evd_outcome_sorting_of(before), *later = evd_outcome_sorting_of(after);
     const struct evd_analysis *successor = evd_analysis_find(after, analysis->id);
     struct evd_analysis_plan *plan = evd_arena_copy(arena, before, sizeof *before);
-    struct reported_names names = reported_names_of(pair, pairing->before, arena);
+    struct reported_names names = reported_names_of(pairing->before, arena);
     assert(successor != NULL);
     analysis->definition =
         carry_definition(pairing, evd_analysis_find(before, analysis->id)->definition, successor->definition, arena);
@@ -162,32 +156,10 @@ struct evd_analysis_plan *evd_form_pairing_carry(const struct evd_form_pairing *
     CARRY(plan->outcome_sorting->times, pairing, arena, SETTINGS(evd_name_assignment, earlier->times, later->times),
           .name_offset = offsetof(struct evd_name_assignment, name), .term_of = evd_term_of_time,
           .known = &names.times);
+    const struct evd_named_ids ids = EVD_NAMED_IDS(earlier);
+    plan->outcome_sorting->ids.count += later->ids.count;
+    plan->outcome_sorting->ids.items = EVD_NEW_ARRAY(arena, struct evd_named_id, plan->outcome_sorting->ids.count);
+    for (size_t i = 0; i < plan->outcome_sorting->ids.count; i++)
+        plan->outcome_sorting->ids.items[i] = i < ids.count ? ids.items[i] : later->ids.items[i - ids.count];
     return plan;
-}
-
-struct evd_naming evd_review_pair_naming(const struct evd_review_pair *pair, evd_uuid form) {
-    return (struct evd_naming){
-        .history = &pair->after.data->history, .form = form, .written_ms = pair->before_ms + 1, .read_ms = EVD_TODAY};
-}
-
-struct evd_text evd_review_pair_outcome(const struct evd_review_pair *pair, evd_uuid form, struct evd_text name,
-                                        struct evd_arena *scratch) {
-    return name.size_bytes == 0 ? name : evd_outcome_name(evd_review_pair_naming(pair, form), name, scratch);
-}
-
-void evd_review_data_widen(struct evd_review_data *data, const struct evd_analysis_plan *plan,
-                           struct evd_naming naming) {
-    struct evd_arena *arena = data->outcomes.arena;
-    assert(data->forms == NULL && arena != NULL);
-    const struct evd_sorted_names sorted = evd_sorted_names_of(plan, arena);
-    for (size_t i = 0; i < plan->analyses.count; i++) {
-        const struct evd_texts names = evd_analysis_outcome_names(&sorted, plan->analyses.items[i].definition, arena);
-        naming.form = plan->analyses.items[i].definition->form;
-        for (size_t at = 0; at < names.count; at++) {
-            const struct evd_text name = naming.read_ms < naming.written_ms
-                                             ? evd_outcome_former_name(naming, names.items[at], arena)
-                                             : evd_outcome_name(naming, names.items[at], arena);
-            evd_review_data_keep(data, name);
-        }
-    }
 }

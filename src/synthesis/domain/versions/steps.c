@@ -3,6 +3,7 @@
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/pooling.h"
 #include "evidenced/synthesis/domain/analysis/time_words.h"
+#include "evidenced/synthesis/domain/identity/printed.h"
 #include "evidenced/synthesis/domain/versions/totals.h"
 
 #include <assert.h>
@@ -48,23 +49,25 @@ static struct stop stop_of(const struct evd_analysis *analysis, struct evd_revie
     return stop;
 }
 
-/* A stop of the earlier time, whose subgroups by outcome take their later names so that they are found again. */
-static struct stop renamed(const struct run *run, const struct evd_analysis *earlier, struct stop stop) {
+/* What a version printed, with the later labels of its subgroups so that they are found again. */
+static struct stop relabelled(const struct run *run, const struct evd_analysis *earlier, struct stop stop) {
     const struct evd_analysis_definition *definition = earlier->definition;
     const struct evd_analysis_result *from = stop.result;
-    if (definition->subgroups_within.value != EVD_WITHIN_OUTCOME) return stop;
+    const struct evd_glossary *glossary = run->pair->after.data->glossary;
+    const evd_uuid scope = glossary == NULL ? evd_uuid_nil() : evd_subgroups_scope(definition, glossary);
+    if (evd_uuid_is_nil(scope)) return stop;
     struct evd_analysis_result *to = evd_arena_copy(run->scratch, from, sizeof *from);
     to->rows.items = EVD_NEW_ARRAY(run->scratch, struct evd_analysis_row, from->rows.count);
     to->subgroups.items = EVD_NEW_ARRAY(run->scratch, struct evd_analysis_subgroup, from->subgroups.count);
     for (size_t i = 0; i < from->rows.count; i++) {
         struct evd_analysis_row *row = &to->rows.items[i];
         *row = from->rows.items[i];
-        row->subgroup = evd_review_pair_outcome(run->pair, definition->form, row->subgroup, run->scratch);
+        row->subgroup = evd_label_now(glossary, scope, row->subgroup, run->pair->before_ms, run->scratch);
     }
     for (size_t i = 0; i < from->subgroups.count; i++) {
         struct evd_analysis_subgroup *subgroup = &to->subgroups.items[i];
         *subgroup = from->subgroups.items[i];
-        subgroup->name = evd_review_pair_outcome(run->pair, definition->form, subgroup->name, run->scratch);
+        subgroup->name = evd_label_now(glossary, scope, subgroup->name, run->pair->before_ms, run->scratch);
     }
     stop.result = to;
     stop.totals = evd_pooled_totals_of(to, &stop.format, run->arena);
@@ -231,7 +234,7 @@ static void add_data_steps(struct run *run, const struct evd_analysis *earlier) 
                                  *old = filtered(pair->after.data, pairing->after, is_old, pairing, run->scratch);
     if (staying->forms->study_count < pairing->before->study_count) {
         const struct evd_review_state rest = {pair->before.plan, staying};
-        add_step(run, EVD_CHANGE_DROPPED, renamed(run, earlier, stop_of(earlier, rest, run->arena, run->scratch)));
+        add_step(run, EVD_CHANGE_DROPPED, stop_of(earlier, rest, run->arena, run->scratch));
     }
     pool_step(run, EVD_CHANGE_CORRECTED, &carried, (struct evd_review_state){plan, old});
     if (old->forms->study_count < pairing->after->study_count)
@@ -273,11 +276,11 @@ struct evd_analysis_change evd_analysis_change_of(const struct evd_review_pair *
         ret_formats->after = added.format;
         return run.change;
     }
-    const struct stop recomputed = run.last = renamed(&run, earlier, stop_of(earlier, pair->before, arena, scratch));
+    const struct stop recomputed = run.last = stop_of(earlier, pair->before, arena, scratch);
     if (published != NULL)
-        run.last =
-            renamed(&run, earlier,
-                    stop_at(published, evd_meta_format_of_view(published, recomputed.format.measure, scratch), arena));
+        run.last = relabelled(
+            &run, earlier,
+            stop_at(published, evd_meta_format_of_view(published, recomputed.format.measure, scratch), arena));
     run.change.before = run.last.totals;
     ret_formats->before = run.last.format;
     run.change.name = recomputed.name;

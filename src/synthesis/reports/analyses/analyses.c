@@ -5,6 +5,7 @@
 #include "evidenced/records/json.h"
 #include "evidenced/runtime/level.h"
 #include "evidenced/synthesis/domain/analysis/proposals.h"
+#include "evidenced/synthesis/domain/identity/findings.h"
 #include "evidenced/synthesis/domain/manuscript/methods/synthesis.h"
 #include "evidenced/synthesis/formats/figures/figure_pages.h"
 #include "evidenced/synthesis/formats/figures/meta_plots.h"
@@ -29,7 +30,7 @@ static struct evd_pooling *pool(const struct evd_report_analyses *analyses, size
 struct file {
     struct evd_outcome outcome;
     struct evd_text content;
-    const struct evd_analysis_plan *plan;
+    struct evd_labelled_plan labelled;
     const struct evd_grade_set *grade;
     const struct evd_synthesis_set *syntheses;
 };
@@ -61,6 +62,38 @@ static struct evd_text pages_of(page_maker *make_pages, const struct evd_meta_re
     return evd_buffer_text(&out);
 }
 
+/* A client may send the definition back to a daemon of 0.7.0, which refuses ids. */
+static const struct evd_analysis_result *for_level(const struct evd_analysis_result *result, int level,
+                                                   struct evd_arena *arena) {
+    if (level >= EVD_LEVEL_IDS) return result;
+    struct evd_analysis_result *copy = evd_arena_copy(arena, result, sizeof *result);
+    copy->analysis = evd_arena_copy(arena, result->analysis, sizeof *result->analysis);
+    copy->analysis->definition = evd_definition_without_ids(result->analysis->definition, arena);
+    for (size_t i = 0; i < copy->studies.count; i++)
+        copy->studies.items[i].option_keys = (struct evd_uuids){0};
+    return copy;
+}
+
+static void add_ids(struct evd_call *call, const struct evd_report_analyses *analyses,
+                    const struct evd_analysis_proposals *view) {
+    const struct evd_request_naming naming = {
+        .glossary = analyses->data.glossary, .plan = analyses->plan, .arena = evd_call_arena(call)};
+    for (size_t i = 0; i < view->proposals.count; i++)
+        view->proposals.items[i].definition =
+            evd_definition_identify(view->proposals.items[i].definition, NULL, naming);
+}
+
+static void remove_ids(const struct evd_analysis_proposals *view) {
+    memset(&view->outcome_sorting->ids, 0, sizeof view->outcome_sorting->ids);
+    for (size_t i = 0; i < view->sorting->arms.count; i++)
+        view->sorting->arms.items[i].key = evd_uuid_nil();
+    for (size_t i = 0; i < view->forms.count; i++)
+        memset(&view->forms.items[i].ids, 0, sizeof view->forms.items[i].ids);
+    for (size_t i = 0; i < view->arms.count; i++)
+        for (size_t at = 0; at < view->arms.items[i].studies.count; at++)
+            view->arms.items[i].studies.items[at].arm_key = evd_uuid_nil();
+}
+
 /* Without a writer: the whole result, as JSON. Only a figure has `make_pages`. */
 static void read_file(struct evd_call *call, evd_meta_writer *write, page_maker *make_pages) {
     struct file *file = EVD_CALL_STATE(call, file);
@@ -72,9 +105,11 @@ static void read_file(struct evd_call *call, evd_meta_writer *write, page_maker 
     if (make_pages != NULL && evd_call_argument(call, &evd_parameter_journal).number != 0)
         file->content = pages_of(make_pages, &report, arena);
     else
-        file->content = write == NULL
-                            ? json_of(&evd_type_analysis_result, evd_analysis_result_of(pooling, arena), arena)
-                            : evd_meta_written(write, &report, arena);
+        file->content =
+            write == NULL
+                ? json_of(&evd_type_analysis_result,
+                          for_level(evd_analysis_result_of(pooling, arena), evd_call_level(call), arena), arena)
+                : evd_meta_written(write, &report, arena);
 }
 
 static void proposals_read(struct evd_call *call, const struct evd_export_stream *stream) {
@@ -86,6 +121,10 @@ static void proposals_read(struct evd_call *call, const struct evd_export_stream
     const struct evd_analysis_proposals view = evd_analyses_propose(analyses->plan, &analyses->data, arena);
     for (size_t i = 0; i < view.proposals.count; i++)
         evd_analysis_definition_keep_usable(view.proposals.items[i].definition, evd_call_level(call));
+    if (evd_call_level(call) >= EVD_LEVEL_IDS)
+        add_ids(call, analyses, &view);
+    else
+        remove_ids(&view);
     if (view.sorting->arms.count > EVD_LIMIT_ARM_NAMES)
         file->outcome = evd_size_exceeded(arena, EVD_LIMIT_ARM_NAMES, "names of arms in a review's analyses");
     else
@@ -146,10 +185,10 @@ FILE_SOURCE(metafor, evd_meta_write_script, NULL);
 static void definitions_read(struct evd_call *call, const struct evd_export_stream *stream) {
     struct file *file = EVD_CALL_STATE(call, file);
     (void)stream;
-    file->plan = evd_analysis_plan_read(call, call->cut.stamp);
+    file->labelled = evd_labelled_plan_read(call, call->cut.stamp);
     file->grade = evd_grade_set_read(call, call->cut.stamp);
     file->syntheses = evd_synthesis_set_read(call, call->cut.stamp);
-    if (file->plan == NULL || file->grade == NULL || file->syntheses == NULL)
+    if (file->labelled.plan == NULL || file->grade == NULL || file->syntheses == NULL)
         file->outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT);
 }
 
@@ -165,7 +204,9 @@ static int64_t add_rows(struct evd_sheet_writer *writer, const char *kind, const
 
 static bool definitions_write(struct evd_call *call, struct evd_export_stream *stream, struct evd_buffer *out) {
     const struct file *file = call->state;
-    const struct evd_analysis_plan *plan = file->plan;
+    const struct evd_analysis_plan *plan = evd_plan_without_ids(file->labelled.plan, out->arena);
+    const struct evd_grade_table *tables =
+        evd_grade_tables_shown(file->grade, file->labelled.plan, file->labelled.glossary, false, out->arena);
     const struct evd_arm_sorting *sorting = plan->sorting;
     const struct evd_outcome_sorting *names = evd_outcome_sorting_of(plan);
     struct evd_sheet_writer writer = evd_export_page_start(stream, out, "kind,json");
@@ -179,8 +220,7 @@ static bool definitions_write(struct evd_call *call, struct evd_export_stream *s
                       names->outcomes.count, out->arena);
     *rows += add_rows(&writer, "time_assignment", &evd_type_name_assignment, names->times.items, names->times.count,
                       out->arena);
-    *rows += add_rows(&writer, "grade_table", &evd_type_grade_table, file->grade->tables.items,
-                      file->grade->tables.count, out->arena);
+    *rows += add_rows(&writer, "grade_table", &evd_type_grade_table, tables, file->grade->tables.count, out->arena);
     *rows += add_rows(&writer, "synthesis", &evd_type_synthesis, file->syntheses->syntheses.items,
                       file->syntheses->syntheses.count, out->arena);
     return false;

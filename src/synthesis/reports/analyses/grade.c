@@ -2,6 +2,7 @@
 
 #include "evidenced/records/json.h"
 #include "evidenced/runtime/level.h"
+#include "evidenced/synthesis/domain/identity/findings.h"
 #include "evidenced/synthesis/domain/manuscript/grade/summary.h"
 #include "evidenced/synthesis/reports/analyses/grade_result.h"
 #include "evidenced/synthesis/reports/stored/grade_set.h"
@@ -129,6 +130,11 @@ static void summary_read(struct evd_call *call, const struct evd_export_stream *
         state->outcome = evd_protocol_read(call, report->request.stamp, EVD_PROTOCOL_STATEMENTS, &protocol);
     if (state->outcome.code == EVD_OK)
         state->outcome = summarise(call, report, protocol.statements, included, &state->view);
+    /* A client may send a definition back to a daemon of 0.7.0, which refuses ids. */
+    for (size_t i = 0;
+         state->outcome.code == EVD_OK && evd_call_level(call) < EVD_LEVEL_IDS && i < state->view.tables.count; i++)
+        state->view.tables.items[i].definition =
+            evd_grade_definition_without_ids(state->view.tables.items[i].definition, evd_call_arena(call));
 }
 
 static struct evd_outcome summary_refuse(struct evd_call *call, struct evd_export_stream *stream) {

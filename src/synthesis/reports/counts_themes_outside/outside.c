@@ -97,7 +97,7 @@ static const char *read_answers(struct evd_synthesis_reading *reading, struct ev
 }
 
 static const char *read_analysis(struct evd_synthesis_reading *reading, struct evd_arena *scratch,
-                                 struct evd_outside_data *ret_data) {
+                                 struct evd_outside_data *ret_data, evd_uuid *ret_id_then) {
     const struct evd_outside_source *source = reading->synthesis->definition->outside->source;
     const struct evd_report_analyses *all = reading->report->analyses;
     const struct evd_analysis *analysis = evd_analysis_find(all->plan, source->analysis);
@@ -106,7 +106,9 @@ static const char *read_analysis(struct evd_synthesis_reading *reading, struct e
         return "The review has more data than its analyses can read.";
     if (source->export.value == EVD_OUTSIDE_ROWS) {
         const struct evd_pooling *pooling = evd_analysis_pool_totals(analysis, all->plan, &all->data, scratch);
-        *ret_data = evd_outside_data_of_rows(pooling, scratch);
+        *ret_data = evd_outside_data_of_rows(pooling, (struct evd_labels_then){0}, scratch);
+        *ret_id_then =
+            evd_outside_data_of_rows(pooling, (struct evd_labels_then){all->data.glossary, source->as_of}, scratch).id;
         note_retracted_rows(reading, pooling);
         return NULL;
     }
@@ -149,12 +151,13 @@ static struct evd_outcome finish(struct evd_synthesis_reading *reading, struct e
     struct evd_arena *scratch = evd_call_arena(reading->call);
     const struct evd_arena_mark mark = evd_arena_mark(scratch);
     struct evd_outside_data data = {0};
+    evd_uuid id_then = evd_uuid_nil();
     const char *problem = definition->source->export.value == EVD_OUTSIDE_RESULTS
                               ? read_answers(reading, &data)
-                              : read_analysis(reading, scratch, &data);
+                              : read_analysis(reading, scratch, &data, &id_then);
     evd_arena_rewind(scratch, mark);
     data.as_of = evd_stamp_ms(reading->report->request.stamp);
-    evd_outside_finish(result, problem == NULL ? &data : NULL, problem, reading->arena);
+    evd_outside_finish(result, problem == NULL ? &data : NULL, id_then, problem, reading->arena);
     return evd_uuid_is_nil(definition->figure) || !needs_figure(reading) ? evd_ok() : read_figure(reading, result);
 }
 

@@ -10,16 +10,15 @@ static bool proposes(const struct evd_report *report) {
 
 struct evd_outcome evd_report_analyses_read(struct evd_call *call, struct evd_report *report) {
     struct evd_report_analyses *analyses = report->analyses = EVD_NEW(report->totals, struct evd_report_analyses);
-    struct evd_uuids forms = {.items = EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, report->form_count)};
-    for (size_t i = 0; proposes(report) && i < report->form_count; i++)
-        forms.items[forms.count++] = report->forms[i].results.id;
-    struct evd_outcome_history history;
-    const struct evd_analysis_plan *plan = evd_analysis_plan_read_named(call, report->request.stamp, forms, &history);
-    if (plan == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+    const int64_t units_ms = report->request.glossary != NULL ? evd_stamp_ms(report->request.stamp) : INT64_MAX;
+    const struct evd_labelled_plan labelled =
+        evd_plan_at_cut(call, report->stored_plan, report->glossary, report->request.stamp, units_ms);
+    const struct evd_analysis_plan *plan = labelled.plan;
     *analyses = (struct evd_report_analyses){
         .plan = plan, .items = plan->analyses.items, .count = plan->analyses.count, .data.arena = report->totals};
-    analyses->data.history = history;
-    analyses->finals = (struct evd_final_results){.arena = report->totals, .history = &analyses->data.history};
+    analyses->data.glossary = report->glossary;
+    analyses->data.doubts = labelled.doubts;
+    analyses->finals = (struct evd_final_results){.arena = report->totals};
     struct evd_protocol protocol;
     const struct evd_outcome read = evd_protocol_read(call, report->request.stamp, EVD_PROTOCOL_STATEMENTS, &protocol);
     if (read.code != EVD_OK) return read;

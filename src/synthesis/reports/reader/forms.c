@@ -1,7 +1,9 @@
 /* The forms of a report: their definitions, and which studies each has something to say about. */
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/bson.h"
+#include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
+#include "evidenced/synthesis/reports/stored/analysis_plan.h"
 #include "evidenced/workflow/merge.h"
 #include "export/answers/export.h"
 #include "synthesis/reports/reader/parts.h"
@@ -9,16 +11,6 @@
 #include <assert.h>
 
 enum { EXPECTED_GOLD = 4096 };
-
-struct evd_uuids evd_forms_in_stages(const struct evd_workflow *workflow, struct evd_arena *arena) {
-    struct evd_uuids ids = {.items = EVD_NEW_ARRAY(arena, evd_uuid, workflow->count)};
-    for (size_t i = 0; i < workflow->count; i++) {
-        evd_uuid id = workflow->stages[i].settings->form;
-        if (!evd_uuid_is_nil(id) && !evd_uuids_contain(ids, id)) ids.items[ids.count++] = id;
-    }
-    evd_uuids_sort(ids);
-    return ids;
-}
 
 static void define(struct evd_result_form *form, const struct evd_form_version *newest, struct evd_arena *arena) {
     const struct evd_image image = evd_bson_encode(&evd_type_form_version, newest, arena);
@@ -83,6 +75,54 @@ struct evd_outcome evd_report_forms_read(struct evd_call *call, struct evd_repor
         if (outcome.code != EVD_OK) return outcome;
         evd_uuid_map_init(&form->gold, request->arena, EXPECTED_GOLD);
         report->form_count++;
+    }
+    return evd_ok();
+}
+
+/* A download needs it in its later attempts. */
+static const struct evd_outcome_sorting *kept(const struct evd_outcome_sorting *sorting, struct evd_arena *arena) {
+    struct evd_outcome_sorting *copy = EVD_NEW(arena, struct evd_outcome_sorting);
+    *copy = (struct evd_outcome_sorting){
+        .outcomes = {EVD_NEW_ARRAY(arena, struct evd_name_assignment, sorting->outcomes.count),
+                     sorting->outcomes.count},
+        .ids = {EVD_NEW_ARRAY(arena, struct evd_named_id, sorting->ids.count), sorting->ids.count}};
+    for (size_t i = 0; i < sorting->outcomes.count; i++) {
+        const struct evd_name_assignment *from = &sorting->outcomes.items[i];
+        copy->outcomes.items[i] = (struct evd_name_assignment){.study = from->study,
+                                                               .name = evd_text_copy(arena, from->name),
+                                                               .sorted_as = evd_text_copy(arena, from->sorted_as)};
+    }
+    for (size_t i = 0; i < sorting->ids.count; i++) {
+        copy->ids.items[i] = sorting->ids.items[i];
+        copy->ids.items[i].name = evd_text_copy(arena, sorting->ids.items[i].name);
+    }
+    return copy;
+}
+
+struct evd_outcome evd_report_forms_label(struct evd_call *call, struct evd_report *report) {
+    const struct evd_report_request *request = &report->request;
+    struct evd_arena *scratch = evd_call_arena(call);
+    const struct evd_analysis_plan *plan = report->stored_plan = evd_analysis_plan_read(call, request->stamp);
+    if (plan == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+    struct evd_uuids forms = evd_forms_in_stages(report->workflow, scratch);
+    for (size_t i = 0; i < request->forms.count; i++)
+        if (!evd_uuids_contain(forms, request->forms.items[i]))
+            EVD_LIST_PUT(scratch, forms, NULL, &request->forms.items[i]);
+    const struct evd_glossary *glossary = report->glossary =
+        request->glossary != NULL
+            ? request->glossary
+            : evd_glossary_read(call, evd_plan_forms(plan, forms, scratch), request->stamp, request->arena);
+    if (glossary == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+    const struct evd_outcome_sorting *sorting = kept(evd_sorting_labelled(plan, glossary, scratch), request->arena);
+    /* The sorting only matters to a name that an outcome has taken or given up. */
+    const evd_uuid labels = glossary->has_later_versions
+                                ? evd_digest_with(glossary->digest, &evd_type_outcome_sorting, sorting, scratch)
+                                : glossary->digest;
+    for (struct evd_report_form *form = report->forms; form < report->forms + report->form_count; form++) {
+        form->naming = (struct evd_form_naming){
+            .glossary = glossary, .sorting = sorting, .definition = form->results.definition, .form = form->results.id};
+        form->digest = evd_made_id("labelledForm", form->digest, labels, 0);
+        evd_dataset_label(&form->results.dataset, &form->naming, scratch);
     }
     return evd_ok();
 }

@@ -1,6 +1,7 @@
 /* A batch of a form's studies with their gold, usually in three store calls. */
 #include "evidenced/runtime/result_cache.h"
 #include "evidenced/synthesis/reports/reader/gold_amendments.h"
+#include "evidenced/workflow/lineage.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/revisions.h"
 #include "export/answers/export.h"
@@ -11,6 +12,8 @@
 /* The size of answers is unknown until they are read, so a batch takes as many as would have filled the one before. */
 enum { FEWEST_ANSWERS = 200, MOST_ANSWERS = 6000, BATCH_BYTES = 16 * EVD_MIB };
 
+enum { PREFETCHED_PUBLICATIONS = 8 };
+
 struct reading {
     struct evd_call *call;
     const struct evd_report_form *form;
@@ -19,6 +22,7 @@ struct reading {
     struct evd_result_study *studies;
     /* By study. */
     struct evd_answers *answers;
+    struct evd_study_naming *namings;
     bool *needs_answers;
     struct evd_study_summaries *summaries;
     size_t count;
@@ -84,6 +88,49 @@ static bool arrange(const struct evd_dataset *dataset, const struct evd_answers 
     return true;
 }
 
+/* Does it matter who typed the names of this old gold, and when? */
+static bool needs_reviewers(const struct reading *reading, const struct evd_gold_snapshot *gold) {
+    const struct evd_glossary *glossary = reading->form->naming.glossary;
+    return !gold->has_instances &&
+           (glossary->has_reused_names || (glossary->has_renamed_outcomes && gold->form_version > 1));
+}
+
+/* Gold of 0.7.0 or earlier may need the publications before it. Each round reads one more of every study. */
+static void prefetch_earlier(const struct reading *reading, const size_t *read, size_t count) {
+    const struct evd_gold_snapshot **earlier =
+        EVD_NEW_ARRAY(evd_call_arena(reading->call), const struct evd_gold_snapshot *, count);
+    for (size_t i = 0; i < count; i++) {
+        earlier[i] = reading->studies[read[i]].gold;
+        if (needs_reviewers(reading, earlier[i])) evd_gold_sources_want(reading->call, earlier[i]);
+    }
+    for (size_t round = 0; round < PREFETCHED_PUBLICATIONS; round++) {
+        for (size_t i = 0; i < count; i++)
+            if (earlier[i] != NULL && !earlier[i]->has_instances)
+                EVD_WANT(reading->call, GOLD_SNAPSHOT, earlier[i]->previous, &earlier[i]);
+        evd_reader_fetch(reading->call);
+    }
+}
+
+static void identify(const struct reading *reading, size_t at) {
+    const struct evd_form_naming *form = &reading->form->naming;
+    const struct evd_result_study *study = &reading->studies[at];
+    const struct evd_pin_map *map = reading->answers[at].map;
+    struct evd_study_naming *naming = &reading->namings[at];
+    *naming = (struct evd_study_naming){.form = form,
+                                        .study = study->labelled->id,
+                                        .instances = map->instances.items,
+                                        .count = map->instances.count,
+                                        .is_old = !study->gold->has_instances};
+    if (naming->is_old) {
+        struct evd_lineage lineage = evd_old_lineage_read(reading->call, study->gold, &reading->answers[at],
+                                                          form->definition, needs_reviewers(reading, study->gold));
+        evd_lineage_identify(&lineage, form->form, form->glossary, evd_call_arena(reading->call));
+        naming->instances = lineage.instances;
+        naming->count = lineage.count;
+    }
+    evd_elements_identify(&study->elements, naming, evd_call_arena(reading->call));
+}
+
 static bool lacks_answers(const struct reading *reading, size_t at) {
     assert(!reading->needs_answers[at] || reading->studies[at].gold != NULL);
     return reading->needs_answers[at] && reading->answers[at].revisions == NULL;
@@ -116,10 +163,16 @@ static bool read_answers(struct reading *reading) {
         reading->read_count += (int64_t)each->pins.count;
     }
     evd_revisions_fetch(call, &reads);
-    reading->read_bytes += arena->held_bytes - held_bytes;
-    for (size_t i = 0; i < count; i++)
+    size_t read_bytes = arena->held_bytes - held_bytes;
+    prefetch_earlier(reading, read, count);
+    for (size_t i = 0; i < count; i++) {
         if (!arrange(&reading->form->results.dataset, &reading->answers[read[i]], &reading->studies[read[i]], arena))
             return false;
+        const size_t arranged_bytes = arena->held_bytes;
+        identify(reading, read[i]);
+        read_bytes += arena->held_bytes - arranged_bytes;
+    }
+    reading->read_bytes += read_bytes;
     return true;
 }
 
@@ -166,7 +219,8 @@ static bool tabulate(struct reading *reading) {
         if (study->gold == NULL) continue;
         if (is_amended(form, &trusts[at])) {
             struct evd_waiting *waiting = evd_waiting_new(&form->effects, &form->bias, &study->elements, arena);
-            if (evd_gold_waiting_read(reading->call, &subjects[at], &trusts[at], waiting)) study->waiting = waiting;
+            if (evd_gold_waiting_read(reading->call, &subjects[at], &trusts[at], &reading->namings[i], waiting))
+                study->waiting = waiting;
         }
         if (reading->skips_tables || !reading->needs_answers[i])
             evd_result_study_set_state(study, trusts[at++].state);
@@ -196,6 +250,7 @@ struct evd_gold_batch evd_gold_batch_read_for(struct evd_call *call, const struc
                                                    !evd_result_cache_serves(call),
                               .studies = EVD_NEW_ARRAY(arena, struct evd_result_study, call->page.limit),
                               .answers = EVD_NEW_ARRAY(arena, struct evd_answers, call->page.limit),
+                              .namings = EVD_NEW_ARRAY(arena, struct evd_study_naming, call->page.limit),
                               .needs_answers = EVD_NEW_ARRAY(arena, bool, call->page.limit),
                               .summaries = EVD_NEW_ARRAY(arena, struct evd_study_summaries, call->page.limit)};
     read_heads(&reading, cursor);
@@ -210,9 +265,7 @@ struct evd_gold_batch evd_gold_batch_read_for(struct evd_call *call, const struc
     cursor.next += reading.count;
     cursor.most_answers = answers_that_fit(&reading);
     *ret_summaries = reading.summaries;
-    const struct evd_gold_batch batch = {.studies = reading.studies, .count = reading.count, .after = cursor};
-    evd_gold_batch_rename_judged(call, reading.form, &batch);
-    return batch;
+    return (struct evd_gold_batch){.studies = reading.studies, .count = reading.count, .after = cursor};
 }
 
 struct evd_gold_batch evd_gold_batch_read(struct evd_call *call, const struct evd_report *report,

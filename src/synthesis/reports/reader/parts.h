@@ -24,30 +24,13 @@ bool evd_report_is_previous(const struct evd_report *report, evd_uuid study);
 struct evd_copy_walk *evd_report_study_walk(struct evd_call *call, const struct evd_report *report);
 
 struct evd_outcome evd_report_forms_read(struct evd_call *call, struct evd_report *report);
+/** Reads the plan and the glossary, and labels the forms. StoreCorrupt. */
+struct evd_outcome evd_report_forms_label(struct evd_call *call, struct evd_report *report);
 void evd_report_gold_heads_read(struct evd_call *call, struct evd_report *report);
 void evd_report_forms_add(struct evd_call *call, struct evd_report *report, struct evd_cut_studies studies);
 
-/** The answers of a gold snapshot or a session's version. False if some are gone, as after an erasure. Fetches. */
-bool evd_pinned_elements_read(struct evd_call *call, const struct evd_dataset *dataset, evd_uuid version,
-                              struct evd_elements *ret_elements);
-
-/** Sets the members of its studies that only analyses read. */
-void evd_gold_batch_add_history(struct evd_call *call, const struct evd_result_form *form,
-                                const struct evd_gold_batch *batch);
-
-/** Only their `answered_seq`. Fetches. */
+/** Sets its studies' `answered_seq`. Fetches. */
 void evd_gold_batch_add_answered_versions(struct evd_call *call, const struct evd_gold_batch *batch);
-
-/** Sets its forms' `renames` and `judged_form`. StoreCorrupt. */
-struct evd_outcome evd_report_renames_read(struct evd_call *call, struct evd_report *report);
-
-/** Sets `named_ms` where an instance names an outcome. That matters only once a name has had two meanings. Fetches. */
-void evd_gold_batch_date_names(struct evd_call *call, const struct evd_outcome_history *history,
-                               const struct evd_gold_batch *batch);
-
-/** Gives the rows of bias their outcomes' present names. Fetches. */
-void evd_gold_batch_rename_judged(struct evd_call *call, const struct evd_report_form *form,
-                                  const struct evd_gold_batch *batch);
 
 void evd_report_lists_begin(struct evd_report *report);
 void evd_report_lists_add(struct evd_report *report, struct evd_cut_studies studies);

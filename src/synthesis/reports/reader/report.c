@@ -180,8 +180,6 @@ static struct evd_outcome read_records(struct evd_call *call, struct evd_report 
     if (outcome.code == EVD_OK && report->analyses != NULL) outcome = evd_report_mark_new_studies(call, report);
     if (outcome.code == EVD_OK && has_any(report, EVD_REPORT_SYNTHESES | EVD_REPORT_CHECKS))
         outcome = evd_report_syntheses_read(call, report);
-    if (outcome.code == EVD_OK && has_any(report, EVD_REPORT_STUDIES) && !has_any(report, EVD_REPORT_NO_TABLES))
-        outcome = evd_report_renames_read(call, report);
     if (outcome.code == EVD_OK)
         outcome = evd_label_register_read(call, report->request.stamp, EXPECTED_LABELS, report->totals, &walk.labels);
     if (outcome.code != EVD_OK) return outcome;
@@ -222,6 +220,7 @@ struct evd_outcome evd_report_read(struct evd_call *call, struct evd_report_requ
     outcome = read_rules(call, report);
     if (outcome.code == EVD_OK && has_any(report, EVD_REPORT_RESULTS | EVD_REPORT_METHODS))
         outcome = evd_report_forms_read(call, report);
+    if (outcome.code == EVD_OK && has_any(report, EVD_REPORT_COLUMNS)) outcome = evd_report_forms_label(call, report);
     if (outcome.code == EVD_OK && is_long) outcome = read_records(call, report);
     if (outcome.code == EVD_OK) *ret_report = report;
     return outcome;
@@ -244,12 +243,11 @@ static struct evd_gold_batch visit_batch(struct visit *visit, struct evd_gold_cu
     const struct evd_gold_batch batch = evd_gold_batch_read_for(call, report, &visit->summarisers, cursor, &summaries);
     const bool is_analysed = evd_report_analyses_need(report, form),
                is_synthesised = evd_report_syntheses_need(report, form->id);
-    if (is_analysed) evd_gold_batch_add_history(call, form, &batch);
     if (is_analysed) evd_gold_batch_add_untaken(call, report->request.stamp, &batch);
-    if (report->analyses != NULL) evd_gold_batch_date_names(call, &report->analyses->data.history, &batch);
     if (is_analysed || is_synthesised)
         evd_result_studies_mark_retracted(call, report, &visit->former_links, batch.studies, batch.count);
-    if (is_synthesised) evd_gold_batch_add_answered_versions(call, &batch);
+    if (is_synthesised || (is_analysed && form->effects.has_results))
+        evd_gold_batch_add_answered_versions(call, &batch);
     if (visit->checks != NULL) evd_gold_checks_begin_batch(call, visit->checks, &batch);
     for (size_t i = 0; i < batch.count; i++) {
         const struct evd_result_study *study = &batch.studies[i];

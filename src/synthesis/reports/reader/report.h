@@ -10,11 +10,13 @@
 #ifndef SYNTHESIS_REPORTS_READER_REPORT_H
 #define SYNTHESIS_REPORTS_READER_REPORT_H
 
+#include "evidenced/synthesis/domain/identity/gold.h"
 #include "evidenced/synthesis/domain/results/cut_study.h"
 #include "evidenced/synthesis/domain/results/form_study.h"
 #include "evidenced/synthesis/domain/results/methods.h"
 #include "evidenced/synthesis/reports/views.h"
 #include "evidenced/workflow/flow_count.h"
+#include "evidenced/workflow/glossary.h"
 
 enum { EVD_MOST_LABELLED_STUDIES = 200000 };
 
@@ -40,8 +42,9 @@ struct evd_report_request {
     unsigned parts;
     evd_stamp stamp;
     struct evd_flow_time flow_time;
-    struct evd_uuids forms;  /* none: those that were published and in a stage, by id */
-    struct evd_arena *arena; /* for the report, its forms and its lists; it is reset */
+    struct evd_uuids forms;              /* none: those that were published and in a stage, by id */
+    const struct evd_glossary *glossary; /* of a later time, to label the report with; NULL: that of the cut */
+    struct evd_arena *arena;             /* for the report, its forms and its lists; it is reset */
 };
 
 struct evd_study_labels {
@@ -58,10 +61,10 @@ struct evd_report_gold {
 
 struct evd_report_form {
     struct evd_result_form results;
-    evd_uuid digest;                           /* of its versions up to the cut, and of what translates its names */
-    const struct evd_outcome_history *renames; /* NULL unless its typed names may mean a renamed outcome */
-    struct evd_study_labels studies;           /* in their order; a tag is an enum evd_omission_reason */
-    struct evd_uuid_map gold;                  /* struct evd_report_gold by study */
+    evd_uuid digest; /* of its versions up to the cut, and of `naming` */
+    struct evd_form_naming naming;
+    struct evd_study_labels studies; /* in their order; a tag is an enum evd_omission_reason */
+    struct evd_uuid_map gold;        /* struct evd_report_gold by study */
 };
 
 /* Reports in the order of their labels. Exclusions that were made elsewhere follow, and have no study. */
@@ -86,6 +89,8 @@ struct evd_report {
     /* The rest lasts only for the attempt, so that a slow download does not hold it. */
     struct evd_arena *totals;
     const struct evd_workflow *workflow;
+    const struct evd_analysis_plan *stored_plan; /* these two with the results */
+    const struct evd_glossary *glossary;
     const struct evd_flow_rules *rules; /* NULL unless a part follows the flow, and screening has one order */
     struct evd_flow_reads counted;      /* for the methods, the checks, and the lists of an update */
     const struct evd_project *project;  /* with the methods */
@@ -95,9 +100,6 @@ struct evd_report {
     struct evd_report_analyses *analyses;
     struct evd_report_syntheses *syntheses;
 };
-
-/** By id, in the arena. */
-struct evd_uuids evd_forms_in_stages(const struct evd_workflow *workflow, struct evd_arena *arena);
 
 /**
  * Read all but the forms' gold. Resets call->parts.arenas[0]. Malformed as for the flow; NotFound for a form that had

@@ -37,8 +37,8 @@ static void append_data(void *self, const struct evd_result_form *form, const st
 
 static const void *make_finals(void *self, const struct evd_result_form *form, const struct evd_result_study *study,
                                struct evd_arena *arena, struct evd_arena *scratch) {
-    const struct evd_final_results *finals = self;
-    return evd_final_study_of(finals->history, form, study, arena, scratch);
+    (void)self;
+    return evd_final_study_of(form, study, arena, scratch);
 }
 
 static void append_finals(void *self, const struct evd_result_form *form, const struct evd_result_study *study,
@@ -63,11 +63,11 @@ struct evd_summarisers evd_report_summarisers(const struct evd_report *report, c
                                                           .context = evd_review_data_digest(&analyses->data),
                                                           .holder = analyses->data.arena});
     if ((report->request.parts & EVD_REPORT_FINAL_RESULTS) == 0) return all;
-    const evd_uuid history = evd_outcome_history_digest(analyses->finals.history);
-    evd_summarisers_add(&all, (struct evd_summariser){.make = make_finals,
-                                                      .append = append_finals,
-                                                      .self = &analyses->finals,
-                                                      .context = evd_made_id("finalResults", history, history, 0)});
+    evd_summarisers_add(
+        &all, (struct evd_summariser){.make = make_finals,
+                                      .append = append_finals,
+                                      .self = &analyses->finals,
+                                      .context = evd_made_id("finalResults", evd_uuid_nil(), evd_uuid_nil(), 0)});
     return all;
 }
 

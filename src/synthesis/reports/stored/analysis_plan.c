@@ -1,10 +1,14 @@
 #include "evidenced/synthesis/reports/stored/analysis_plan.h"
 
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
+#include "evidenced/synthesis/domain/identity/exclusions.h"
+#include "evidenced/workflow/batch.h"
+#include "evidenced/workflow/flow_profiles.h"
+#include "evidenced/workflow/glossary.h"
 #include "evidenced/workflow/numbered_records.h"
-
-enum { BATCH_VERSIONS = 10 };
+#include "evidenced/workflow/screening_history.h"
 
 static bool is_whole_plan(const void *record, int64_t seq) {
     const struct evd_analysis_plan *plan = record;
@@ -29,71 +33,65 @@ const struct evd_analysis_plan *evd_analysis_plan_read(struct evd_call *call, ev
     return evd_analysis_plan_at(call, head, cut);
 }
 
-/* False if a version is lost. */
-static bool read_versions(struct evd_call *call, const struct evd_form *form, evd_stamp cut,
-                          struct evd_outcome_history *history) {
-    bool is_whole = true;
-    for (int64_t first = 1; is_whole && first <= form->published_seq; first += BATCH_VERSIONS) {
-        const struct evd_reader_scope scope = evd_reader_scope_inherit(call);
-        const struct evd_form_version *versions[BATCH_VERSIONS];
-        size_t count = 0;
-        for (int64_t seq = first; seq <= form->published_seq && count < BATCH_VERSIONS; seq++)
-            EVD_WANT(call, FORM_VERSION, evd_form_version_id(call->ids.project, form->base.id, seq),
-                     &versions[count++]);
+static const struct evd_glossary *read_glossary(struct evd_call *call, const struct evd_analysis_plan *plan,
+                                                struct evd_uuids more, evd_stamp cut) {
+    struct evd_arena *arena = evd_call_arena(call);
+    struct evd_uuids forms = evd_forms_in_stages(evd_workflow_at(call, cut), arena);
+    for (size_t i = 0; i < more.count; i++)
+        if (!evd_uuids_contain(forms, more.items[i])) EVD_LIST_PUT(arena, forms, NULL, &more.items[i]);
+    return evd_glossary_read(call, evd_plan_forms(plan, forms, arena), cut, NULL);
+}
+
+const struct evd_glossary *evd_plan_glossary_read(struct evd_call *call, const struct evd_analysis_plan *plan,
+                                                  struct evd_uuids forms) {
+    return read_glossary(call, plan, forms, INT64_MAX);
+}
+
+/* Exclusions. */
+
+static evd_uuid study_at(struct evd_call *call, const struct evd_study *record, evd_stamp cut) {
+    for (size_t depth = 0; depth < EVD_LIMIT_STUDY_ALIASES && (record->removed != NULL || record->event_count > 0);
+         depth++) {
+        const struct evd_study *then = evd_screened_study_at(call, evd_screening_workflow_at(call, cut), record, cut),
+                               *primary;
+        if (!evd_study_is_merged(then)) break;
+        EVD_WANT(call, STUDY, then->removed->merged_into, &primary);
         evd_reader_fetch(call);
-        for (size_t i = 0; is_whole && i < count; i++) {
-            is_whole = versions[i] != NULL;
-            if (is_whole && versions[i]->base.stamp <= cut)
-                evd_outcome_history_add(history, versions[i], evd_call_arena(call));
-        }
+        if (primary == NULL) break;
+        record = primary;
+    }
+    return evd_link_study_at(record, cut);
+}
+
+/* Replaces each id by that of its study. */
+static void follow(struct evd_call *call, struct evd_uuids ids, evd_stamp cut) {
+    for (size_t first = 0; first < ids.count; first += EVD_BATCH_RECORDS) {
+        const struct evd_study *records[EVD_BATCH_RECORDS] = {0};
+        const struct evd_reader_scope scope = evd_reader_scope_inherit(call);
+        for (size_t i = 0; i < EVD_BATCH_RECORDS && first + i < ids.count; i++)
+            EVD_WANT(call, STUDY, ids.items[first + i], &records[i]);
+        evd_reader_fetch(call);
+        for (size_t i = 0; i < EVD_BATCH_RECORDS; i++)
+            if (records[i] != NULL) ids.items[first + i] = study_at(call, records[i], cut);
         evd_reader_scope_end(call, &scope);
     }
-    return is_whole;
 }
 
-static struct evd_outcome_history empty_history(struct evd_call *call) {
-    struct evd_arena *arena = EVD_NEW(evd_call_arena(call), struct evd_arena); /* outlives the scopes of the versions */
-    evd_arena_init_child(arena, evd_call_arena(call), EVD_LIMIT_CALL_ARENA_BYTES);
-    struct evd_outcome_history history;
-    evd_outcome_history_init(&history, arena);
-    return history;
+struct evd_labelled_plan evd_plan_at_cut(struct evd_call *call, const struct evd_analysis_plan *stored,
+                                         const struct evd_glossary *glossary, evd_stamp cut, int64_t units_ms) {
+    struct evd_arena *arena = evd_call_arena(call);
+    struct evd_labelled_plan labelled = {.glossary = glossary};
+    struct evd_analysis_plan *plan = evd_plan_labelled(stored, glossary, units_ms, &labelled.doubts, arena);
+    const struct evd_uuids excluded = evd_plan_excluded(plan, arena);
+    follow(call, excluded, cut);
+    evd_plan_move_exclusions(plan, excluded, &labelled.doubts, arena);
+    labelled.plan = plan;
+    return labelled;
 }
 
-bool evd_outcome_history_read(struct evd_call *call, const struct evd_analysis_plan *plan, const struct evd_form *form,
-                              struct evd_outcome_history *ret_history) {
-    struct evd_outcome_history history = empty_history(call);
-    if (form->published_seq > 1 && !read_versions(call, form, INT64_MAX, &history)) return false;
-    evd_outcome_history_release_sorted(&history, plan, evd_call_arena(call));
-    *ret_history = history;
-    return true;
-}
-
-bool evd_outcome_history_read_all(struct evd_call *call, const struct evd_analysis_plan *plan, evd_stamp cut,
-                                  struct evd_uuids forms, struct evd_outcome_history *history) {
-    for (size_t i = 0; i < plan->analyses.count; i++) {
-        const evd_uuid form = plan->analyses.items[i].definition->form;
-        if (!evd_uuids_contain(forms, form)) EVD_LIST_PUT(evd_call_arena(call), forms, NULL, &form);
-    }
-    const struct evd_form **heads = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_form *, forms.count);
-    for (size_t i = 0; i < forms.count; i++)
-        EVD_WANT(call, FORM, forms.items[i], &heads[i]);
-    evd_reader_fetch(call);
-    for (size_t i = 0; i < forms.count; i++) {
-        if (heads[i] == NULL || heads[i]->published_seq <= 1) continue;
-        if (heads[i]->published_seq > BATCH_VERSIONS) evd_reader_begin_long(call);
-        if (!read_versions(call, heads[i], cut, history)) return false;
-    }
-    evd_outcome_history_release_sorted(history, plan, evd_call_arena(call));
-    return true;
-}
-
-const struct evd_analysis_plan *evd_analysis_plan_read_named(struct evd_call *call, evd_stamp cut,
-                                                             struct evd_uuids forms,
-                                                             struct evd_outcome_history *ret_history) {
-    const struct evd_analysis_plan *plan = evd_analysis_plan_read(call, cut);
-    if (plan == NULL) return NULL;
-    struct evd_outcome_history history = empty_history(call);
-    if (!evd_outcome_history_read_all(call, plan, cut, forms, &history)) return NULL;
-    *ret_history = history;
-    return evd_plan_renamed(plan, &history, EVD_TODAY, evd_call_arena(call));
+struct evd_labelled_plan evd_labelled_plan_read(struct evd_call *call, evd_stamp cut) {
+    const struct evd_analysis_plan *stored = evd_analysis_plan_read(call, cut);
+    if (stored == NULL || stored->seq == 0) return (struct evd_labelled_plan){.plan = stored};
+    const struct evd_glossary *glossary = read_glossary(call, stored, (struct evd_uuids){0}, cut);
+    return glossary == NULL ? ((struct evd_labelled_plan){0}) : evd_plan_at_cut(call, stored, glossary, cut, INT64_MAX);
 }

@@ -9,7 +9,7 @@
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/synthesis/domain/amendments/net_changes.h"
-#include "evidenced/synthesis/domain/analysis/outcome_history.h"
+#include "evidenced/synthesis/domain/identity/plan.h"
 #include "evidenced/workflow/batch.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/version.h"
@@ -26,8 +26,8 @@ struct changes {
     unsigned stated;
     struct evd_review_scope scope; /* the latest that was stated */
     evd_stamp planned;
-    struct evd_outcome_history outcomes;
-    struct evd_uuid_map began; /* evd_stamp of the earliest work found, by profile or form; nil: by any */
+    struct evd_glossary *glossary; /* of the forms with several versions */
+    struct evd_uuid_map began;     /* evd_stamp of the earliest work found, by profile or form; nil: by any */
 };
 
 static struct evd_plan_edit *edits_of(const struct changes *changes, size_t *ret_count) {
@@ -83,12 +83,13 @@ static const void *scoped(const struct source *source, const void *version, stru
     return evd_protocol_entry_inherit(version, source->scope, arena);
 }
 
-/* With the names at the time of `later`: an analysis that is saved again under its outcome's new name has not changed.
- */
-static const struct evd_analysis_plan *renamed(const struct changes *changes, const struct evd_analysis_plan *plan,
-                                               const struct evd_analysis_plan *later) {
-    return evd_plan_renamed(plan, &changes->outcomes, evd_stamp_ms(later->base.stamp),
-                            evd_call_arena(changes->reading->call));
+/* With the present labels: an analysis that is saved again under its outcome's new name has not changed. */
+static const struct evd_analysis_plan *labelled(const struct changes *changes, const struct evd_analysis_plan *plan,
+                                                const struct evd_analysis_plan *later) {
+    struct evd_arena *arena = evd_call_arena(changes->reading->call);
+    if (changes->glossary->has_later_versions)
+        plan = evd_plan_labelled(plan, changes->glossary, evd_stamp_ms(later->base.stamp), NULL, arena);
+    return evd_plan_without_ids(plan, arena);
 }
 
 static struct evd_protocol_change kept(const struct changes *changes, struct evd_protocol_change change) {
@@ -108,7 +109,8 @@ static void add_edit(struct changes *changes, const struct source *source, struc
 static void add_plan_edits(struct changes *changes, const struct source *source,
                            const struct evd_analysis_plan *earlier, const struct evd_analysis_plan *later) {
     struct evd_arena *arena = evd_call_arena(changes->reading->call);
-    const struct evd_analysis_plan *before = renamed(changes, earlier, later), *after = renamed(changes, later, later);
+    const struct evd_analysis_plan *before = labelled(changes, earlier, later),
+                                   *after = labelled(changes, later, later);
     if (after->analyses.count > 0 && later->base.stamp < changes->planned) changes->planned = later->base.stamp;
     for (size_t i = 0; i < before->analyses.count; i++)
         add_edit(changes, source, evd_plan_change(before, after, before->analyses.items[i].id, arena));
@@ -144,8 +146,8 @@ static bool read_versions(struct changes *changes, const struct history *history
         reading->is_corrupt |= !is_whole(history->in, versions[i]);
         if (reading->is_corrupt || versions[i]->stamp > reading->cut) return false;
         if (history->in == EVD_IN_FORM_VERSION && (i > 0 || first == 1))
-            evd_outcome_history_add(&changes->outcomes, (const struct evd_form_version *)versions[i],
-                                    evd_call_arena(reading->call));
+            evd_glossary_add(changes->glossary, (const struct evd_form_version *)versions[i],
+                             evd_call_arena(reading->call));
         if (i > 0 || first == 1)
             add_edits(changes, history, first + (int64_t)i, i > 0 ? versions[i - 1] : NULL, versions[i]);
     }
@@ -182,7 +184,7 @@ static struct evd_protocol_change compare_ends(void *self, const struct evd_plan
     if (!is_whole(history->in, before) || !is_whole(history->in, after))
         changes->reading->is_corrupt = true;
     else if (history->in == EVD_IN_ANALYSIS_PLAN)
-        net = evd_plan_change(renamed(changes, before, after), renamed(changes, after, after),
+        net = evd_plan_change(labelled(changes, before, after), labelled(changes, after, after),
                               first->change.amendment.subject, evd_call_arena(call));
     else
         net = compare(history, scoped(start, before, evd_call_arena(call)), scoped(end, after, evd_call_arena(call)),
@@ -304,7 +306,7 @@ static void read_changes(struct changes *changes) {
     const struct evd_analysis_head *analyses;
     const struct evd_profile *const *profiles;
     const struct evd_form *const *forms;
-    evd_outcome_history_init(&changes->outcomes, changes->reading->kept);
+    changes->glossary = evd_glossary_new(changes->reading->kept);
     EVD_WANT(call, ANALYSIS_HEAD, call->ids.project, &analyses);
     evd_reader_fetch(call);
     struct evd_scan scan = {.index = EVD_INDEX_profiles, .limit = EVD_LIMIT_PAGE_DEFAULT};
@@ -320,6 +322,7 @@ static void read_changes(struct changes *changes) {
                                                .subject = forms[i]->base.id,
                                                .name = forms[i]->name,
                                                .last_seq = forms[i]->published_seq});
+    evd_glossary_finish(changes->glossary, evd_call_arena(call));
     /* After the forms, which say what its outcomes were called. */
     if (analyses != NULL)
         read_history(changes, (struct history){.in = EVD_IN_ANALYSIS_PLAN, .last_seq = analyses->seq});

@@ -7,6 +7,7 @@
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/json.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/versions/conclusions.h"
 #include "evidenced/synthesis/formats/figures/steps_svg.h"
 #include "evidenced/synthesis/reports/stored/analysis_plan.h"
@@ -14,6 +15,7 @@
 #include "evidenced/synthesis/reports/stored/version_view.h"
 #include "evidenced/workflow/batch.h"
 #include "evidenced/workflow/flow_profiles.h"
+#include "evidenced/workflow/glossary.h"
 #include "evidenced/workflow/screening_history.h"
 #include "synthesis/reports/analyses/grade.h"
 #include "synthesis/reports/counts_themes_outside/syntheses.h"
@@ -28,7 +30,6 @@ struct side {
     const struct evd_flow_report *version; /* NULL: the present */
     evd_stamp stamp;
     struct evd_review_state state;
-    struct evd_outcome_history history;
     struct evd_version_summary summary;
 };
 
@@ -37,8 +38,10 @@ struct comparison {
     bool has_reasons;        /* of corrections: internal messages, which no manuscript may have */
     struct evd_arena *arena; /* outlasts the reports */
     struct side before, after;
-    struct evd_flow_time flow_time; /* of the present */
-    struct evd_flow_rules rules;    /* of the later time */
+    const struct evd_glossary *glossary;       /* of the later time, which labels both */
+    const struct evd_analysis_plan *corrected; /* see evd_review_pair */
+    struct evd_flow_time flow_time;            /* of the present */
+    struct evd_flow_rules rules;               /* of the later time */
     struct evd_outcome has_rules;
     struct evd_uuid_map fates;
     const struct evd_change_formats *formats; /* parallel to the analyses of the changes */
@@ -78,14 +81,6 @@ static struct evd_outcome add_conclusions(const struct comparison *comparison, c
     return outcome;
 }
 
-static struct evd_naming naming_towards(const struct comparison *comparison, const struct side *side) {
-    const int64_t before_ms = evd_stamp_ms(comparison->before.stamp);
-    const bool is_earlier = side == &comparison->before;
-    return (struct evd_naming){.history = &comparison->after.history,
-                               .written_ms = is_earlier ? EVD_TODAY : before_ms + 1,
-                               .read_ms = is_earlier ? before_ms : EVD_TODAY};
-}
-
 static struct evd_outcome read_side(const struct comparison *comparison, struct side *side, const struct side *other) {
     struct evd_call *call = comparison->call;
     const struct evd_version_file *stored =
@@ -99,7 +94,7 @@ static struct evd_outcome read_side(const struct comparison *comparison, struct 
     /* Conclusions are derived from the summary of findings, whose rows may show outside results. */
     const struct evd_analysed_request request = {.stamp = side->stamp,
                                                  .also = other->state.plan,
-                                                 .also_naming = naming_towards(comparison, side),
+                                                 .glossary = comparison->glossary,
                                                  .arena = comparison->arena,
                                                  .keeps_sources = true,
                                                  .keeps_appraisals = true,
@@ -107,9 +102,8 @@ static struct evd_outcome read_side(const struct comparison *comparison, struct 
                                                      stored == NULL || evd_summary_lacks_conclusions(&side->summary)};
     outcome = evd_analysed_report_read(call, request, &report);
     if (outcome.code != EVD_OK) return outcome;
-    struct evd_review_data *data = evd_arena_copy(comparison->arena, &report->analyses->data, sizeof *data);
-    data->history = side->history; /* the report's is freed with it */
-    side->state.data = data;
+    side->state.data = evd_arena_copy(comparison->arena, &report->analyses->data, sizeof(struct evd_review_data));
+    side->state.plan = report->analyses->plan;
     if (stored != NULL) return add_conclusions(comparison, report, &side->summary);
     outcome = evd_report_synthesis_summaries(report, comparison->arena, &side->summary.syntheses.items,
                                              &side->summary.syntheses.count);
@@ -196,10 +190,20 @@ static struct evd_outcome read_amendments(const struct comparison *comparison, s
 static struct evd_outcome read_sides(struct comparison *comparison) {
     struct evd_call *call = comparison->call;
     struct side *before = &comparison->before, *after = &comparison->after;
-    before->state.plan = evd_analysis_plan_read_named(call, before->stamp, (struct evd_uuids){0}, &before->history);
-    const struct evd_uuids forms = evd_forms_in_stages(evd_workflow_at(call, after->stamp), evd_call_arena(call));
-    after->state.plan = evd_analysis_plan_read_named(call, after->stamp, forms, &after->history);
-    if (before->state.plan == NULL || after->state.plan == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+    struct evd_arena *arena = evd_call_arena(call);
+    const struct evd_analysis_plan *earlier = evd_analysis_plan_read(call, before->stamp),
+                                   *later = evd_analysis_plan_read(call, after->stamp);
+    if (earlier == NULL || later == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+    struct evd_uuids forms = evd_forms_in_stages(evd_workflow_at(call, after->stamp), arena);
+    const struct evd_uuids earlier_forms = evd_forms_in_stages(evd_workflow_at(call, before->stamp), arena);
+    for (size_t i = 0; i < earlier_forms.count; i++)
+        if (!evd_uuids_contain(forms, earlier_forms.items[i]))
+            EVD_LIST_PUT(arena, forms, NULL, &earlier_forms.items[i]);
+    forms = evd_plan_forms(earlier, evd_plan_forms(later, forms, arena), arena);
+    comparison->glossary = evd_glossary_read(call, forms, after->stamp, comparison->arena);
+    if (comparison->glossary == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
+    after->state.plan = evd_plan_labelled(later, comparison->glossary, INT64_MAX, NULL, arena);
+    comparison->corrected = evd_plan_at_cut(call, earlier, comparison->glossary, before->stamp, INT64_MAX).plan;
     comparison->has_rules = evd_flow_rules_read(call, after->stamp, &comparison->rules);
     if (comparison->has_rules.code != EVD_OK)
         comparison->rules.workflow = evd_screening_workflow_at(call, after->stamp);
@@ -222,6 +226,7 @@ static struct evd_outcome compare(struct comparison *comparison, struct evd_revi
     read_fates(comparison);
     const struct evd_change_inputs inputs = {.pair = {.before = comparison->before.state,
                                                       .after = comparison->after.state,
+                                                      .corrected = comparison->corrected,
                                                       .fates = comparison->fates,
                                                       .before_ms = evd_stamp_ms(comparison->before.stamp)},
                                              .from = evd_version_view_read(call, comparison->before.version),

@@ -44,6 +44,7 @@ struct evd_outcome evd_analysed_report_read(struct evd_call *call, struct evd_an
                                                       EVD_REPORT_ANALYSES |
                                                       (request.has_syntheses ? EVD_REPORT_SYNTHESES : 0),
                                              .stamp = request.stamp,
+                                             .glossary = request.glossary,
                                              .flow_time = {.studies = time, .searches = time},
                                              .arena = &call->parts.arenas[EVD_ARENA_OF_REPORT]};
     struct evd_report *report = NULL;
@@ -53,7 +54,8 @@ struct evd_outcome evd_analysed_report_read(struct evd_call *call, struct evd_an
     if (outcome.code != EVD_OK) return outcome;
     struct evd_review_data *data = &report->analyses->data;
     if (request.arena != NULL) data->arena = request.arena;
-    if (request.also != NULL) evd_review_data_widen(data, request.also, request.also_naming);
+    if (request.also != NULL)
+        evd_review_data_restrict(data, request.also, request.also->analyses.items, request.also->analyses.count);
     data->keeps_sources = request.keeps_sources;
     data->keeps_appraisals = request.keeps_appraisals;
     outcome = visit_forms(call, report, request.also);

@@ -15,7 +15,7 @@ enum { EVD_ARENA_OF_REPORT = 1, EVD_ARENA_OF_CHANGES, EVD_ARENA_OF_SCRATCH };
 struct evd_analysed_request {
     evd_stamp stamp;
     const struct evd_analysis_plan *also; /* whose forms and outcomes are read too; may be NULL */
-    struct evd_naming also_naming;        /* from its names to those at `stamp` */
+    const struct evd_glossary *glossary;  /* as in a report's request */
     struct evd_arena *arena;              /* for the data; NULL: report->totals */
     bool keeps_sources, keeps_appraisals, has_syntheses;
 };

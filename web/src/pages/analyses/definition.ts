@@ -3,6 +3,7 @@ import type { Schemas } from '@evidenced/client';
 import {
   type ModelChoice,
   comparesArms,
+  idsOf,
   measureOf,
   measureWithId,
   modelOf,
@@ -38,7 +39,9 @@ export const CHANGE_DIRECTIONS: Record<Direction, string> = {
   higher: 'A higher change is better',
 };
 
-export const SETTINGS: Record<keyof Definition, string> = {
+export type Setting = Exclude<keyof Definition, 'ids'>;
+
+export const SETTINGS: Record<Setting, string> = {
   name: 'Title',
   formId: 'Extraction form',
   interventionId: 'Intervention',
@@ -236,17 +239,15 @@ export const withoutStudy = <T extends { studyId: string }>(items: T[] | undefin
   items?.filter(({ studyId }) => studyId !== study) ?? [];
 
 export const changedSettings = (from: Definition, to: Definition) =>
-  (Object.keys(SETTINGS) as (keyof Definition)[]).filter(
-    (key) => JSON.stringify(from[key]) !== JSON.stringify(to[key]),
-  );
+  (Object.keys(SETTINGS) as Setting[]).filter((key) => JSON.stringify(from[key]) !== JSON.stringify(to[key]));
 
 /** Settings that one choice sets, and that two people's changes must not mix. */
-const BUNDLES: (keyof Definition)[][] = [
+const BUNDLES: Setting[][] = [
   ['measure', ...MEASURE_FLAGS],
   ['model', 'mantelHaenszelRandom', 'threeLevel', 'glmm'],
 ];
-const OF_UNIT: (keyof Definition)[] = ['unit', 'better', 'scales'];
-const OF_GROUPING: (keyof Definition)[] = [
+const OF_UNIT: Setting[] = ['unit', 'better', 'scales'];
+const OF_GROUPING: Setting[] = [
   'subgroupsWithin',
   'subgroupsByBias',
   'subgroupQuestionId',
@@ -263,7 +264,16 @@ export function combined(base: Definition, mine: Definition, theirs: Definition)
     groupingOf(mine) === groupingOf(theirs) ? [] : OF_GROUPING,
   ];
   const keys = changedSettings(base, mine).flatMap((key) => bundles.find((bundle) => bundle.includes(key)) ?? key);
-  return { ...theirs, ...Object.fromEntries(keys.map((key) => [key, mine[key]])) };
+  const ids = theirs.ids || mine.ids ? { ids: [...(theirs.ids ?? []), ...(mine.ids ?? [])] } : {};
+  return { ...theirs, ...Object.fromEntries(keys.map((key) => [key, mine[key]])), ...ids };
+}
+
+/** With the ids of the names that were just picked, so that a rename before Save does not change their meaning. */
+export function withIds(definition: Definition, forms: Schemas['AnalysedForm'][]): Definition {
+  const subgroups = definition.subgroups?.flatMap(({ name, includes = [] }) => [name, ...includes]) ?? [];
+  const offered = forms.find(({ id }) => id === definition.formId)?.ids;
+  const own = definition.ids?.filter(({ formId }) => !formId || formId === definition.formId);
+  return offered ? { ...definition, ids: idsOf([...definition.outcomes, ...subgroups], own, offered) } : definition;
 }
 
 /** Each name once, with its counts added up. `chosen` names stay even if no study reports them now. */

@@ -36,6 +36,7 @@ struct evd_analysis_set {
 struct evd_final_result {
     struct evd_text outcome, time, subgroup, unit, design, adjusted_for;
     struct evd_text numbers; /* with the names of its arms; empty if it is blank or not final */
+    evd_uuid outcome_id;     /* nil for a typed text */
     evd_uuid group;          /* equal for the arms of one result */
     int64_t participants;    /* 0: unknown */
     enum evd_result_type type;
@@ -55,7 +56,6 @@ struct evd_final_study {
 
 struct evd_final_results {
     struct evd_arena *arena;
-    const struct evd_outcome_history *history;
     struct evd_final_study *studies, *last_study;
     size_t result_count, size_bytes;
     size_t unread_studies;  /* past EVD_MOST_ANALYSED_ITEMS results or EVD_MOST_FINAL_RESULT_BYTES of text */
@@ -63,8 +63,7 @@ struct evd_final_results {
 };
 
 /** Wholly in the arena. It has no results unless the study is included and has final answers. */
-const struct evd_final_study *evd_final_study_of(const struct evd_outcome_history *history,
-                                                 const struct evd_result_form *form,
+const struct evd_final_study *evd_final_study_of(const struct evd_result_form *form,
                                                  const struct evd_result_study *study, struct evd_arena *arena,
                                                  struct evd_arena *scratch);
 

@@ -26,4 +26,7 @@ struct evd_follow_up evd_follow_up_of(struct evd_text name);
 /** Is it empty, or the outcomes template's word for no time? */
 bool evd_time_is_unstated(struct evd_text name);
 
+/** Is it a baseline only by its number? A birth weight is also measured on "Day 0". */
+bool evd_time_may_be_day_of_outcome(struct evd_text time);
+
 #endif

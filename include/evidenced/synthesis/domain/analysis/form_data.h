@@ -2,9 +2,11 @@
 #ifndef EVIDENCED_SYNTHESIS_DOMAIN_ANALYSIS_FORM_DATA_H
 #define EVIDENCED_SYNTHESIS_DOMAIN_ANALYSIS_FORM_DATA_H
 
-#include "evidenced/synthesis/domain/analysis/outcome_history.h"
 #include "evidenced/synthesis/domain/analysis/views.h"
 #include "evidenced/synthesis/domain/conversion/formulas.h"
+#include "evidenced/synthesis/domain/identity/arms.h"
+#include "evidenced/synthesis/domain/identity/gold.h"
+#include "evidenced/synthesis/domain/identity/plan.h"
 #include "evidenced/synthesis/domain/results/form_study.h"
 #include "evidenced/synthesis/domain/wording/review_words.h"
 
@@ -27,8 +29,7 @@ static inline struct evd_trait evd_trait_at(const struct evd_trait *traits, size
 
 struct evd_study_arm {
     struct evd_term name;
-    struct evd_term *former; /* its names in earlier final answers, the newest first */
-    size_t former_count;
+    struct evd_arm_identity identity;
     struct evd_term experiment;          /* empty: the study as a whole */
     size_t list;                         /* only arms of one list are compared */
     const struct evd_study_arm *control; /* the one that it names, or NULL */
@@ -36,9 +37,11 @@ struct evd_study_arm {
     struct evd_trait *traits; /* its own answers to the form's `moderators`, and its experiment's; may be NULL */
 };
 
-/** By its name, or else by a former one. `index` is that of evd_arm_sorting_index. NULL: nobody has sorted it. */
-const struct evd_arm_assignment *evd_study_arm_assignment(const struct evd_uuid_map *index, evd_uuid study,
-                                                          const struct evd_study_arm *arm);
+/** NULL: nobody has sorted it. */
+static inline const struct evd_arm_assignment *
+evd_study_arm_assignment(const struct evd_sorted_arms *sorted, evd_uuid study, const struct evd_study_arm *arm) {
+    return evd_arm_assignment_of(sorted, study, arm->name, &arm->identity);
+}
 
 /* Of a study, as far as the analyses tell designs apart. */
 enum evd_study_design {
@@ -57,6 +60,9 @@ struct evd_convertible {
 };
 
 struct evd_study_result {
+    evd_uuid key;     /* the same in later publications; nil unless its gold is identified */
+    size_t element;   /* that holds its numbers */
+    bool is_doubtful; /* its outcome was typed under a name that two have had */
     enum evd_result_type type;
     enum evd_omission_reason reason;
     bool is_blank;                          /* nothing is entered, so `type` means nothing */
@@ -95,6 +101,11 @@ struct evd_appraised_result {
     size_t tool;
     enum evd_judgement *judgements;
     enum evd_judgement risk;
+    struct evd_judged_outcome *outcomes; /* that `name` begins with, at most one of each form */
+    size_t outcome_count;
+    size_t first_element, end_element; /* of the table of results that it is in; both 0: it is in none */
+    bool is_of_table;                  /* it judges that table as a whole */
+    bool is_doubtful;                  /* as of a result */
 };
 
 struct evd_analysed_tool {
@@ -133,7 +144,7 @@ struct evd_event_meaning {
 };
 
 struct evd_listed_event {
-    evd_uuid outcome; /* the key of its name */
+    evd_uuid outcome; /* the key of its term */
     struct evd_event_meaning meaning;
 };
 
@@ -146,7 +157,7 @@ struct evd_form_data {
     struct evd_moderator_question *moderators;
     struct evd_listed_event *events;
     size_t event_count;
-    struct evd_uuid_map offered_outcomes; /* only while studies are added */
+    struct evd_uuid_map offered_outcomes; /* by the keys of their names */
     struct evd_analysed_tool *tools;
     size_t study_count, moderator_count, tool_count;
     bool has_results, has_arm_moderators;
@@ -160,18 +171,16 @@ struct evd_review_data {
     struct evd_text previous_name;
     int64_t previous_until_ms; /* if that version screened nothing in: its end, up to which every record is its own */
     struct evd_review_scope scope;
-    struct evd_outcome_history history; /* of the forms, up to the time of the data */
+    const struct evd_glossary *glossary; /* that labelled the gold and the plan; may be NULL */
+    struct evd_doubtful_names doubts;    /* of the plan */
     bool keeps_sources;
     bool keeps_appraisals; /* also of the forms that no analysis names */
     size_t item_count;     /* past EVD_MOST_ANALYSED_ITEMS nothing more is added, and the data must not be used */
 };
 
-/** Keep the results of these analyses' outcomes only. Call it before adding studies. */
+/** Keep the results of these analyses' outcomes, and of those of earlier calls, only. Call it before adding studies. */
 void evd_review_data_restrict(struct evd_review_data *data, const struct evd_analysis_plan *plan,
                               const struct evd_analysis *analyses, size_t count);
-
-/** After that, keep those of one more outcome. */
-void evd_review_data_keep(struct evd_review_data *data, struct evd_text outcome);
 
 /** Copies the study's summary to the data's arena, if it is included. */
 void evd_review_data_add(struct evd_review_data *data, const struct evd_result_form *form,

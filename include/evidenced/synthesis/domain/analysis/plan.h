@@ -27,7 +27,7 @@ void evd_analysis_definition_keep_usable(struct evd_analysis_definition *definit
 /** Never NULL: a plan that has none gives an empty one. */
 const struct evd_outcome_sorting *evd_outcome_sorting_of(const struct evd_analysis_plan *plan);
 
-/* A name as it was entered, with a key that ignores case and outer spaces. The empty name has the nil key. */
+/* A name and its key: an outcome's id, or a digest that ignores case and outer spaces. The empty name has the nil key. */
 struct evd_term {
     struct evd_text name;
     evd_uuid key;
@@ -36,6 +36,21 @@ struct evd_term {
 /** Borrows the name, trimmed and cut to EVD_LIMIT_RESULT_NAME_BYTES. The keys of times also ignore a number's zeros. */
 struct evd_term evd_term_of(struct evd_text name, struct evd_arena *scratch);
 struct evd_term evd_term_of_time(struct evd_text name, struct evd_arena *scratch);
+
+/** An outcome, whose key is its id. Without one it is a typed text. */
+struct evd_term evd_outcome_term(evd_uuid id, struct evd_text label, struct evd_arena *scratch);
+
+/* The `ids` of a record. */
+struct evd_named_ids {
+    const struct evd_named_id *items;
+    size_t count;
+};
+
+#define EVD_NAMED_IDS(record) ((struct evd_named_ids){(record)->ids.items, (record)->ids.count})
+
+/** The outcome of the form that a labelled record (identity/plan.h) calls by this name. */
+struct evd_term evd_named_outcome(struct evd_named_ids ids, evd_uuid form, struct evd_text name,
+                                  struct evd_arena *scratch);
 
 /** Is a result under this name of a subgroup, such as "Overall", the one for all participants? */
 bool evd_subgroup_means_everybody(struct evd_text name);
@@ -55,7 +70,10 @@ struct evd_text evd_names_join(struct evd_text first, const char *separator, str
 /** The key of a sorting's rule for the name, or of the study's exception unless that is nil. */
 evd_uuid evd_assignment_key(evd_uuid study, struct evd_term name);
 
-/** The assignments, for evd_arm_assignment_find. Borrows the sorting. */
+/** That of the assignment, which for an exception may be by its arm's key. */
+evd_uuid evd_arm_assignment_key(const struct evd_arm_assignment *assignment, struct evd_arena *scratch);
+
+/** The assignments by their keys. Borrows the sorting. */
 struct evd_uuid_map evd_arm_sorting_index(const struct evd_arm_sorting *sorting, struct evd_arena *arena);
 
 /** The study's exception, or else the rule for the name. NULL: nobody has sorted this arm. */

@@ -13,23 +13,39 @@ struct evd_sorted_name {
 
 struct evd_name_index {
     struct evd_uuid_map by_key;
-    const struct evd_name_assignment *assignments;
-    const struct evd_sorted_name *sorted; /* one for each of them */
+    const struct evd_term *reported;      /* one for each assignment */
+    const struct evd_sorted_name *sorted; /* likewise */
     size_t count;
     bool has_exceptions;
 };
 
 struct evd_sorted_names {
+    evd_uuid form; /* whose outcomes they are */
     struct evd_name_index outcomes, times;
 };
 
-/** Borrows the plan. The outcomes of its analyses, and the names that others are sorted as, count as sorted. */
-struct evd_sorted_names evd_sorted_names_of(const struct evd_analysis_plan *plan, struct evd_arena *arena);
+struct evd_terms {
+    struct evd_term *items;
+    size_t count;
+};
+
+/** Borrows the labelled plan. The outcomes of its analyses, and the names that others are sorted as, count as sorted.
+ */
+struct evd_sorted_names evd_sorted_names_of(const struct evd_analysis_plan *plan, evd_uuid form,
+                                            struct evd_arena *arena);
+
+/** The same, unless `names` are those of the form already. They start zeroed. */
+void evd_sorted_names_for(struct evd_sorted_names *names, const struct evd_analysis_plan *plan, evd_uuid form,
+                          struct evd_arena *arena);
 
 /** The study's exception, or else the rule for the name. The study may be nil. */
 struct evd_sorted_name evd_sorted_name_find(const struct evd_name_index *index, evd_uuid study, struct evd_term name);
 
-/** The reported names that may be the definition's outcome in some study, and its own. Borrows from both. */
+/** The reported outcomes that may be the definition's in some study, and its own. Borrows from both. */
+struct evd_terms evd_analysis_outcomes(const struct evd_sorted_names *names,
+                                       const struct evd_analysis_definition *definition, struct evd_arena *arena);
+
+/** Their labels. */
 struct evd_texts evd_analysis_outcome_names(const struct evd_sorted_names *names,
                                             const struct evd_analysis_definition *definition, struct evd_arena *arena);
 

@@ -7,9 +7,6 @@
 
 #include "evidenced/synthesis/domain/analysis/form_data.h"
 
-/** Equal for histories that translate every name alike. */
-evd_uuid evd_outcome_history_digest(const struct evd_outcome_history *history);
-
 /** A digest of all that evd_study_data_of reads of `data`. */
 evd_uuid evd_review_data_digest(const struct evd_review_data *data);
 

@@ -24,7 +24,15 @@ evd_uuid evd_outside_figure_id(evd_uuid project, struct evd_text bytes);
 /* An export's data. Their digest is stored, so what goes into it must not change. Labels and order do not count. */
 
 struct evd_outside_data evd_outside_data_of_network(const struct evd_network *network, struct evd_arena *scratch);
-struct evd_outside_data evd_outside_data_of_rows(const struct evd_pooling *pooling, struct evd_arena *scratch);
+
+/* The labels of an earlier time. A zeroed one gives the present ones. */
+struct evd_labels_then {
+    const struct evd_glossary *glossary;
+    int64_t at_ms;
+};
+
+struct evd_outside_data evd_outside_data_of_rows(const struct evd_pooling *pooling, struct evd_labels_then then,
+                                                 struct evd_arena *scratch);
 
 /** Without studies. Its id is not nil, and differs by `kind`. */
 struct evd_outside_data evd_outside_data_empty(const char *kind);
@@ -33,9 +41,13 @@ struct evd_outside_data evd_outside_data_empty(const char *kind);
 void evd_outside_data_add_study(struct evd_outside_data *data, const struct evd_result_study *study,
                                 struct evd_arena *scratch);
 
-/** Sets result->outside and the summary, in the arena. Give `data`, or else the `problem` with the export. */
-void evd_outside_finish(struct evd_synthesis_result *result, const struct evd_outside_data *data, const char *problem,
-                        struct evd_arena *arena);
+/**
+ * Sets result->outside and the summary, in the arena. Give `data`, or else the problem.
+ *
+ * id_then    that the data have with the labels of the source's time; nil: their own
+ */
+void evd_outside_finish(struct evd_synthesis_result *result, const struct evd_outside_data *data, evd_uuid id_then,
+                        const char *problem, struct evd_arena *arena);
 
 /** The stated number of studies, or else that of the export. 0 if it is unknown, because the export has changed. */
 int64_t evd_outside_study_count(const struct evd_synthesis_result *result);

@@ -2,7 +2,7 @@
 #ifndef EVIDENCED_SYNTHESIS_DOMAIN_GRADE_TABLES_H
 #define EVIDENCED_SYNTHESIS_DOMAIN_GRADE_TABLES_H
 
-#include "evidenced/synthesis/domain/analysis/outcome_history.h"
+#include "evidenced/synthesis/domain/analysis/plan.h"
 #include "evidenced/synthesis/domain/grade/views.h"
 
 evd_uuid evd_grade_set_id(evd_uuid project, int64_t seq);
@@ -48,11 +48,5 @@ bool evd_grade_has_outside_result(const struct evd_grade_definition *definition)
 void evd_grade_outside_results_check(const struct evd_grade_definition *definition,
                                      const struct evd_grade_definition *stored, const struct evd_synthesis_set *set,
                                      struct evd_errors *errors);
-
-/** A copy in the arena, whose rows have the present names of their outcomes. Borrows the rest. */
-const struct evd_grade_table *evd_grade_table_renamed(const struct evd_grade_table *stored,
-                                                      const struct evd_analysis_plan *plan,
-                                                      const struct evd_outcome_history *history,
-                                                      struct evd_arena *arena);
 
 #endif

@@ -29,9 +29,6 @@ struct evd_bias_form evd_bias_form_of(const struct evd_definition *newest, struc
 /** Does one of its tools rate bias, rather than quality or applicability? */
 bool evd_bias_form_rates_bias(const struct evd_bias_form *form);
 
-/** Can one of its rows have a `typed_unit`? */
-bool evd_bias_form_has_typed_names(const struct evd_bias_form *form);
-
 /** What the tool judges: "study", "outcome" or "result". Static. */
 const char *evd_bias_subject(const struct evd_bias_tool *tool);
 
@@ -75,7 +72,6 @@ struct evd_bias_row {
     enum evd_judgement risk;
     size_t number_bytes; /* of the " #2" that ends a repeated name */
     size_t element;      /* the index of the one that it judges */
-    size_t typed_unit;   /* the index of the element whose typed name starts `name`. 0: none */
     bool is_complete;
     bool is_waiting; /* for a new comparison; then it is not complete */
 };
@@ -91,9 +87,6 @@ static inline struct evd_text evd_bias_row_title(const struct evd_bias_row *row)
  */
 size_t evd_bias_rows(const struct evd_bias_form *form, const struct evd_elements *elements, struct evd_arena *arena,
                      struct evd_bias_row **ret_rows);
-
-/** Sorts and numbers one study's rows again, after some were given a new `name` without a number. */
-void evd_bias_rows_sort(struct evd_bias_row *rows, size_t count, struct evd_arena *arena);
 
 /** A copy in the arena, with `name` as it is given. */
 struct evd_bias_row evd_bias_row_copy(const struct evd_bias_tool *tool, const struct evd_bias_row *row,

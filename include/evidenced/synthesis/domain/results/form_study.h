@@ -12,8 +12,7 @@ struct evd_result_form {
     struct evd_dataset dataset;
     struct evd_effect_form effects;
     struct evd_bias_form bias;
-    evd_uuid judged_form; /* whose outcomes its judgements name, where one was renamed; nil: any */
-    bool has_figures;     /* the gold of an included study has a number from a figure */
+    bool has_figures; /* the gold of an included study has a number from a figure */
 };
 
 /* A study in a stage of the form, or one that a reader might miss there. */
@@ -27,7 +26,6 @@ struct evd_result_study {
     struct evd_elements elements;
     const struct evd_waiting *waiting; /* of outdated gold, whose other parts are analysed; NULL: all of it waits */
     /* Read only for analyses. */
-    const struct evd_texts *former_names;      /* of its arms, by element; may be NULL */
     int64_t answered_seq;                      /* the newest version of the form that a reviewer answered; 0: unknown */
     bool is_retracted;                         /* any of its reports, at the time of the data */
     const struct evd_untaken_outcome *untaken; /* whose results Move in left out of this form */

@@ -3,6 +3,7 @@
 #define EVIDENCED_SYNTHESIS_DOMAIN_RESULTS_OMISSION_H
 
 #include "evidenced/base/text.h"
+#include "evidenced/base/uuid.h"
 
 enum evd_omission_reason {
     EVD_NOT_OMITTED,
@@ -14,6 +15,7 @@ enum evd_omission_reason {
 /* What a result is about. Parts that do not apply are empty. */
 struct evd_result_subject {
     struct evd_text arm, outcome, time, subgroup;
+    evd_uuid outcome_id; /* in the glossary; nil for a typed text */
 };
 
 struct evd_omission {

@@ -18,17 +18,11 @@ struct evd_record_fate {
 };
 
 struct evd_review_pair {
-    struct evd_review_state before, after;
+    struct evd_review_state before, after;     /* both with the labels of the later time */
+    const struct evd_analysis_plan *corrected; /* the earlier plan with the later units; NULL: it has them */
     struct evd_uuid_map fates; /* of the earlier records; one that it lacks is neither merged nor linked */
     int64_t before_ms;
 };
-
-/** From the names of the earlier time to those of the later. */
-struct evd_naming evd_review_pair_naming(const struct evd_review_pair *pair, evd_uuid form);
-
-/** The later name of the form's outcome that had this one at the earlier time. */
-struct evd_text evd_review_pair_outcome(const struct evd_review_pair *pair, evd_uuid form, struct evd_text name,
-                                        struct evd_arena *scratch);
 
 /* One form's studies. No two earlier ones have the same successor. */
 struct evd_form_pairing {
@@ -51,13 +45,5 @@ evd_uuid evd_form_pairing_follow(const struct evd_form_pairing *pairing, evd_uui
 struct evd_analysis_plan *evd_form_pairing_carry(const struct evd_form_pairing *pairing,
                                                  const struct evd_review_pair *pair, struct evd_analysis *analysis,
                                                  struct evd_arena *arena);
-
-/**
- * Also keep the results of this plan's outcomes. Call it after evd_review_data_restrict.
- *
- * naming    from the time of the plan's names to that of the data, which may be the earlier one
- */
-void evd_review_data_widen(struct evd_review_data *data, const struct evd_analysis_plan *plan,
-                           struct evd_naming naming);
 
 #endif

@@ -3,7 +3,7 @@
 #define EVIDENCED_SYNTHESIS_REPORTS_STORED_ANALYSIS_PLAN_H
 
 #include "evidenced/runtime/reader.h"
-#include "evidenced/synthesis/domain/analysis/outcome_history.h"
+#include "evidenced/synthesis/domain/identity/plan.h"
 
 /**
  * The newest plan whose stamp is at most `cut`, or an empty one with seq 0. NULL if the store has lost it.
@@ -16,20 +16,22 @@ const struct evd_analysis_plan *evd_analysis_plan_at(struct evd_call *call, cons
 /** The same, after fetching the head. */
 const struct evd_analysis_plan *evd_analysis_plan_read(struct evd_call *call, evd_stamp cut);
 
-/** Reads every version of one form. False if the store has lost one. */
-bool evd_outcome_history_read(struct evd_call *call, const struct evd_analysis_plan *plan, const struct evd_form *form,
-                              struct evd_outcome_history *ret_history);
+/* The plan as rules and clients take it. */
+struct evd_labelled_plan {
+    const struct evd_analysis_plan *plan; /* NULL: the store has lost a record */
+    const struct evd_glossary *glossary;
+    struct evd_doubtful_names doubts;
+};
 
-/** Adds the plan's forms and `forms`, up to `cut`, to an empty history. May begin a long read. False as above. */
-bool evd_outcome_history_read_all(struct evd_call *call, const struct evd_analysis_plan *plan, evd_stamp cut,
-                                  struct evd_uuids forms, struct evd_outcome_history *history);
+/** Of the plan's forms, those in stages, and `forms`. See evd_glossary_read. */
+const struct evd_glossary *evd_plan_glossary_read(struct evd_call *call, const struct evd_analysis_plan *plan,
+                                                  struct evd_uuids forms);
 
-/**
- * The plan at `cut`, with the names that its outcomes have then. It reads every version of the plan's forms and of
- * `forms`, so it is for views, and may begin a long read. NULL if the store has lost a record.
- */
-const struct evd_analysis_plan *evd_analysis_plan_read_named(struct evd_call *call, evd_stamp cut,
-                                                             struct evd_uuids forms,
-                                                             struct evd_outcome_history *ret_history);
+/** Labels a stored plan, and moves each exclusion to the study that its report was part of at `cut`. Fetches. */
+struct evd_labelled_plan evd_plan_at_cut(struct evd_call *call, const struct evd_analysis_plan *stored,
+                                         const struct evd_glossary *glossary, evd_stamp cut, int64_t units_ms);
+
+/** All of that, for a view. */
+struct evd_labelled_plan evd_labelled_plan_read(struct evd_call *call, evd_stamp cut);
 
 #endif

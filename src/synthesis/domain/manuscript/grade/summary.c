@@ -3,6 +3,7 @@
 #include "evidenced/synthesis/domain/grade/certainty.h"
 #include "evidenced/synthesis/domain/grade/conclusion.h"
 #include "evidenced/synthesis/domain/grade/proposals.h"
+#include "evidenced/synthesis/domain/identity/findings.h"
 #include "evidenced/synthesis/domain/manuscript/grade/statement.h"
 #include "evidenced/synthesis/domain/versions/conclusions.h"
 #include "evidenced/synthesis/domain/wording/counts.h"
@@ -106,7 +107,7 @@ struct evd_grade_result *evd_grade_result_of(struct evd_grade_sources sources, c
     if (evd_uuid_is_nil(row->analysis)) return result_of_narrative(row, arena);
     struct run run = {.sources = sources, .arena = arena};
     const struct evd_grade_table *renamed =
-        evd_grade_table_renamed(table, run.sources.plan, &run.sources.data->history, run.arena);
+        evd_grade_table_labelled(table, run.sources.plan, run.sources.data->glossary, run.arena);
     const struct evd_grade_row present = *evd_grade_row_find(renamed->definition, row->id);
     const struct evd_evidence evidence = evidence_of(&run, table->definition, &present);
     if (evidence.problem != NULL) return NULL;
@@ -454,7 +455,7 @@ static struct evd_text legend_of(const struct evd_grade_table_view *table, struc
 
 static struct evd_grade_table_view show_table(struct run *run, const struct evd_grade_table *stored) {
     const struct evd_grade_table *table =
-        evd_grade_table_renamed(stored, run->sources.plan, &run->sources.data->history, run->arena);
+        evd_grade_table_labelled(stored, run->sources.plan, run->sources.data->glossary, run->arena);
     struct evd_arena *arena = run->arena;
     size_t count = table->definition->rows.count;
     struct evd_grade_table_view view = {

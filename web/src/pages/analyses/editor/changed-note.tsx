@@ -1,11 +1,11 @@
 import type { ComponentChildren } from 'preact';
 import { nameOf, useMembers } from '../../../components/members/members';
 import { Note } from '../../../ui/layout';
-import { changedSettings, combined, SETTINGS, type Analysis, type Definition } from '../definition';
+import { changedSettings, combined, SETTINGS, type Analysis, type Definition, type Setting } from '../definition';
 
 type Props = { base: Analysis; mine: Definition; theirs: Analysis; children: ComponentChildren };
 
-const listed = (keys: (keyof Definition)[]) => [...new Set(keys.map((key) => SETTINGS[key]))].join(', ');
+const listed = (keys: Setting[]) => [...new Set(keys.map((key) => SETTINGS[key]))].join(', ');
 
 export function ChangedNote({ base, mine, theirs, children }: Props) {
   const members = useMembers();

@@ -13,7 +13,7 @@ import { RestrictionFields } from '../restrictions/restriction-fields';
 import { withPlainRanges } from '../restrictions/ranges';
 import { withSortedNames } from '../sorting/names';
 import { SuggestedArms } from '../sorting/suggested-arms';
-import { applicable, combined, SETTINGS, withPlainAxis, type Analysis, type Definition } from '../definition';
+import { applicable, combined, SETTINGS, withIds, withPlainAxis, type Analysis, type Definition } from '../definition';
 import { NoData } from '../proposals/no-data';
 import { explainStale } from '../../../api/failure';
 import { ChangedNote } from './changed-note';
@@ -52,7 +52,8 @@ export function Editor(props: Props) {
   const { base, input } = draft;
   const definition = applicable(input);
   const suggested = !source && survey.arms.some((arm) => arm.new) ? survey.sorting : undefined;
-  const onChange = (change: Partial<Definition>) => setUnsent({ base, input: { ...input, ...change } });
+  const onChange = (change: Partial<Definition>) =>
+    setUnsent({ base, input: withIds({ ...input, ...change }, survey.forms) });
   const fields = { definition, survey, onChange };
 
   function leave(to?: { id: string }) {

@@ -13,6 +13,7 @@ import { DoubtsNote } from './doubts-note';
 import { Figures } from './figures';
 import { PaperCard } from './paper-card';
 import { Summary } from './summary';
+import { UnclearNames } from './unclear-names';
 
 export function ResultView({ analysis, sorting }: { analysis: Analysis; sorting: Sorting }) {
   const { api, link, archived } = useProject();
@@ -53,6 +54,7 @@ export function ResultView({ analysis, sorting }: { analysis: Analysis; sorting:
             <>
               <Summary result={value} />
               <DoubtsNote result={value} />
+              <UnclearNames result={value} />
               {value.lacksDirection && !archived && <MeaningQuestion result={value} sorting={sorting} />}
               {value.rows.length > 0 && <Figures result={value} />}
             </>

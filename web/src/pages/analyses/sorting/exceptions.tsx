@@ -15,7 +15,8 @@ export function Exceptions({ subject, sorting, arms, onStep }: Props) {
   const labels = new Map(arms.flatMap(({ studies }) => studies.map(({ id, label }) => [id, label] as const)));
 
   function add(arm: string, to: string | null) {
-    onStep({ kind: 'move', names: [arm], studyId: study, to });
+    const armKey = arms.find(({ name }) => name === arm)?.studies.find(({ id }) => id === study)?.armKey;
+    onStep({ kind: 'move', names: [arm], studyId: study, armKey, to });
     setStudy(undefined);
   }
 

@@ -1,6 +1,6 @@
 // Sorting outcomes and times into the review's own names, with the steps that sort arms. Pure.
 import type { Schemas } from '@evidenced/client';
-import { nameKey, sameName } from '../../../rules/analysis';
+import { idsOf, nameKey, sameName } from '../../../rules/analysis';
 import { type Definition } from '../definition';
 import type { Sorting, Step } from './sorting';
 import type { TabStep } from './subjects';
@@ -52,6 +52,13 @@ export function withSortedNames(definition: Definition, sorting: NameSorting): D
     ...new Set(definition[list].map((name) => entryOf(sorting[list], name)?.sortedAs ?? name)),
   ];
   return { ...definition, outcomes: sorted('outcomes'), times: sorted('times') };
+}
+
+/** With the ids of the names as the page showed them, in case an outcome was renamed since. */
+export function withNameIds(sorting: NameSorting, forms: Schemas['AnalysedForm'][]): NameSorting {
+  const offered = forms.flatMap(({ ids = [] }) => ids);
+  const names = sorting.outcomes.flatMap(({ name, sortedAs = name }) => [name, sortedAs]);
+  return offered.length > 0 ? { ...sorting, ids: idsOf(names, sorting.ids, offered) } : sorting;
 }
 
 /** A result without a time has an empty name, which cannot be sorted. */

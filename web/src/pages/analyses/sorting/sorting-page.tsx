@@ -5,7 +5,7 @@ import { Loaded, Page } from '../../../ui/layout';
 import { useQueryState } from '../../../ui/location';
 import type { Analysis } from '../definition';
 import { NoData } from '../proposals/no-data';
-import { applyTabSteps, asGroups, sortable } from './names';
+import { applyTabSteps, asGroups, sortable, withNameIds } from './names';
 import { Sorter } from './sorter';
 import { applySteps, upgradedStep } from './sorting';
 import { ARMS, OUTCOMES, TIMES, type Subject } from './subjects';
@@ -41,7 +41,14 @@ function SortingPage({ subject }: { subject: Subject }) {
         analyses={[]}
         apply={(base, steps) => applyTabSteps(base, steps, path, found)}
         show={(sorting) => asGroups(sorting[path], names)}
-        save={(outcomeSorting) => api.post('/outcome-sorting', {}, { outcomeSorting }, { refresh: false })}
+        save={(outcomeSorting) =>
+          api.post(
+            '/outcome-sorting',
+            {},
+            { outcomeSorting: withNameIds(outcomeSorting, found.forms) },
+            { refresh: false },
+          )
+        }
       />
     );
   }

@@ -13,7 +13,7 @@ export type Group = { intervention?: Schemas['Intervention']; arms: Arm[] };
 
 /** Steps use the interventions' names, so they also apply to a colleague's sorting, whose new ids may mean something else. */
 export type Step =
-  | { kind: 'move'; names: string[]; studyId?: string; to: string | null }
+  | { kind: 'move'; names: string[]; studyId?: string; armKey?: string; to: string | null }
   | { kind: 'rename'; from: string; to: string }
   | { kind: 'dropException'; names: string[]; studyId: string };
 
@@ -33,7 +33,9 @@ export function applyStep(sorting: Sorting, step: Step): Sorting {
   if (step.kind === 'dropException') return { ...sorting, arms: others };
   const next = step.to === null ? sorting : withIntervention(sorting, step.to);
   const interventionId = step.to === null ? undefined : interventionNamed(next, step.to)?.id;
-  return { ...next, arms: [...others, ...step.names.map((arm) => ({ arm, studyId, interventionId }))] };
+  const key = step.armKey ? { armKey: step.armKey } : {};
+  const kept = others.filter((each) => !each.armKey || each.armKey !== step.armKey || each.studyId !== studyId);
+  return { ...next, arms: [...kept, ...step.names.map((arm) => ({ arm, studyId, interventionId, ...key }))] };
 }
 
 export const comparedIds = (analyses: Analysis[]) =>

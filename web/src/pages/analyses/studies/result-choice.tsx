@@ -6,7 +6,7 @@ import { withoutStudy } from '../definition';
 import { useUpdate, type StudyProps } from '../result/use-result';
 
 /** Which of several results for the same participants counts. */
-export function ResultChoice({ result, study: { id, options, reason } }: StudyProps) {
+export function ResultChoice({ result, study: { id, options, optionKeys, reason } }: StudyProps) {
   const update = useUpdate(result);
   const { choices } = result.analysis.definition;
   const stored = choices?.find(({ studyId }) => studyId === id)?.results;
@@ -17,6 +17,7 @@ export function ResultChoice({ result, study: { id, options, reason } }: StudyPr
     .flatMap(({ sources }) => sources.map((source) => source.result));
   const results = (input ?? stored ?? [...new Set(used)]).filter((name) => options.includes(name));
   const isMultiple = allowsSeveral || results.length > 1;
+  const ids = optionKeys && results.map((name) => ({ name, id: optionKeys[options.indexOf(name)] }));
   const others = withoutStudy(choices, id);
   const store = (next: typeof choices) => update({ choices: next }).then(() => setInput(undefined));
   const forget = stored && (
@@ -45,7 +46,10 @@ export function ResultChoice({ result, study: { id, options, reason } }: StudyPr
         </Note>
       )}
       <div class="row tight">
-        <Button disabled={!input || results.length === 0} onClick={() => store([...others, { studyId: id, results }])}>
+        <Button
+          disabled={!input || results.length === 0}
+          onClick={() => store([...others, { studyId: id, results, ids }])}
+        >
           Save the choice
         </Button>
         {!isMultiple && (

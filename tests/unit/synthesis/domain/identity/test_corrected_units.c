@@ -1,10 +1,11 @@
 #include "../../../../support/test.h"
 
 #include "evidenced/base/array.h"
-#include "evidenced/synthesis/domain/analysis/outcome_history.h"
+#include "evidenced/synthesis/domain/identity/plan.h"
 
 static struct evd_arena memory;
-static struct evd_outcome_history history;
+static struct evd_glossary *glossary;
+static const evd_uuid form = {{1}};
 
 /* Version `seq` is published at ten times its number. */
 static void publish(int64_t seq, const char *name, const char *unit) {
@@ -13,8 +14,9 @@ static void publish(int64_t seq, const char *name, const char *unit) {
                                             {.id = EVD_TEXT("b"), .label = EVD_TEXT("Itch"), .outcome = &itch}};
     struct evd_question list = {
         .id = EVD_TEXT("listed"), .measures = evd_name_of(EVD_MEASURE_LISTED_OUTCOME), .options = {options, 2}};
-    const struct evd_form_version version = {.seq = seq, .published_at = 10 * seq, .questions = {&list, 1}};
-    evd_outcome_history_add(&history, &version, &memory);
+    const struct evd_form_version version = {
+        .form = form, .seq = seq, .published_at = 10 * seq, .questions = {&list, 1}};
+    evd_glossary_add(glossary, &version, &memory);
 }
 
 START_TEST(an_analysis_follows_the_corrections_of_its_unit_unless_it_may_mean_the_old_one) {
@@ -23,27 +25,30 @@ START_TEST(an_analysis_follows_the_corrections_of_its_unit_unless_it_may_mean_th
         size_t outcomes;
         int64_t written_ms, read_ms;
     } cases[] = {
-        {.unit = "mm", .outcomes = 1, .written_ms = 15, .read_ms = EVD_TODAY, .expected = "points"},
+        {.unit = "mm", .outcomes = 1, .written_ms = 15, .read_ms = INT64_MAX, .expected = "points"},
         {.unit = "MM", .outcomes = 1, .written_ms = 15, .read_ms = 25, .expected = "cm"},
-        {.unit = "mm", .outcomes = 1, .written_ms = 25, .read_ms = EVD_TODAY, .expected = "mm"},
-        {.unit = "inch", .outcomes = 1, .written_ms = 15, .read_ms = EVD_TODAY, .expected = "inch"},
-        {.unit = "mm", .outcomes = 2, .written_ms = 15, .read_ms = EVD_TODAY, .expected = "mm"},
-        {.unit = "mm", .factor = "10", .outcomes = 1, .written_ms = 15, .read_ms = EVD_TODAY, .expected = "mm"},
+        {.unit = "mm", .outcomes = 1, .written_ms = 25, .read_ms = INT64_MAX, .expected = "mm"},
+        {.unit = "inch", .outcomes = 1, .written_ms = 15, .read_ms = INT64_MAX, .expected = "inch"},
+        {.unit = "mm", .outcomes = 2, .written_ms = 15, .read_ms = INT64_MAX, .expected = "mm"},
+        {.unit = "mm", .factor = "10", .outcomes = 1, .written_ms = 15, .read_ms = INT64_MAX, .expected = "mm"},
     };
     struct evd_text outcomes[] = {EVD_TEXT("Pain"), EVD_TEXT("Itch")};
     evd_arena_init(&memory, EVD_MIB);
-    evd_outcome_history_init(&history, &memory);
+    glossary = evd_glossary_new(&memory);
     publish(1, "Pain", "mm");
     publish(2, "Pain", "cm");
     publish(3, "Ache", "points");
+    evd_glossary_finish(glossary, &memory);
     for (size_t i = 0; i < EVD_COUNT_OF(cases); i++) {
         struct evd_analysis_scale scale = {.unit = EVD_TEXT("cm")};
         if (cases[i].factor != NULL) scale.factor = evd_text_from(cases[i].factor);
-        struct evd_analysis_definition definition = {
-            .outcomes = {outcomes, cases[i].outcomes}, .unit = evd_text_from(cases[i].unit), .scales = {&scale, 1}};
+        struct evd_analysis_definition definition = {.form = form,
+                                                     .outcomes = {outcomes, cases[i].outcomes},
+                                                     .unit = evd_text_from(cases[i].unit),
+                                                     .scales = {&scale, 1}};
         struct evd_analysis analysis = {.definition = &definition, .at = cases[i].written_ms};
         const struct evd_analysis_plan stored = {.analyses = {&analysis, 1}};
-        const struct evd_analysis_plan *plan = evd_plan_renamed(&stored, &history, cases[i].read_ms, &memory);
+        const struct evd_analysis_plan *plan = evd_plan_labelled(&stored, glossary, cases[i].read_ms, NULL, &memory);
         ck_assert_str_eq(plan->analyses.items[0].definition->unit.bytes, cases[i].expected);
         ck_assert_uint_eq(plan->analyses.items[0].definition->scales.count, strcmp(cases[i].expected, "cm") != 0);
     }
@@ -53,16 +58,23 @@ END_TEST
 
 START_TEST(an_update_keeps_a_renamed_outcome_under_either_name) {
     struct evd_text names[] = {EVD_TEXT("Pain"), EVD_TEXT("Ache"), EVD_TEXT("Itch")};
-    struct evd_analysis_definition pain = {.outcomes = {&names[0], 1}};
-    const struct evd_analysis_definition ache = {.outcomes = {&names[1], 1}}, itch = {.outcomes = {&names[2], 1}};
-    const struct evd_analysis stored = {.definition = &pain, .at = 15};
+    struct evd_analysis_definition pain = {.form = form, .outcomes = {&names[0], 1}};
+    struct evd_analysis analysis = {.definition = &pain, .at = 15};
+    const struct evd_analysis_plan stored = {.analyses = {&analysis, 1}};
     evd_arena_init(&memory, EVD_MIB);
-    evd_outcome_history_init(&history, &memory);
+    glossary = evd_glossary_new(&memory);
     publish(1, "Pain", "mm");
     publish(2, "Ache", "mm");
-    ck_assert(evd_analysis_keeps_outcomes(&history, &stored, &pain, &memory));
-    ck_assert(evd_analysis_keeps_outcomes(&history, &stored, &ache, &memory));
-    ck_assert(!evd_analysis_keeps_outcomes(&history, &stored, &itch, &memory));
+    evd_glossary_finish(glossary, &memory);
+    const struct evd_request_naming naming = {glossary, evd_plan_labelled(&stored, glossary, INT64_MAX, NULL, &memory),
+                                              30, &memory};
+    const struct evd_analysis_definition *replaced = naming.plan->analyses.items[0].definition;
+    for (size_t i = 0; i < EVD_COUNT_OF(names); i++) {
+        const struct evd_analysis_definition request = {.form = form, .outcomes = {&names[i], 1}};
+        ck_assert_int_eq(
+            evd_definitions_share_outcomes(replaced, evd_definition_identify(&request, replaced, naming), &memory),
+            i < 2);
+    }
     evd_arena_done(&memory);
 }
 END_TEST

@@ -1,0 +1,259 @@
+#include "evidenced/domain/identity/lineage.h"
+
+#include "domain/identity/lineage_facts.h"
+#include "domain/identity/name_history.h"
+#include "evidenced/base/arena.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/records/list.h"
+
+enum { MOST_ARM_LABELS = 20 };
+
+static struct evd_uuid_map index_by_context(const struct evd_lineage *lineage, struct evd_arena *arena) {
+    struct evd_uuid_map index;
+    evd_uuid_map_init(&index, arena, lineage->count + 1);
+    for (size_t i = 0; i < lineage->count; i++)
+        evd_uuid_map_put(&index, lineage->instances[i].context, &lineage->instances[i]);
+    return index;
+}
+
+static bool names_agree(struct evd_text a, struct evd_text b, struct evd_arena *scratch) {
+    return evd_text_equal(a, b) || evd_uuid_equal(evd_name_key(a, scratch), evd_name_key(b, scratch));
+}
+
+struct evd_lineage evd_lineage_stored(const struct evd_published_gold *gold, const struct evd_pin_map *map,
+                                      struct evd_arena *arena) {
+    struct evd_lineage lineage = evd_lineage_facts_of(gold, arena);
+    const struct evd_uuid_map index = index_by_context(&lineage, arena);
+    lineage.has_keys = true;
+    for (size_t i = 0; i < map->instances.count; i++) {
+        struct evd_gold_instance *own = evd_uuid_map_get(&index, map->instances.items[i].context);
+        if (own == NULL) continue;
+        *own = map->instances.items[i];
+        lineage.facts[own - lineage.instances].is_open = false;
+    }
+    return lineage;
+}
+
+/* Of several reviewers who typed a name, the last one dates it. If none did, the reconciler gave it. */
+static void add_origins(struct evd_lineage *lineage, const struct evd_comparison *comparison, struct evd_arena *arena) {
+    const struct evd_uuid_map index = index_by_context(lineage, arena);
+    for (const struct evd_candidate *each = comparison->candidates;
+         each < comparison->candidates + comparison->candidate_count; each++)
+        for (size_t i = 0; i < each->count; i++) {
+            const struct evd_annotation_revision *own = each->revisions[i];
+            const struct evd_question *question = evd_definition_question(comparison->definition, own->question);
+            if (question == NULL || own->value.kind != EVD_ANSWER_TEXT ||
+                (question->kind.value != EVD_QUESTION_UNIT && question->kind.value != EVD_QUESTION_TEXT))
+                continue;
+            const struct evd_compared *row = evd_comparison_find_own(comparison, each->author, own);
+            struct evd_gold_instance *instance = row == NULL ? NULL : evd_uuid_map_get(&index, row->context);
+            if (instance == NULL) continue;
+            struct evd_instance_facts *facts = &lineage->facts[instance - lineage->instances];
+            const evd_uuid origin = evd_made_id("origin", each->author,
+                                                evd_answer_context(own->question, own->path.items, own->path.count), 0);
+            const int64_t typed_ms = evd_stamp_ms(own->base.stamp);
+            EVD_LIST_PUT(arena, instance->origins, NULL, &origin);
+            if (!facts->is_open || !names_agree(own->value.text, instance->name, arena)) continue;
+            if (facts->seen_seq != 0 && typed_ms < instance->named_at) continue;
+            instance->named_at = typed_ms;
+            facts->seen_seq = each->form_version_seq;
+        }
+}
+
+/* Succession. */
+
+static size_t count_shared(struct evd_uuids a, struct evd_uuids b) {
+    size_t shared = 0;
+    for (size_t i = 0, k = 0; i < a.count && k < b.count;) {
+        const int order = evd_uuid_compare(a.items[i], b.items[k]);
+        shared += order == 0;
+        i += order <= 0;
+        k += order >= 0;
+    }
+    return shared;
+}
+
+/* An arm with another name, and with another role or other numbers, is another treatment. */
+static bool may_be_one_arm(const struct evd_instance_facts *a, const struct evd_instance_facts *b) {
+    const size_t fewer = a->results.count < b->results.count ? a->results.count : b->results.count;
+    return a->is_arm && b->is_arm && a->is_control == b->is_control &&
+           (fewer == 0 || 2 * count_shared(a->results, b->results) > fewer);
+}
+
+struct succession {
+    const struct evd_lineage *previous, *next;
+    const struct evd_gold_instance **ancestors; /* by instance of `next` */
+    bool *is_succeeded;                         /* by instance of `previous` */
+};
+
+static void pair(const struct succession *succession, size_t at, const struct evd_gold_instance *ancestor) {
+    if (ancestor == NULL || succession->ancestors[at] != NULL ||
+        succession->is_succeeded[ancestor - succession->previous->instances])
+        return;
+    succession->ancestors[at] = ancestor;
+    succession->is_succeeded[ancestor - succession->previous->instances] = true;
+}
+
+/* For an arm that a reviewer deleted and entered again under another name. NULL unless exactly one is like it. */
+static const struct evd_gold_instance *only_like(const struct succession *succession, size_t at) {
+    const struct evd_gold_instance *found = NULL;
+    const struct evd_instance_facts *own = &succession->next->facts[at];
+    for (size_t i = 0; own->is_arm && i < succession->previous->count; i++) {
+        const struct evd_instance_facts *other = &succession->previous->facts[i];
+        if (succession->is_succeeded[i] || (own->results.count == 0) != (other->results.count == 0) ||
+            !may_be_one_arm(own, other))
+            continue;
+        if (found != NULL) return NULL;
+        found = &succession->previous->instances[i];
+    }
+    return found;
+}
+
+static const struct evd_gold_instance **ancestors_of(const struct evd_lineage *next, const struct evd_lineage *previous,
+                                                     struct evd_arena *arena) {
+    const struct succession succession = {.previous = previous,
+                                          .next = next,
+                                          .ancestors =
+                                              EVD_NEW_ARRAY(arena, const struct evd_gold_instance *, next->count),
+                                          .is_succeeded = EVD_NEW_ARRAY(arena, bool, previous->count)};
+    struct evd_uuid_map index = index_by_context(previous, arena);
+    for (size_t i = 0; i < previous->count; i++)
+        for (size_t at = 0; at < previous->instances[i].origins.count; at++)
+            evd_uuid_map_put(&index, previous->instances[i].origins.items[at], &previous->instances[i]);
+    /* Where the reviewers' instances have parted, one that is still in its place comes first. */
+    for (int is_moved = 0; is_moved < 2; is_moved++)
+        for (size_t i = 0; i < next->count; i++)
+            for (size_t at = 0; at < next->instances[i].origins.count; at++) {
+                const struct evd_gold_instance *found = evd_uuid_map_get(&index, next->instances[i].origins.items[at]);
+                if (found != NULL && (is_moved || evd_uuid_equal(found->context, next->instances[i].context)))
+                    pair(&succession, i, found);
+            }
+    for (size_t i = 0; i < next->count; i++)
+        pair(&succession, i, evd_uuid_map_get(&index, next->instances[i].context));
+    for (size_t i = 0; i < next->count; i++)
+        if (succession.ancestors[i] == NULL) pair(&succession, i, only_like(&succession, i));
+    return succession.ancestors;
+}
+
+static void inherit_name(struct evd_gold_instance *instance, struct evd_instance_facts *facts,
+                         const struct evd_gold_instance *ancestor, const struct evd_instance_facts *was,
+                         struct evd_arena *arena) {
+    if (!facts->is_open || ancestor->name.size_bytes == 0 || !names_agree(instance->name, ancestor->name, arena))
+        return;
+    instance->named_at = ancestor->named_at;
+    instance->outcomes = ancestor->outcomes;
+    instance->is_doubtful = ancestor->is_doubtful;
+    facts->is_open = was->is_open;
+    facts->is_old = was->is_old;
+    facts->seen_seq = was->seen_seq;
+}
+
+static void inherit_arm(struct evd_gold_instance *instance, const struct evd_instance_facts *facts,
+                        const struct evd_gold_instance *ancestor, const struct evd_instance_facts *was,
+                        int64_t since_ms, struct evd_arena *arena) {
+    if (!facts->is_arm || !was->is_arm || was->arm_name.size_bytes == 0 || facts->arm_name.size_bytes == 0) return;
+    if (names_agree(facts->arm_name, was->arm_name, arena)) {
+        instance->arm_labels = ancestor->arm_labels;
+        return;
+    }
+    if (!may_be_one_arm(facts, was)) return;
+    const struct evd_arm_label first = {.name = was->arm_name},
+                               *earlier = ancestor->arm_labels.count > 0 ? ancestor->arm_labels.items : &first;
+    const size_t count = ancestor->arm_labels.count > 0 ? ancestor->arm_labels.count : 1;
+    struct evd_arm_label *labels = instance->arm_labels.items = EVD_NEW_ARRAY(arena, struct evd_arm_label, count + 1);
+    labels[instance->arm_labels.count++] = (struct evd_arm_label){.name = facts->arm_name, .since = since_ms};
+    /* The first name is the one that was sorted, so a full list loses the second. */
+    for (size_t i = 0; i < count; i++)
+        if (count < MOST_ARM_LABELS || i != count - 2) labels[instance->arm_labels.count++] = earlier[i];
+}
+
+struct evd_lineage evd_lineage_next(const struct evd_published_gold *gold, const struct evd_lineage *previous,
+                                    struct evd_arena *arena) {
+    struct evd_lineage next = evd_lineage_facts_of(gold, arena);
+    next.has_keys = !gold->is_old || previous->has_keys;
+    if (gold->comparison != NULL) add_origins(&next, gold->comparison, arena);
+    const struct evd_gold_instance **ancestors = ancestors_of(&next, previous, arena);
+    for (size_t i = 0; i < next.count; i++) {
+        struct evd_gold_instance *instance = &next.instances[i];
+        const struct evd_gold_instance *ancestor = ancestors[i];
+        if (!next.has_keys)
+            instance->key = instance->context;
+        else if (ancestor != NULL)
+            instance->key = ancestor->key;
+        else
+            instance->key = evd_made_id("goldKey", instance->context, evd_uuid_nil(), (uint64_t)gold->published_ms);
+        if (ancestor == NULL) continue;
+        const struct evd_instance_facts *was = &previous->facts[ancestor - previous->instances];
+        inherit_name(instance, &next.facts[i], ancestor, was, arena);
+        inherit_arm(instance, &next.facts[i], ancestor, was, gold->is_old ? 0 : gold->published_ms, arena);
+    }
+    return next;
+}
+
+/* Outcomes. */
+
+/* A reviewer who still has an earlier version of the form means the outcomes of that version. */
+static int64_t named_ms_of(const struct evd_gold_instance *instance, const struct evd_instance_facts *facts,
+                           const struct evd_glossary_form *form) {
+    if (facts->is_old || facts->seen_seq < form->first_seq || facts->seen_seq == 0 || facts->seen_seq >= form->last_seq)
+        return instance->named_at;
+    const int64_t replaced_ms = form->published_ms[facts->seen_seq + 1 - form->first_seq];
+    return replaced_ms < instance->named_at ? replaced_ms : instance->named_at;
+}
+
+/* An outcome that was added under the name joins it where gold is read, unless a person has grouped the name. */
+static const struct evd_glossary_entry *old_meaning(struct evd_word word) {
+    const struct evd_glossary_entry *holder = evd_word_old_holder(word);
+    return holder != NULL || evd_word_added(word) != NULL ? holder : evd_word_former_holder(word);
+}
+
+static void identify_in(struct evd_gold_instance *instance, const struct evd_instance_facts *facts,
+                        const struct evd_glossary *glossary, const struct evd_glossary_form *form, bool is_title,
+                        struct evd_arena *arena) {
+    evd_word_reader *reader = facts->is_old ? old_meaning : evd_word_holder;
+    struct evd_word word = {.glossary = glossary,
+                            .scope = evd_outcome_scope(form->id),
+                            .key = evd_name_key(instance->name, arena),
+                            .at_ms = instance->named_at};
+    const struct evd_title_word found = is_title ? evd_title_word_of(word, instance->name, reader, arena)
+                                                 : ((struct evd_title_word){reader(word), instance->name});
+    if (found.entry == NULL) return;
+    const struct evd_named_id outcome = {.name = found.name, .form = form->id, .id = found.entry->id};
+    EVD_LIST_PUT(arena, instance->outcomes, NULL, &outcome);
+    word.key = evd_name_key(found.name, arena);
+    instance->is_doubtful |= facts->is_old && evd_word_is_doubtful(word, found.entry);
+}
+
+bool evd_lineage_can_identify(const struct evd_lineage *lineage, evd_uuid form, const struct evd_glossary *glossary) {
+    for (size_t i = 0; i < lineage->count; i++) {
+        const struct evd_instance_facts *facts = &lineage->facts[i];
+        if (!facts->is_open) continue;
+        if (glossary == NULL) return false;
+        for (const struct evd_glossary_form *each = glossary->forms; each != NULL; each = each->next) {
+            const bool was_seen_before =
+                evd_uuid_equal(each->id, form) && facts->seen_seq != 0 && facts->seen_seq < each->first_seq;
+            if (each->first_seq > 1 &&
+                (facts->is_old || was_seen_before || lineage->instances[i].named_at <= each->published_ms[0]))
+                return false;
+        }
+    }
+    return true;
+}
+
+void evd_lineage_identify(struct evd_lineage *lineage, evd_uuid form, const struct evd_glossary *glossary,
+                          struct evd_arena *arena) {
+    for (size_t i = 0; i < lineage->count; i++) {
+        struct evd_gold_instance *instance = &lineage->instances[i];
+        struct evd_instance_facts *facts = &lineage->facts[i];
+        if (!facts->is_open) continue;
+        facts->is_open = false;
+        for (const struct evd_glossary_form *each = glossary->forms; each != NULL; each = each->next) {
+            if (!evd_uuid_equal(each->id, form)) continue;
+            instance->named_at = named_ms_of(instance, facts, each);
+            identify_in(instance, facts, glossary, each, !facts->is_outcome, arena);
+        }
+        for (const struct evd_glossary_form *each = glossary->forms; facts->is_judged && each != NULL;
+             each = each->next)
+            if (!evd_uuid_equal(each->id, form)) identify_in(instance, facts, glossary, each, true, arena);
+    }
+}

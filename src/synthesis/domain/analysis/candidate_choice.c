@@ -1,0 +1,97 @@
+/* A choice has the key of its result. One that was made without a key has only the label of that time. */
+#include "synthesis/domain/analysis/candidate.h"
+
+#include "synthesis/domain/selection/placement.h"
+
+static size_t name_count(const struct evd_study_arm *arm) {
+    return arm == NULL || arm->identity.count == 0 ? 1 : arm->identity.count;
+}
+
+static struct evd_term name_at(const struct evd_study_arm *arm, int64_t at_ms) {
+    size_t at = 0;
+    while (at + 1 < arm->identity.count && arm->identity.names[at].since_ms > at_ms)
+        at++;
+    return at == 0 ? arm->name : arm->identity.names[at].term;
+}
+
+/* Puts a copy under one of its names in the arm's place. False if that name was another arm's at the time. */
+static bool rename_arm(const struct evd_study_data *study, const struct evd_study_arm **arm, size_t name, int64_t at_ms,
+                       struct evd_study_arm *copy) {
+    if (*arm == NULL || (*arm)->identity.count == 0) return true;
+    const struct evd_term then = name_at(*arm, at_ms);
+    *copy = **arm;
+    if (name > 0) copy->name = copy->identity.names[name].term;
+    *arm = copy;
+    for (size_t i = 0; !evd_terms_equal(then, copy->name) && i < study->arm_count; i++)
+        if (study->arms[i].list == copy->list && evd_terms_equal(name_at(&study->arms[i], at_ms), copy->name))
+            return false;
+    return true;
+}
+
+static bool ends_with(struct evd_text text, struct evd_text end) {
+    return text.size_bytes > end.size_bytes && end.size_bytes > 0 &&
+           evd_text_equal((struct evd_text){text.bytes + text.size_bytes - end.size_bytes, end.size_bytes}, end);
+}
+
+/* The label may be from before its covariates were entered. */
+static bool had_label(const struct evd_candidate *candidate, struct evd_text label, int64_t at_ms,
+                      struct evd_arena *scratch) {
+    const struct evd_study_result *first = candidate->first;
+    const struct evd_study_data *study = candidate->of_study;
+    const size_t arms = name_count(first->arm), comparators = name_count(first->comparator),
+                 count = arms * comparators * name_count(candidate->stratum);
+    if (count == 1 && evd_text_equal(candidate->label, label)) return true;
+    if (ends_with(label, candidate->label_end))
+        label.size_bytes -= candidate->label_end.size_bytes;
+    else if (candidate->has_twin)
+        return false;
+    bool has_label = false;
+    for (size_t i = 0; !has_label && i < count; i++) {
+        const struct evd_arena_mark mark = evd_arena_mark(scratch);
+        struct evd_study_arm copies[3];
+        struct evd_study_result result = *first;
+        struct evd_candidate earlier = {.first = &result, .stratum = candidate->stratum};
+        if (!rename_arm(study, &result.arm, i % arms, at_ms, &copies[0]) ||
+            !rename_arm(study, &result.comparator, i / arms % comparators, at_ms, &copies[1]) ||
+            !rename_arm(study, &earlier.stratum, i / arms / comparators, at_ms, &copies[2]))
+            continue;
+        evd_candidate_describe(&earlier, scratch);
+        has_label = evd_text_equal(earlier.label, label);
+        evd_arena_rewind(scratch, mark);
+    }
+    return has_label;
+}
+
+static const struct evd_study_result *result_with(const struct evd_study_data *study, evd_uuid key) {
+    for (size_t i = 0; !evd_uuid_is_nil(key) && i < study->result_count; i++)
+        if (evd_uuid_equal(study->results[i].key, key)) return &study->results[i];
+    return NULL;
+}
+
+static bool holds(const struct evd_candidate *candidate, const struct evd_study_result *result) {
+    for (const struct evd_candidate_member *each = candidate->members; each != NULL; each = each->next)
+        if (each->result == result) return true;
+    return candidate->first == result;
+}
+
+/* The key is that of one arm's numbers, and that arm may have left the comparison since. */
+static bool is_of_other_arm(const struct evd_candidate *candidate, const struct evd_study_result *result) {
+    const struct evd_result_kind own = evd_result_kind_of(candidate->first), other = evd_result_kind_of(result);
+    return result->type != EVD_RESULT_ESTIMATE && memcmp(&own, &other, sizeof own) == 0;
+}
+
+bool evd_candidate_is_choice(const struct evd_candidate *candidate, const struct evd_analysis_choice *choice, size_t at,
+                             struct evd_arena *scratch) {
+    const struct evd_named_id id = at < choice->ids.count ? choice->ids.items[at] : (struct evd_named_id){0};
+    const struct evd_study_result *result = result_with(candidate->of_study, id.id);
+    if (result != NULL && holds(candidate, result)) return true;
+    return (result == NULL || is_of_other_arm(candidate, result)) &&
+           had_label(candidate, choice->results.items[at], id.at == 0 ? INT64_MAX : id.at, scratch);
+}
+
+bool evd_candidate_is_chosen(const struct evd_candidate *candidate, const struct evd_analysis_choice *choice,
+                             struct evd_arena *scratch) {
+    for (size_t i = 0; choice != NULL && i < choice->results.count; i++)
+        if (evd_candidate_is_choice(candidate, choice, i, scratch)) return true;
+    return false;
+}

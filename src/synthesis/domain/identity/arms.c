@@ -1,0 +1,106 @@
+#include "evidenced/synthesis/domain/identity/arms.h"
+
+#include "evidenced/base/array.h"
+#include "evidenced/synthesis/domain/identity/gold.h"
+
+/* Did another arm give up this name in the same publication, and take the one before it? */
+static bool is_exchanged(const struct evd_elements *elements, const struct evd_element *arm,
+                         const struct evd_arm_label *own) {
+    for (const struct evd_element *other = elements->items; other < elements->items + elements->count; other++) {
+        if (other == arm || other->parent != arm->parent || other->identity == NULL) continue;
+        const struct evd_arm_label *labels = other->identity->arm_labels.items;
+        for (size_t i = 1; i < other->identity->arm_labels.count; i++)
+            if (labels[i - 1].since == own->since && evd_text_equal_ignoring_case(labels[i].name, own[0].name) &&
+                evd_text_equal_ignoring_case(labels[i - 1].name, own[1].name))
+                return true;
+    }
+    return false;
+}
+
+struct evd_arm_identity evd_arm_identity_of(const struct evd_elements *elements, const struct evd_element *arm,
+                                            struct evd_arena *arena, struct evd_arena *scratch) {
+    if (arm->identity == NULL) return (struct evd_arm_identity){0};
+    struct evd_arm_identity own = {.key = arm->identity->key, .count = arm->identity->arm_labels.count};
+    if (own.count > 0) own.names = EVD_NEW_ARRAY(arena, struct evd_arm_name, own.count);
+    for (size_t i = 0; i < own.count; i++) {
+        const struct evd_arm_label *label = &arm->identity->arm_labels.items[i];
+        own.names[i] = (struct evd_arm_name){.term = evd_term_of(label->name, scratch), .since_ms = label->since};
+        own.names[i].is_exchanged =
+            arm->question->kind == EVD_QUESTION_UNIT && i + 1 < own.count && is_exchanged(elements, arm, label);
+        own.names[i].term.name = evd_text_copy(arena, own.names[i].term.name);
+    }
+    return own;
+}
+
+struct evd_sorted_arms evd_sorted_arms_of(const struct evd_analysis_plan *plan, const struct evd_arm_sorting *sorting,
+                                          struct evd_arena *arena) {
+    return (struct evd_sorted_arms){.by_key = evd_arm_sorting_index(sorting, arena), .plan = plan};
+}
+
+static evd_uuid dated_id(evd_uuid key, const struct evd_arm_assignment *assignment) {
+    const struct evd_text parts[] = {
+        evd_uuid_part(&key), assignment->intervention.size_bytes == 0 ? EVD_TEXT("") : assignment->intervention};
+    return evd_uuid_derive("assignment", parts, EVD_COUNT_OF(parts));
+}
+
+/* 0 for an entry of 0.7.0 or earlier. */
+static int64_t sorted_ms(const struct evd_analysis_plan *plan, evd_uuid key,
+                         const struct evd_arm_assignment *assignment) {
+    const evd_uuid id = dated_id(key, assignment);
+    for (size_t i = 0; i < plan->arm_dates.count; i++)
+        if (evd_uuid_equal(plan->arm_dates.items[i].assignment, id)) return plan->arm_dates.items[i].at;
+    return 0;
+}
+
+/* The entry for one of the arm's names that was made for this arm, and not for an earlier or later holder. */
+static const struct evd_arm_assignment *made_for(const struct evd_sorted_arms *sorted, evd_uuid study,
+                                                 const struct evd_arm_identity *arm, size_t at) {
+    const struct evd_arm_name *name = &arm->names[at];
+    const int64_t until_ms = at == 0 || name[-1].since_ms == 0 ? INT64_MAX : name[-1].since_ms;
+    const evd_uuid keys[] = {evd_assignment_key(study, name->term), name->term.key};
+    for (size_t i = 0; i < EVD_COUNT_OF(keys); i++) {
+        const struct evd_arm_assignment *found = evd_uuid_map_get(&sorted->by_key, keys[i]);
+        if (found == NULL) continue;
+        const int64_t made_ms = sorted_ms(sorted->plan, keys[i], found);
+        if (made_ms >= name->since_ms && (i > 0 || made_ms <= until_ms)) return found;
+    }
+    return NULL;
+}
+
+const struct evd_arm_assignment *evd_arm_assignment_of(const struct evd_sorted_arms *sorted, evd_uuid study,
+                                                       struct evd_term name, const struct evd_arm_identity *arm) {
+    const struct evd_arm_assignment *found =
+        evd_uuid_is_nil(arm->key)
+            ? NULL
+            : evd_uuid_map_get(&sorted->by_key, evd_assignment_key(study, (struct evd_term){.key = arm->key}));
+    const struct evd_arm_assignment *corrected = NULL;
+    for (size_t i = 0; found == NULL && i < arm->count; i++) {
+        found = made_for(sorted, study, arm, i);
+        if (found == NULL && corrected == NULL && arm->names[i].is_exchanged)
+            corrected = evd_uuid_map_get(&sorted->by_key, arm->names[i].term.key);
+    }
+    if (corrected != NULL && (found == NULL || evd_uuid_is_nil(found->study))) return corrected;
+    for (size_t i = arm->count; found == NULL && i-- > 1;)
+        found = evd_uuid_map_get(&sorted->by_key, arm->names[i].term.key);
+    return found != NULL ? found : evd_arm_assignment_find(&sorted->by_key, study, name);
+}
+
+void evd_plan_date_arms(struct evd_analysis_plan *next, const struct evd_analysis_plan *stored, int64_t now_ms,
+                        struct evd_arena *arena) {
+    const struct evd_uuid_map before = evd_arm_sorting_index(stored->sorting, arena);
+    struct evd_uuid_map dates;
+    evd_uuid_map_init(&dates, arena, stored->arm_dates.count + 1);
+    for (size_t i = 0; i < stored->arm_dates.count; i++)
+        evd_uuid_map_put(&dates, stored->arm_dates.items[i].assignment, &stored->arm_dates.items[i]);
+    next->arm_dates.items = EVD_NEW_ARRAY(arena, struct evd_dated_assignment, next->sorting->arms.count);
+    next->arm_dates.count = 0;
+    for (size_t i = 0; i < next->sorting->arms.count; i++) {
+        const struct evd_arm_assignment *each = &next->sorting->arms.items[i];
+        const evd_uuid key = evd_arm_assignment_key(each, arena);
+        const struct evd_arm_assignment *was = evd_uuid_map_get(&before, key);
+        const struct evd_dated_assignment fresh = {.assignment = dated_id(key, each), .at = now_ms}, *date = &fresh;
+        if (was != NULL && evd_text_equal(was->intervention, each->intervention))
+            date = evd_uuid_map_get(&dates, fresh.assignment);
+        if (date != NULL) next->arm_dates.items[next->arm_dates.count++] = *date;
+    }
+}

@@ -1,0 +1,153 @@
+#include "synthesis/domain/identity/words.h"
+
+#include "evidenced/base/array.h"
+#include "evidenced/records/keys.h"
+
+enum { EXPECTED_WORDS = 8 };
+
+static evd_uuid key_in(evd_uuid scope, evd_uuid name) {
+    return evd_assignment_key(scope, (struct evd_term){.key = name});
+}
+
+static bool has(const struct evd_uuid_map *set, evd_uuid key) {
+    return set != NULL && evd_uuid_map_get(set, key) != NULL;
+}
+
+void evd_typed_names_add(struct evd_uuid_map *set, struct evd_named_ids ids) {
+    for (size_t i = 0; i < ids.count; i++)
+        if (evd_uuid_is_nil(ids.items[i].id))
+            evd_uuid_map_put(set, evd_name_key(ids.items[i].name, set->arena), set->buckets);
+}
+
+/* Where a request's name disagrees with all its ids, the name wins. In a sorting it may have one of each form. */
+static struct evd_uuid_map agreeing_names(const struct evd_glossary *glossary, struct evd_named_ids ids,
+                                          struct evd_arena *arena) {
+    struct evd_uuid_map names;
+    evd_uuid_map_init(&names, arena, ids.count + 1);
+    for (size_t i = 0; i < ids.count; i++) {
+        const struct evd_glossary_entry *entry = evd_glossary_find(glossary, ids.items[i].id);
+        const evd_uuid key = evd_name_key(ids.items[i].name, arena);
+        if (entry != NULL &&
+            (evd_entry_was_called(entry, key) || evd_uuid_equal(key, evd_name_key(entry->label, arena))))
+            evd_uuid_map_put(&names, key, names.buckets);
+    }
+    return names;
+}
+
+struct evd_words evd_words_of(const struct evd_glossary *glossary, struct evd_named_ids ids, int64_t at_ms,
+                              const struct evd_uuid_map *kept, struct evd_arena *arena) {
+    struct evd_words words = {
+        .glossary = glossary, .at_ms = at_ms, .is_old = ids.count == 0, .kept = kept, .arena = arena};
+    struct evd_uuid_map *maps[] = {&words.given, &words.known, &words.typed, &words.written};
+    for (size_t i = 0; i < EVD_COUNT_OF(maps); i++)
+        evd_uuid_map_init(maps[i], arena, ids.count + EXPECTED_WORDS);
+    evd_buffer_init(&words.out, arena, (ids.count + 1) * sizeof(struct evd_named_id));
+    evd_typed_names_add(&words.typed, ids);
+    const struct evd_uuid_map agreed = at_ms == EVD_REQUESTED ? agreeing_names(glossary, ids, arena) : words.known;
+    for (size_t i = 0; i < ids.count; i++) {
+        const struct evd_glossary_entry *entry = evd_glossary_find(glossary, ids.items[i].id);
+        if (entry == NULL) continue;
+        const evd_uuid key = evd_name_key(ids.items[i].name, arena);
+        if (at_ms == EVD_REQUESTED && !has(&agreed, key)) continue;
+        evd_uuid_map_put(&words.given, key_in(entry->scope, key), evd_arena_copy(arena, &entry->id, sizeof entry->id));
+        evd_uuid_map_put(&words.known, key, words.known.buckets);
+    }
+    return words;
+}
+
+static const struct evd_glossary_entry *requested(const struct evd_words *words, struct evd_word word,
+                                                  struct evd_text name, bool joins) {
+    const struct evd_glossary_entry *holder = evd_glossary_holder(words->glossary, word.scope, name, words->arena);
+    if (!has(&words->typed, word.key))
+        return holder != NULL || !joins || has(words->kept, word.key) ? holder : evd_word_former_holder(word);
+    /* It was typed when the editor was opened. */
+    return holder != NULL && joins && evd_uuid_equal(holder->first_span->key, word.key) ? holder : NULL;
+}
+
+static const struct evd_glossary_entry *inferred(const struct evd_words *words, struct evd_word word,
+                                                 struct evd_text name, bool joins) {
+    const struct evd_glossary_entry *meant = evd_word_old_holder(word);
+    if (meant == NULL && joins) meant = evd_word_added(word);
+    if (meant == NULL && joins && !has(words->kept, word.key)) meant = evd_word_former_holder(word);
+    if (meant == NULL) {
+        /* An older daemon has stored "Death (removed)". */
+        meant = evd_glossary_holder(words->glossary, word.scope, name, words->arena);
+        return meant != NULL && !evd_entry_was_called(meant, word.key) ? meant : NULL;
+    }
+    if (words->doubts != NULL && evd_word_is_doubtful(word, meant)) {
+        const struct evd_doubtful_name doubt = {.analysis = words->analysis, .name = name, .meant = meant};
+        evd_buffer_add(words->doubts, &doubt, sizeof doubt);
+    }
+    return meant;
+}
+
+const struct evd_glossary_entry *evd_words_find(struct evd_words *words, evd_uuid scope, struct evd_text name,
+                                                bool joins) {
+    if (evd_text_is_blank(name)) return NULL;
+    struct evd_word word = {
+        .glossary = words->glossary, .scope = scope, .key = evd_name_key(name, words->arena), .at_ms = words->at_ms};
+    const evd_uuid *given = evd_uuid_map_get(&words->given, key_in(scope, word.key));
+    if (given != NULL) return evd_glossary_find(words->glossary, *given);
+    if (words->at_ms == EVD_REQUESTED) return requested(words, word, name, joins);
+    if (!has(&words->known, word.key) && !has(&words->typed, word.key)) return inferred(words, word, name, joins);
+    word.key = evd_name_key(evd_typed_text(name), words->arena);
+    return joins ? evd_word_added(word) : NULL;
+}
+
+struct evd_text evd_words_label(const struct evd_words *words, const struct evd_glossary_entry *entry,
+                                struct evd_text name) {
+    if (evd_text_equal(name, entry->label) || entry->first_span != entry->last_span) return entry->label;
+    return evd_uuid_equal(evd_name_key(name, words->arena), evd_name_key(entry->label, words->arena)) ? name
+                                                                                                      : entry->label;
+}
+
+void evd_words_add(struct evd_words *words, struct evd_text label, const struct evd_glossary_entry *entry) {
+    if (evd_text_is_blank(label)) return;
+    struct evd_named_id named = {.name = label};
+    if (entry != NULL) named.id = entry->id;
+    /* Only an outcome states its form, so that the rules cannot take an option for one. */
+    if (entry != NULL && evd_uuid_equal(entry->scope, evd_outcome_scope(entry->form))) named.form = entry->form;
+    const struct evd_text parts[] = {label, evd_uuid_part(&named.id)};
+    const evd_uuid key = evd_uuid_derive("word", parts, EVD_COUNT_OF(parts));
+    if (has(&words->written, key)) return;
+    evd_uuid_map_put(&words->written, key, words->written.buckets);
+    evd_buffer_add(&words->out, &named, sizeof named);
+}
+
+static struct evd_text label_of(struct evd_words *words, evd_uuid form, evd_uuid scope, struct evd_text name,
+                                const struct evd_glossary_entry *entry) {
+    if (entry != NULL)
+        name = evd_words_label(words, entry, name);
+    else if (evd_uuid_equal(scope, evd_outcome_scope(form)))
+        name = evd_typed_label(words->glossary, form, evd_typed_text(name), words->arena);
+    if (name.size_bytes > EVD_LIMIT_RESULT_NAME_BYTES) name = evd_text_cut(name, EVD_LIMIT_RESULT_NAME_BYTES);
+    evd_words_add(words, name, entry);
+    return name;
+}
+
+struct evd_text evd_words_relabel(struct evd_words *words, evd_uuid form, evd_uuid scope, struct evd_text name) {
+    return label_of(words, form, scope, name, evd_words_find(words, scope, name, true));
+}
+
+struct evd_text evd_words_relabel_title(struct evd_words *words, evd_uuid form, struct evd_text title,
+                                        evd_rest_test *accepts, const void *context,
+                                        const struct evd_glossary_entry **ret_entry) {
+    const evd_uuid scope = evd_outcome_scope(form);
+    const size_t starts[] = {0, evd_title_number_bytes(title)};
+    for (size_t i = 0; i < (starts[1] == 0 ? 1U : 2U); i++)
+        for (size_t end = title.size_bytes; end > starts[i]; end--) {
+            const struct evd_text name = {title.bytes + starts[i], end - starts[i]},
+                                  rest = {title.bytes + end, title.size_bytes - end};
+            if (!accepts(rest, context)) continue;
+            const evd_uuid key = evd_name_key(name, words->arena);
+            const bool is_typed = has(&words->typed, key) || has(words->kept, key),
+                       is_stated =
+                           words->is_old || words->at_ms == EVD_REQUESTED || is_typed || has(&words->known, key);
+            const struct evd_glossary_entry *entry = is_stated ? evd_words_find(words, scope, name, true) : NULL;
+            if (entry == NULL && !is_typed) continue;
+            if (ret_entry != NULL) *ret_entry = entry;
+            const struct evd_text number = {title.bytes, starts[i]}, label = label_of(words, form, scope, name, entry);
+            return evd_names_join(evd_names_join(number, "", label, words->arena), "", rest, words->arena);
+        }
+    return title;
+}

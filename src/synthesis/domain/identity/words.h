@@ -1,0 +1,60 @@
+/* Reads the words of one record or request, and collects their present labels and ids. Pure. */
+#ifndef SYNTHESIS_DOMAIN_IDENTITY_WORDS_H
+#define SYNTHESIS_DOMAIN_IDENTITY_WORDS_H
+
+#include "domain/identity/name_history.h"
+#include "evidenced/base/buffer.h"
+#include "evidenced/synthesis/domain/identity/plan.h"
+
+struct evd_words {
+    const struct evd_glossary *glossary;
+    int64_t at_ms; /* when it was stored; EVD_REQUESTED: it is a request */
+    bool is_old;   /* it has no ids */
+    struct evd_uuid_map given;       /* by word and scope: the entry that the record gives it */
+    struct evd_uuid_map known;       /* the words that have any id */
+    struct evd_uuid_map typed;       /* those that have an entry without one */
+    const struct evd_uuid_map *kept; /* typed texts that other records use, so that they mean no former holder */
+    struct evd_buffer out;           /* struct evd_named_id */
+    struct evd_uuid_map written;
+    struct evd_buffer *doubts; /* struct evd_doubtful_name; may be NULL */
+    evd_uuid analysis;         /* for those */
+    struct evd_arena *arena;
+};
+
+#define EVD_REQUESTED INT64_MAX
+
+struct evd_words evd_words_of(const struct evd_glossary *glossary, struct evd_named_ids ids, int64_t at_ms,
+                              const struct evd_uuid_map *kept, struct evd_arena *arena);
+
+/** Adds the keys of its typed texts to the set. */
+void evd_typed_names_add(struct evd_uuid_map *set, struct evd_named_ids ids);
+
+/** What the name means in the scope, or NULL for a typed text. Unless `joins`, an outcome added later is not it. */
+const struct evd_glossary_entry *evd_words_find(struct evd_words *words, evd_uuid scope, struct evd_text name, bool joins);
+
+/** The entry's label, or the name if only its spelling differs. */
+struct evd_text evd_words_label(const struct evd_words *words, const struct evd_glossary_entry *entry,
+                                struct evd_text name);
+
+/** Notes the id of a name in the result. `entry` is NULL for a typed text. */
+void evd_words_add(struct evd_words *words, struct evd_text label, const struct evd_glossary_entry *entry);
+
+/** All three, for a name in a scope of the form. */
+struct evd_text evd_words_relabel(struct evd_words *words, evd_uuid form, evd_uuid scope, struct evd_text name);
+
+typedef bool evd_rest_test(struct evd_text rest, const void *context);
+
+/**
+ * The same for the longest outcome at the start of a title, after which `accepts` takes the rest.
+ *
+ * ret_entry    that outcome, or NULL; may be NULL
+ */
+struct evd_text evd_words_relabel_title(struct evd_words *words, evd_uuid form, struct evd_text title,
+                                        evd_rest_test *accepts, const void *context,
+                                        const struct evd_glossary_entry **ret_entry);
+
+#define EVD_WORDS_FINISH(words, record)                                                                                \
+    ((record)->ids.count = (words)->out.size_bytes / sizeof(struct evd_named_id),                                      \
+     (record)->ids.items = (record)->ids.count == 0 ? NULL : (struct evd_named_id *)(words)->out.bytes)
+
+#endif

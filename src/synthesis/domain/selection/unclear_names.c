@@ -1,0 +1,264 @@
+#include "synthesis/domain/selection/unclear_names.h"
+
+#include "synthesis/domain/analysis/risk.h"
+#include "synthesis/domain/selection/judged.h"
+
+#include <math.h>
+
+#define QUOTED "“" EVD_TEXT_FMT "”"
+
+enum { MOST_NAMES = 200 };
+
+struct search {
+    const struct evd_analysis_rules *rules;
+    struct evd_analysis_result *view;
+    struct evd_arena *arena;
+};
+
+static void add(const struct search *search, evd_uuid study, struct evd_text text) {
+    struct evd_analysis_result *view = search->view;
+    if (view->unclear_names.count == 0)
+        view->unclear_names.items = EVD_NEW_ARRAY(search->arena, struct evd_unclear_name, MOST_NAMES);
+    if (view->unclear_names.count < MOST_NAMES)
+        view->unclear_names.items[view->unclear_names.count++] =
+            (struct evd_unclear_name){.study = study, .text = text};
+}
+
+static bool is_of_outcome(const struct search *search, const struct evd_study_data *study,
+                          const struct evd_study_result *result) {
+    return evd_study_result_is_of_outcome(search->rules, study->id, result);
+}
+
+/* Arms. */
+
+/* The control of a study that has all its controls on this side, and none of its other arms, by rules for their names.
+ */
+static const struct evd_study_arm *control_on(const struct search *search, const struct evd_study_data *study,
+                                              enum evd_side side) {
+    const struct evd_study_arm *control = NULL;
+    for (const struct evd_study_arm *arm = study->arms; arm < study->arms + study->arm_count; arm++) {
+        const enum evd_side own = evd_arm_side(search->rules, study->id, arm);
+        if (own >= EVD_SIDE_NEITHER) continue;
+        if ((own == side) != arm->is_control) return NULL;
+        if (arm->is_control) control = arm;
+    }
+    return control;
+}
+
+/* The side on which the fewer studies have their control. None if they all agree. */
+static enum evd_side unusual_side(const struct search *search) {
+    size_t counts[EVD_SIDE_NEITHER] = {0};
+    const struct evd_analysis_study *shown = search->view->studies.items;
+    if (!search->rules->measure->has_comparator) return EVD_SIDE_NEITHER;
+    for (const struct evd_study_data *study = search->rules->form->studies; study != NULL; study = study->next, shown++)
+        for (enum evd_side side = 0; shown->reason.size_bytes == 0 && side < EVD_SIDE_NEITHER; side++)
+            counts[side] += control_on(search, study, side) != NULL;
+    if (counts[EVD_SIDE_INTERVENTION] == 0 || counts[EVD_SIDE_COMPARATOR] == 0) return EVD_SIDE_NEITHER;
+    return counts[EVD_SIDE_INTERVENTION] > counts[EVD_SIDE_COMPARATOR] ? EVD_SIDE_COMPARATOR : EVD_SIDE_INTERVENTION;
+}
+
+static void check_control(const struct search *search, const struct evd_study_data *study, enum evd_side unusual) {
+    const struct evd_study_arm *control = unusual == EVD_SIDE_NEITHER ? NULL : control_on(search, study, unusual);
+    if (control == NULL || !evd_uuid_is_nil(evd_study_arm_assignment(&search->rules->arms, study->id, control)->study))
+        return;
+    add(search, study->id,
+        evd_text_print(search->arena,
+                       "Its control, " QUOTED ", is sorted with the arms that other studies treat. "
+                       "If that is wrong, sort this study's arms on their own.",
+                       EVD_TEXT_ARG(control->name.name)));
+}
+
+static void check_renamed_arms(const struct search *search, const struct evd_study_data *study) {
+    const struct evd_sorted_arms *sorted = &search->rules->arms;
+    for (const struct evd_study_arm *arm = study->arms; arm < study->arms + study->arm_count; arm++) {
+        if (arm->identity.count == 0) continue;
+        const struct evd_arm_assignment *own = evd_study_arm_assignment(sorted, study->id, arm),
+                                        *named = evd_arm_assignment_find(&sorted->by_key, study->id, arm->name);
+        if (own == NULL || named == NULL || !evd_uuid_is_nil(own->key) ||
+            evd_text_equal(own->intervention, named->intervention))
+            continue;
+        add(search, study->id,
+            evd_text_print(search->arena,
+                           "The arm " QUOTED " keeps the intervention that it had as " QUOTED
+                           ", although its new name has another. Check it where the arms are sorted.",
+                           EVD_TEXT_ARG(arm->name.name), EVD_TEXT_ARG(own->arm)));
+    }
+}
+
+/* Subgroups and times. */
+
+/* Do the other subgroups of its arm and time speak against it? They may divide everybody in several ways. */
+static bool may_be_part(const struct search *search, const struct evd_study_data *study,
+                        const struct evd_study_result *whole, struct evd_text name) {
+    double sum = 0, most = 0;
+    for (const struct evd_study_result *each = study->results; each < study->results + study->result_count; each++) {
+        if (each->arm != whole->arm || each->is_blank || !evd_terms_equal(each->outcome, whole->outcome) ||
+            !evd_terms_equal(each->time, whole->time) ||
+            evd_term_is_empty(evd_analysis_participants(search->rules, each)))
+            continue;
+        sum += each->participants;
+        most = fmax(most, each->participants);
+    }
+    if (!(sum > 0) || !(whole->participants > 0)) return false;
+    return most >= whole->participants ||
+           (evd_text_equal_ignoring_case(name, EVD_TEXT("total")) && fmod(sum, whole->participants) != 0);
+}
+
+static void check_everybody(const struct search *search, const struct evd_study_data *study) {
+    for (const struct evd_study_result *each = study->results; each < study->results + study->result_count; each++) {
+        if (evd_term_is_empty(each->subgroup) || !is_of_outcome(search, study, each)) continue;
+        const struct evd_text name = evd_study_result_participants(each, search->arena).name;
+        if (!evd_subgroup_means_everybody(name) || !evd_term_is_empty(evd_analysis_participants(search->rules, each)) ||
+            !may_be_part(search, study, each, name))
+            continue;
+        add(search, study->id,
+            evd_text_print(search->arena,
+                           QUOTED " is read as everybody, but the other subgroups do not add up to it. "
+                                  "If it is a subgroup, list it in the analysis.",
+                           EVD_TEXT_ARG(name)));
+        return;
+    }
+}
+
+static void check_baseline(const struct search *search, const struct evd_study_data *study) {
+    const struct evd_study_result *found = NULL;
+    for (const struct evd_study_result *each = study->results; each < study->results + study->result_count; each++) {
+        if (!is_of_outcome(search, study, each)) continue;
+        if (!evd_time_may_be_day_of_outcome(each->time.name) ||
+            evd_sorted_name_find(&search->rules->names.times, study->id, each->time).is_sorted ||
+            evd_analysis_time(search->rules, study->id, each->time).status == EVD_TIME_COUNTS)
+            return;
+        found = each;
+    }
+    if (found == NULL) return;
+    add(search, study->id,
+        evd_text_print(search->arena,
+                       "Reports " QUOTED " only at " QUOTED ", which is read as a baseline. "
+                       "If it is a result, add that time to the analysis.",
+                       EVD_TEXT_ARG(found->outcome.name), EVD_TEXT_ARG(found->time.name)));
+}
+
+/* Judgements. */
+
+static bool is_reported(const struct search *search, const struct evd_study_data *study,
+                        const struct evd_judged_subject *subject) {
+    const struct evd_analysis_rules *rules = search->rules;
+    if (!evd_analysis_has_outcome(rules, study->id, subject->outcome)) {
+        bool is_known = evd_glossary_find(rules->glossary, subject->outcome.key) != NULL ||
+                        evd_uuid_map_get(&rules->form->offered_outcomes, subject->outcome.key) != NULL;
+        for (size_t i = 0; i < study->typed_outcome_count; i++)
+            is_known |= evd_terms_equal(study->typed_outcomes[i], subject->outcome);
+        return is_known || evd_sorted_name_find(&rules->names.outcomes, study->id, subject->outcome).is_sorted;
+    }
+    const struct evd_term time = evd_analysis_time(rules, study->id, subject->time).term;
+    for (const struct evd_study_result *each = study->results; each < study->results + study->result_count; each++)
+        if (is_of_outcome(search, study, each) &&
+            evd_terms_equal(time, evd_analysis_time(rules, study->id, each->time).term))
+            return true;
+    return !subject->has_time;
+}
+
+static bool begins_with_outcome(const struct search *search, struct evd_text name) {
+    const struct evd_texts outcomes = search->rules->definition->outcomes;
+    for (size_t i = 0; i < outcomes.count; i++)
+        if (evd_text_equal_ignoring_case(evd_text_cut(name, outcomes.items[i].size_bytes), outcomes.items[i]))
+            return true;
+    return false;
+}
+
+static bool names_nothing(const struct search *search, const struct evd_study_data *study,
+                          const struct evd_appraised_result *row) {
+    struct evd_judged_subject subject = {0};
+    if (row->name.size_bytes == 0 || row->is_of_table ||
+        evd_uuid_map_get(&search->rules->bias_results, evd_term_of(row->name, search->arena).key) != NULL)
+        return false;
+    while (evd_judged_subject_next(search->rules, row, &subject))
+        if (is_reported(search, study, &subject)) return false;
+    return true;
+}
+
+static void check_judgements(const struct search *search, const struct evd_form_data *bias_form,
+                             const struct evd_study_data *study) {
+    const struct evd_study_data *judged = bias_form == NULL ? NULL : evd_uuid_map_get(&bias_form->by_study, study->id);
+    for (size_t i = 0; judged != NULL && i < judged->bias_count; i++) {
+        const struct evd_appraised_result *row = &judged->bias_rows[i];
+        const struct evd_arena_mark mark = evd_arena_mark(search->arena);
+        const bool is_own = begins_with_outcome(search, row->name),
+                   is_lost =
+                       names_nothing(search, study, row) &&
+                       (is_own ||
+                        !evd_risk_of(search->rules, bias_form, study->id, (struct evd_candidates){0}).is_appraised);
+        evd_arena_rewind(search->arena, mark);
+        if (is_lost)
+            add(search, study->id,
+                evd_text_print(search->arena,
+                               "The judgement for " QUOTED " names none of this study's results. "
+                               "Correct its name, or choose it in the analysis.",
+                               EVD_TEXT_ARG(row->name)));
+        else if (is_own && row->is_doubtful)
+            add(search, study->id,
+                evd_text_print(search->arena,
+                               "The judgement for " QUOTED " was typed under a name that two outcomes have had. "
+                               "Check that it is of this one.",
+                               EVD_TEXT_ARG(row->name)));
+    }
+}
+
+/* Records of 0.7.0 or earlier, and exclusions. */
+
+static void check_typed_outcomes(const struct search *search, const struct evd_study_data *study) {
+    for (const struct evd_study_result *each = study->results; each < study->results + study->result_count; each++) {
+        if (!each->is_doubtful || !is_of_outcome(search, study, each)) continue;
+        add(search, study->id,
+            evd_text_print(search->arena,
+                           "A result was typed under a name that two outcomes have had. It is read as " QUOTED
+                           ". Pick its outcome from the list.",
+                           EVD_TEXT_ARG(each->outcome.name)));
+        return;
+    }
+}
+
+static void check_plan(const struct search *search, struct evd_doubtful_names doubts) {
+    for (size_t i = 0; i < doubts.count; i++) {
+        const struct evd_doubtful_name *each = &doubts.items[i];
+        const bool is_own = evd_uuid_equal(each->analysis, search->view->analysis->id);
+        if (each->meant == NULL && is_own)
+            add(search, each->study,
+                EVD_TEXT("Is left out because a report that was linked to it, or merged into it, had been. "
+                         "Save the analysis to keep it out, or include it again."));
+        if (each->meant == NULL) continue;
+        const struct evd_term meant = {each->meant->label, each->meant->id};
+        if (is_own ||
+            (evd_uuid_is_nil(each->analysis) && evd_analysis_has_outcome(search->rules, evd_uuid_nil(), meant)))
+            add(search, evd_uuid_nil(),
+                evd_text_print(search->arena,
+                               "%s was saved with the name " QUOTED
+                               ", which has had two meanings. It is read as " QUOTED ". Check that, and save it again.",
+                               is_own ? "The analysis" : "The sorting of outcomes", EVD_TEXT_ARG(each->name),
+                               EVD_TEXT_ARG(meant.name)));
+    }
+}
+
+void evd_unclear_names_find(const struct evd_analysis_rules *rules, const struct evd_review_data *data,
+                            struct evd_analysis_result *view) {
+    const struct search search = {.rules = rules, .view = view, .arena = rules->arena};
+    const struct evd_form_data *bias_form = evd_review_data_form(data, rules->definition->bias_form);
+    const enum evd_side unusual = unusual_side(&search);
+    const struct evd_analysis_study *shown = view->studies.items;
+    check_plan(&search, data->doubts);
+    for (const struct evd_study_data *study = rules->form->studies; study != NULL; study = study->next, shown++) {
+        const bool has_rows = shown->reason.size_bytes == 0;
+        /* An import names its own doubts. */
+        if (study->is_imported || evd_text_equal(shown->reason, evd_unpooled_code(EVD_UNPOOLED_EXCLUDED))) continue;
+        check_renamed_arms(&search, study);
+        if (evd_analysis_study_is_outside(shown)) continue;
+        check_typed_outcomes(&search, study);
+        if (has_rows || evd_text_equal(shown->reason, evd_unpooled_code(EVD_UNPOOLED_NOT_JUDGED)))
+            check_judgements(&search, bias_form, study);
+        check_everybody(&search, study);
+        if (has_rows)
+            check_control(&search, study, unusual);
+        else
+            check_baseline(&search, study);
+    }
+}

@@ -1,0 +1,12 @@
+/* Where an analysis rests on a word that may mean something else. Each is a finding, and changes no number. Pure. */
+#ifndef SYNTHESIS_DOMAIN_SELECTION_UNCLEAR_NAMES_H
+#define SYNTHESIS_DOMAIN_SELECTION_UNCLEAR_NAMES_H
+
+#include "evidenced/synthesis/domain/analysis/pooling.h"
+#include "synthesis/domain/analysis/rules.h"
+
+/** Sets the view's `unclear_names`. Its studies and rows are final. */
+void evd_unclear_names_find(const struct evd_analysis_rules *rules, const struct evd_review_data *data,
+                            struct evd_analysis_result *view);
+
+#endif

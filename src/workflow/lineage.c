@@ -1,0 +1,146 @@
+#include "evidenced/workflow/lineage.h"
+
+#include "evidenced/domain/forms/measure.h"
+#include "evidenced/domain/reconciliation/rebase.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/workflow/history.h"
+#include "evidenced/workflow/tasks.h"
+
+/* Earlier publications of one study that are searched, and how many of them are read in full. */
+enum { MOST_PUBLICATIONS = 100, MOST_RENAMINGS = 8 };
+
+static const struct evd_definition *read_definition(struct evd_call *call, evd_uuid id) {
+    const struct evd_form_version *version;
+    EVD_WANT(call, FORM_VERSION, id, &version);
+    evd_reader_fetch(call);
+    return version == NULL ? NULL : evd_definition_compile(version, evd_call_arena(call));
+}
+
+static const struct evd_definition *definition_of(struct evd_call *call, const struct evd_gold_snapshot *gold) {
+    return read_definition(call, evd_form_version_id(call->ids.project, gold->form, gold->form_version));
+}
+
+bool evd_gold_comparison_read(struct evd_call *call, const struct evd_gold_snapshot *gold,
+                              struct evd_comparison *ret_comparison) {
+    const struct evd_form_session_version **inputs =
+        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_form_session_version *, gold->inputs.count),
+                                          *newest = NULL;
+    const struct evd_reconciliation_version *saved;
+    const struct evd_form *form;
+    EVD_WANT(call, RECONCILIATION_VERSION, gold->saved, &saved);
+    EVD_WANT(call, FORM, gold->form, &form);
+    for (size_t i = 0; i < gold->inputs.count; i++)
+        EVD_WANT(call, FORM_SESSION_VERSION, gold->inputs.items[i], &inputs[i]);
+    const struct evd_definition *definition = definition_of(call, gold);
+    for (size_t i = 0; i < gold->inputs.count; i++)
+        if (inputs[i] != NULL && (newest == NULL || inputs[i]->form_version_seq > newest->form_version_seq))
+            newest = inputs[i];
+    if (definition == NULL || newest == NULL) return false;
+    struct evd_comparison comparison = {.history = evd_form_history_read(call, form),
+                                        .pinned = newest->form_version_seq == gold->form_version
+                                                      ? definition
+                                                      : read_definition(call, newest->form_version),
+                                        .mapped_seq = gold->mapped_seq,
+                                        .rules = evd_gold_rules(gold)};
+    if (comparison.pinned == NULL || evd_candidates_read(call, gold->inputs, &comparison).code != EVD_OK) return false;
+    comparison.definition = definition;
+    struct evd_resolution resolution = {0};
+    if (saved != NULL) resolution = *saved->resolution;
+    evd_compare_pruned(&comparison, &resolution, evd_call_arena(call));
+    *ret_comparison = comparison;
+    return true;
+}
+
+/* One publication, as it is stored. */
+struct link {
+    const struct evd_gold_snapshot *snapshot;
+    const struct evd_pin_map *map;
+    struct evd_published_gold gold;
+    evd_stamp arms_named; /* when an arm's name was last written */
+};
+
+static struct link link_of(const struct evd_gold_snapshot *snapshot, const struct evd_answers *stored,
+                           const struct evd_definition *definition, struct evd_arena *arena) {
+    struct evd_answer *answers = EVD_NEW_ARRAY(arena, struct evd_answer, stored->pins.count);
+    int64_t *written_ms = EVD_NEW_ARRAY(arena, int64_t, stored->pins.count);
+    struct link link = {.snapshot = snapshot,
+                        .map = stored->map,
+                        .gold = {.definition = definition,
+                                 .answers = answers,
+                                 .written_ms = written_ms,
+                                 .count = stored->pins.count,
+                                 .published_ms = snapshot->published_at,
+                                 .is_old = !snapshot->has_instances}};
+    for (size_t i = 0; i < stored->pins.count; i++) {
+        const struct evd_annotation_revision *from = stored->revisions[i];
+        answers[i] = (struct evd_answer){
+            .question = from->question, .path = from->path.items, .path_count = from->path.count, .value = &from->value};
+        written_ms[i] = evd_stamp_ms(from->base.stamp);
+        if (from->base.stamp <= link.arms_named || from->value.kind != EVD_ANSWER_TEXT) continue;
+        const struct evd_question *question = evd_definition_question(definition, from->question);
+        if (question != NULL && evd_question_measure(question) == EVD_MEASURE_ARM) link.arms_named = from->base.stamp;
+    }
+    return link;
+}
+
+/* False if its answers are gone. */
+static bool read_link(struct evd_call *call, const struct evd_gold_snapshot *snapshot, struct link *ret_link) {
+    struct evd_answers answers = {0};
+    EVD_WANT(call, PIN_MAP, snapshot->base.id, &answers.map);
+    const struct evd_definition *definition = definition_of(call, snapshot);
+    evd_answers_read(call, &answers);
+    if (definition == NULL || answers.map == NULL || !evd_answers_are_whole(&answers)) return false;
+    *ret_link = link_of(snapshot, &answers, definition, evd_call_arena(call));
+    return true;
+}
+
+/* From `snapshot` back, the first with answers that has its instances or is from before `before`. Accepts NULL. */
+static const struct evd_gold_snapshot *find_earlier(struct evd_call *call, const struct evd_gold_snapshot *snapshot,
+                                                    evd_stamp before) {
+    for (size_t step = 0; snapshot != NULL && step < MOST_PUBLICATIONS; step++) {
+        if (snapshot->pin_count > 0 && (snapshot->has_instances || snapshot->base.stamp < before)) return snapshot;
+        EVD_WANT(call, GOLD_SNAPSHOT, snapshot->previous, &snapshot);
+        evd_reader_fetch(call);
+    }
+    return NULL;
+}
+
+static struct evd_lineage lineage_of(struct evd_call *call, struct link last, bool is_exact) {
+    struct evd_arena *arena = evd_call_arena(call);
+    struct link chain[MOST_RENAMINGS + 1] = {last};
+    size_t count = 1;
+    while (count <= MOST_RENAMINGS && chain[count - 1].gold.is_old) {
+        const struct evd_gold_snapshot *earlier;
+        EVD_WANT(call, GOLD_SNAPSHOT, chain[count - 1].snapshot->previous, &earlier);
+        evd_reader_fetch(call);
+        earlier = find_earlier(call, earlier, chain[count - 1].arms_named);
+        if (earlier == NULL || !read_link(call, earlier, &chain[count])) break;
+        count++;
+    }
+    is_exact |= count > 1;
+    struct evd_lineage lineage = {0};
+    while (count > 0) {
+        struct link *link = &chain[--count];
+        struct evd_comparison comparison;
+        link->gold.needs_results = is_exact;
+        if (link->gold.is_old && is_exact && evd_gold_comparison_read(call, link->snapshot, &comparison))
+            link->gold.comparison = &comparison;
+        lineage = link->gold.is_old ? evd_lineage_next(&link->gold, &lineage, arena)
+                                    : evd_lineage_stored(&link->gold, link->map, arena);
+        link->gold.comparison = NULL;
+    }
+    return lineage;
+}
+
+struct evd_lineage evd_old_lineage_read(struct evd_call *call, const struct evd_gold_snapshot *gold,
+                                        const struct evd_answers *answers, const struct evd_definition *definition,
+                                        bool is_exact) {
+    return lineage_of(call, link_of(gold, answers, definition, evd_call_arena(call)), is_exact);
+}
+
+struct evd_lineage evd_lineage_read(struct evd_call *call, const struct evd_gold_snapshot *latest) {
+    const struct evd_gold_snapshot *published = find_earlier(call, latest, UINT64_MAX);
+    struct link link;
+    return published != NULL && read_link(call, published, &link) ? lineage_of(call, link, true)
+                                                                  : ((struct evd_lineage){0});
+}
