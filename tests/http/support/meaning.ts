@@ -12,11 +12,11 @@ import { body } from './screening.js';
 
 export type Listed = { id: string; label: string; outcome: Schemas['ListedOutcome'] };
 /** An outcome's own answers, and a row for each arm or one estimate. */
-export type Table = { outcome: Tree; rows: Tree[] };
-/** The last arm is the control. An estimate compares the first arm with the last, unless it is `inverted`. */
-export type Study = { id?: string; arms: string[]; tables: Table[]; more?: Tree };
+export type Table = { outcome: Tree; rows: Tree[]; time?: string };
+/** The last arm is the control, or the last `controls` are. An estimate compares the first arm with the last, unless it is `inverted`. */
+export type Study = { id?: string; arms: string[]; controls?: number; tables: Table[]; more?: Tree };
 
-const JUDGED = [
+export const JUDGED = [
   { id: 'assessed', label: 'Results assessed', kind: 'unit' },
   choice('biasOverall', 'assessed', 'Low', 'High'),
 ];
@@ -32,8 +32,8 @@ export const questionsOf = (outcomes: Listed[], judged: object[] = JUDGED) =>
     ...judged,
   ] as Schemas['QuestionInput'][];
 
-function treeOf({ arms: names, tables, more }: Study): Tree {
-  const arms = names.map((arm, at) => ({ $id: randomUUID(), arm, control: at === names.length - 1 }));
+export function treeOf({ arms: names, controls = 1, tables, more }: Study): Tree {
+  const arms = names.map((arm, at) => ({ $id: randomUUID(), arm, control: at >= names.length - controls }));
   const rowOf = ({ inverted, ...row }: Tree, at: number) => {
     const [first, last] = inverted ? [arms.at(-1)!, arms[0]!] : [arms[0]!, arms.at(-1)!];
     const compared: Tree = row['estimate']
@@ -41,10 +41,10 @@ function treeOf({ arms: names, tables, more }: Study): Tree {
       : { resultArm: [arms[at]!.$id] };
     return { result: 'Result', ...compared, ...row };
   };
-  const instances = tables.map(({ outcome, rows }, at) => ({
+  const instances = tables.map(({ outcome, rows, time = '1 year' }, at) => ({
     outcome: `Table ${at + 1}`,
     ...outcome,
-    time: { instances: [{ time: '1 year', result: { instances: rows.map(rowOf) } }] },
+    time: { instances: [{ time, result: { instances: rows.map(rowOf) } }] },
   }));
   return { design: 'parallel', arm: { instances: arms }, outcome: { instances }, ...more };
 }
@@ -52,6 +52,11 @@ function treeOf({ arms: names, tables, more }: Study): Tree {
 export const counts = (outcome: Tree, ...events: number[]): Table => ({
   outcome,
   rows: events.map((each) => ({ events: each, participants: 100 })),
+});
+
+export const means = (outcome: Tree, ...values: number[]): Table => ({
+  outcome,
+  rows: values.map((mean) => ({ mean: `${mean}`, sd: '10', participants: 50 })),
 });
 
 export const hazardRatio = (outcome: Tree, estimate: number, more: Tree = {}): Table => ({

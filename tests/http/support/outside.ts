@@ -39,6 +39,22 @@ export const networkSheet = async (review: Review, analysis: string, query = '')
 export const outsideResult = (review: Review, id: string): Promise<Schemas['SynthesisResult']> =>
   body(review.admin.get(`${review.path}/syntheses/${id}/result`));
 
+/** Stores a result for the data that the export has now. */
+export async function compute(review: Review, id: string): Promise<void> {
+  const { synthesis, outside } = await outsideResult(review, id);
+  const source = { ...synthesis.definition.outside!.source, dataId: outside!.data!.id, asOf: outside!.data!.asOf };
+  const definition = { ...synthesis.definition, outside: { source, method: 'We used R.', text: 'It agreed.' } };
+  await body(review.admin.post(`${review.path}/syntheses/${id}`, { baseVersion: synthesis.version, definition }));
+}
+
+/** An outside result that is computed from an analysis's rows. Returns its id. */
+export async function computedFromRows(review: Review, analysisId: string): Promise<string> {
+  const definition = { name: 'Computed in R', outside: { source: { export: 'rows', analysisId } } };
+  const { id } = await body(review.admin.post(`${review.path}/syntheses`, { definition }));
+  await compute(review, id);
+  return id;
+}
+
 function chunk(type: string, data: Buffer): Buffer {
   const framed = Buffer.concat([Buffer.alloc(4), Buffer.from(type), data, Buffer.alloc(4)]);
   framed.writeUInt32BE(data.length);
