@@ -18,6 +18,7 @@ void evd_edge_precheck_done(struct evd_edge_request *request) {
     evd_edge_leave(request);
     evd_arena_done(&call->attempt_arena);
     *call = fresh;
+    request->is_known = false; /* the call has lost its caller, and the token may have expired meanwhile */
     request->outcome = EVD_OK;
     evd_http_exchange_accept_body(request->exchange);
 }
