@@ -17,6 +17,7 @@ import { computedFromRows, outsideResult } from './support/outside.js';
 import { republish } from './support/publishing.js';
 import { cells, complete, exported, flatten, type Tree } from './support/results.js';
 import { Review } from './support/review.js';
+import { body } from './support/screening.js';
 
 let daemon: Daemon;
 before(async () => {
@@ -531,4 +532,57 @@ test('arms that exchange their names were mixed up, and a control mark that stay
   assert.deepEqual(await unclearStudies(made), [1]);
   const { analyses, corrections } = await changesSince(made, version);
   assert.deepEqual([analyses, corrections.length], [['changed'], 2]);
+});
+
+test('names that differ only in their capitals do not block the approval', async () => {
+  const review = await Review.create(daemon);
+  await review.addForm({ target: 2 }, questionsOf([death]));
+  await review.addStudies([{ customId: 'S0' }]);
+  for (const arm of ['drug', 'Drug']) {
+    const answers = treeOf({ arms: [arm, 'Placebo'], tables: [died(20, 40)] });
+    await complete(review, await review.member('reviewer'), review.studies[0]!, answers);
+  }
+  await approve(review);
+  assert.deepEqual(cells(await exported(review, 'effects.csv'), 'treatment', 'ai'), ['Drug|20']);
+});
+
+test('an exclusion returns to its trial when a link is undone, although the analysis was saved meanwhile', async () => {
+  const made = await sorted([death], [trial(died(20, 40)), trial(died(4, 40))]);
+  const [other, excluded] = made.review.studies as [string, string];
+  const id = await made.analyse('Death', 'RR', { exclusions: [{ studyId: excluded, reason: 'Fabricated' }] });
+  await made.post(`studies/${excluded}/link`, { mainReportId: other });
+  await update(made, id, { hartungKnapp: true });
+  assert.deepEqual([await reasons(made, id), await unclearIn(made, id)], [['excluded'], [0]]);
+  await made.post(`studies/${excluded}/unlink`, { mainReportId: other });
+  assert.deepEqual([await reasons(made, id), await unclearIn(made, id)], [['pooled', 'excluded'], []]);
+});
+
+test('one typed name that meant two outcomes to two reviewers is a finding', async () => {
+  const review = await Review.create(daemon);
+  await review.addForm({ target: 2 }, questionsOf([death, cure]));
+  await review.addStudies([{ customId: 'S0' }]);
+  const typed = treeOf(trial(counts({ outcome: 'Death' }, 20, 40)));
+  await complete(review, await review.member('reviewer'), review.studies[0]!, typed);
+  await republish(review, questionsOf(SWAPPED));
+  await complete(review, await review.member('reviewer'), review.studies[0]!, typed, 2);
+  await approve(review);
+  const post = (path: string, request: object) => body(review.admin.post(`${review.path}/${path}`, request));
+  const { sorting, proposals } = await proposed(review);
+  const { id } = await post('analyses', { definition: proposals[0]!.definition, sorting });
+  assert.match((await pooled(review, id)).unclearNames![0]!.text, /two outcomes have had/);
+});
+
+test('a typed name still waits when an outcome is renamed to it', async () => {
+  const made = await sorted([death, cure], [BOTH, trial(counts({ outcome: 'Survival' }, 5, 6))]);
+  const id = await made.analyse('Cure', 'RR');
+  await made.list([death, named(cure, 'Survival')]);
+  assert.deepEqual(await reasons(made, id), ['pooled', 'unsortedOutcome']);
+});
+
+test('an outcome was not sought in a study that came after its removal', async () => {
+  const made = await sorted([death, cure], [BOTH]);
+  const id = await made.analyse('Cure', 'RR');
+  await made.list([death]);
+  await made.add([trial(died(20, 40))]);
+  assert.deepEqual(await reasons(made, id), ['pooled', 'notSought']);
 });

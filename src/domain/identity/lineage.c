@@ -54,6 +54,10 @@ static void add_origins(struct evd_lineage *lineage, const struct evd_comparison
             const int64_t typed_ms = evd_stamp_ms(own->base.stamp);
             EVD_LIST_PUT(arena, instance->origins, NULL, &origin);
             if (!facts->is_open || !names_agree(own->value.text, instance->name, arena)) continue;
+            if (facts->earlier_seq == 0 || typed_ms < facts->earlier_ms) {
+                facts->earlier_ms = typed_ms;
+                facts->earlier_seq = each->form_version_seq;
+            }
             if (facts->seen_seq != 0 && typed_ms < instance->named_at) continue;
             instance->named_at = typed_ms;
             facts->seen_seq = each->form_version_seq;
@@ -146,6 +150,8 @@ static void inherit_name(struct evd_gold_instance *instance, struct evd_instance
     facts->is_open = was->is_open;
     facts->is_old = was->is_old;
     facts->seen_seq = was->seen_seq;
+    facts->earlier_ms = was->earlier_ms;
+    facts->earlier_seq = was->earlier_seq;
 }
 
 static void inherit_arm(struct evd_gold_instance *instance, const struct evd_instance_facts *facts,
@@ -193,18 +199,21 @@ struct evd_lineage evd_lineage_next(const struct evd_published_gold *gold, const
 /* Outcomes. */
 
 /* A reviewer who still has an earlier version of the form means the outcomes of that version. */
-static int64_t named_ms_of(const struct evd_gold_instance *instance, const struct evd_instance_facts *facts,
-                           const struct evd_glossary_form *form) {
-    if (facts->is_old || facts->seen_seq < form->first_seq || facts->seen_seq == 0 || facts->seen_seq >= form->last_seq)
-        return instance->named_at;
-    const int64_t replaced_ms = form->published_ms[facts->seen_seq + 1 - form->first_seq];
-    return replaced_ms < instance->named_at ? replaced_ms : instance->named_at;
+static int64_t named_ms_of(int64_t typed_ms, int64_t seen_seq, const struct evd_glossary_form *form) {
+    if (seen_seq < form->first_seq || seen_seq >= form->last_seq) return typed_ms;
+    const int64_t replaced_ms = form->published_ms[seen_seq + 1 - form->first_seq];
+    return replaced_ms < typed_ms ? replaced_ms : typed_ms;
 }
 
 /* An outcome that was added under the name joins it where gold is read, unless a person has grouped the name. */
 static const struct evd_glossary_entry *old_meaning(struct evd_word word) {
     const struct evd_glossary_entry *holder = evd_word_old_holder(word);
     return holder != NULL || evd_word_added(word) != NULL ? holder : evd_word_former_holder(word);
+}
+
+static struct evd_title_word meaning_of(struct evd_word word, struct evd_text name, bool is_title,
+                                        evd_word_reader *reader, struct evd_arena *arena) {
+    return is_title ? evd_title_word_of(word, name, reader, arena) : ((struct evd_title_word){reader(word), name});
 }
 
 static void identify_in(struct evd_gold_instance *instance, const struct evd_instance_facts *facts,
@@ -215,8 +224,14 @@ static void identify_in(struct evd_gold_instance *instance, const struct evd_ins
                             .scope = evd_outcome_scope(form->id),
                             .key = evd_name_key(instance->name, arena),
                             .at_ms = instance->named_at};
-    const struct evd_title_word found = is_title ? evd_title_word_of(word, instance->name, reader, arena)
-                                                 : ((struct evd_title_word){reader(word), instance->name});
+    struct evd_word first = word;
+    if (!facts->is_old && facts->earlier_seq != 0) first.at_ms = facts->earlier_ms;
+    const struct evd_title_word earlier = meaning_of(first, instance->name, is_title, reader, arena);
+    struct evd_title_word found =
+        first.at_ms == word.at_ms ? earlier : meaning_of(word, instance->name, is_title, reader, arena);
+    if (found.entry == NULL) found = earlier;
+    /* The reviewers typed one name, and meant two outcomes. */
+    instance->is_doubtful |= earlier.entry != NULL && earlier.entry != found.entry;
     if (found.entry == NULL) return;
     const struct evd_named_id outcome = {.name = found.name, .form = form->id, .id = found.entry->id};
     EVD_LIST_PUT(arena, instance->outcomes, NULL, &outcome);
@@ -229,11 +244,11 @@ bool evd_lineage_can_identify(const struct evd_lineage *lineage, evd_uuid form, 
         const struct evd_instance_facts *facts = &lineage->facts[i];
         if (!facts->is_open) continue;
         if (glossary == NULL) return false;
+        const int64_t named_ms = facts->earlier_seq != 0 ? facts->earlier_ms : lineage->instances[i].named_at;
         for (const struct evd_glossary_form *each = glossary->forms; each != NULL; each = each->next) {
             const bool was_seen_before =
-                evd_uuid_equal(each->id, form) && facts->seen_seq != 0 && facts->seen_seq < each->first_seq;
-            if (each->first_seq > 1 &&
-                (facts->is_old || was_seen_before || lineage->instances[i].named_at <= each->published_ms[0]))
+                evd_uuid_equal(each->id, form) && facts->earlier_seq != 0 && facts->earlier_seq < each->first_seq;
+            if (each->first_seq > 1 && (facts->is_old || was_seen_before || named_ms <= each->published_ms[0]))
                 return false;
         }
     }
@@ -249,7 +264,10 @@ void evd_lineage_identify(struct evd_lineage *lineage, evd_uuid form, const stru
         facts->is_open = false;
         for (const struct evd_glossary_form *each = glossary->forms; each != NULL; each = each->next) {
             if (!evd_uuid_equal(each->id, form)) continue;
-            instance->named_at = named_ms_of(instance, facts, each);
+            if (!facts->is_old) {
+                instance->named_at = named_ms_of(instance->named_at, facts->seen_seq, each);
+                facts->earlier_ms = named_ms_of(facts->earlier_ms, facts->earlier_seq, each);
+            }
             identify_in(instance, facts, glossary, each, !facts->is_outcome, arena);
         }
         for (const struct evd_glossary_form *each = glossary->forms; facts->is_judged && each != NULL;

@@ -3,6 +3,7 @@
 #include "domain/forms/answer_private.h"
 #include "domain/reconciliation/alignment.h"
 #include "evidenced/base/uuid_map.h"
+#include "evidenced/domain/fold.h"
 #include "evidenced/domain/forms/form_change.h"
 #include "evidenced/domain/reconciliation/equality.h"
 #include "evidenced/domain/sessions/draft.h"
@@ -171,9 +172,9 @@ static void agree_on_label(const struct evd_comparison *comparison, const struct
     const struct evd_answer *first = pick->first;
     if (!pick->agreed || first->path_count == 0 || !evd_answer_picks_outcome(pick->question, pick->value)) return;
     const struct evd_question_option *option = evd_question_find_option(pick->question, pick->value->text);
-    struct evd_compared *name = evd_uuid_map_get(
-        &comparison->by_context,
-        evd_answer_context(first->path[first->path_count - 1].question, first->path, first->path_count));
+    struct evd_compared *name =
+        evd_uuid_map_get(&comparison->by_context, evd_answer_context(first->path[first->path_count - 1].question,
+                                                                     first->path, first->path_count));
     if (name == NULL || name->question->kind.value != EVD_QUESTION_UNIT) return;
     name->is_label = true;
     if (name->agreed) return;
@@ -186,6 +187,21 @@ static void agree_on_label(const struct evd_comparison *comparison, const struct
         if (is_label || own->text.size_bytes > name->value->text.size_bytes) name->value = own;
         if (is_label) return;
     }
+}
+
+/* Instances line up whatever their capitals, so those are no difference either. Gold takes the first in byte order. */
+static void agree_on_spelling(const struct evd_comparison *comparison, struct evd_compared *name,
+                              struct evd_arena *arena) {
+    if (name->agreed || name->question == NULL || name->question->kind.value != EVD_QUESTION_UNIT) return;
+    const struct evd_answer_value *chosen = name->first->value;
+    const struct evd_text folded = evd_fold(evd_text_trim(chosen->text), EVD_FOLD_CASE, arena);
+    for (size_t i = 0; i < comparison->candidate_count; i++) {
+        const struct evd_answer_value *own = name->answers[i] == NULL ? NULL : name->answers[i]->value;
+        if (own == NULL || !evd_text_equal(evd_fold(evd_text_trim(own->text), EVD_FOLD_CASE, arena), folded)) return;
+        if (evd_text_compare(evd_text_trim(own->text), evd_text_trim(chosen->text)) < 0) chosen = own;
+    }
+    name->value = chosen;
+    name->agreed = name->is_label = true;
 }
 
 void evd_compare(struct evd_comparison *comparison, const struct evd_resolution *resolution,
@@ -213,6 +229,8 @@ void evd_compare(struct evd_comparison *comparison, const struct evd_resolution 
     }
     for (size_t i = 0; comparison->rules == EVD_RULES_CURRENT && i < comparison->row_count; i++)
         agree_on_label(comparison, &comparison->rows[i]);
+    for (size_t i = 0; comparison->rules == EVD_RULES_CURRENT && i < comparison->row_count; i++)
+        agree_on_spelling(comparison, &comparison->rows[i], arena);
 }
 
 const struct evd_compared *evd_comparison_find(const struct evd_comparison *comparison, evd_uuid context) {
@@ -317,7 +335,9 @@ static void add_agreed(const struct evd_comparison *comparison, const struct evd
     for (size_t i = 0; i < comparison->row_count; i++) {
         const struct evd_compared *row = &comparison->rows[i];
         const struct evd_answer *own = evd_uuid_map_get(&given, row->context);
-        if (own != NULL && row->agreed && (row->is_label ? evd_text_equal(own->value->text, row->value->text) : same_value(comparison, row, own, arena)))
+        if (own != NULL && row->agreed &&
+            (row->is_label ? evd_text_equal(own->value->text, row->value->text)
+                           : same_value(comparison, row, own, arena)))
             gold->origins[own - gold->answers] = origin;
         else if (own != NULL)
             gold->overrules[own - gold->answers] = row->agreed;

@@ -51,7 +51,7 @@ struct evd_compared {
     const struct evd_answer *first;
     const struct evd_answer **answers; /* by candidate; NULL: not answered */
     bool agreed;                       /* all gave the same value, and gold may take it; notes and quotes may differ */
-    bool is_label; /* the name of a picked outcome's instance, which agrees however it is spelt */
+    bool is_label;                     /* an instance's name that agrees although it is spelt in several ways */
     const struct evd_answer_value *value; /* if agreed: its most precise spelling */
 };
 

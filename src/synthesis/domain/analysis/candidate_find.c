@@ -65,6 +65,7 @@ static bool was_sought(const struct search *search) {
     for (size_t i = 0; i < rules->definition->outcomes.count; i++) {
         const struct evd_glossary_entry *listed = evd_glossary_find(rules->glossary, rules->named_outcomes[i].key);
         const int64_t since = listed == NULL ? 0 : listed->first_seq;
+        if (listed != NULL && listed->is_removed && listed->last_seq < study->form_seq) continue;
         if (since <= study->form_seq && (!study->is_imported || since > 1)) return true;
     }
     /* The caller has found no result that is not blank. */

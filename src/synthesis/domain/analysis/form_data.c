@@ -347,9 +347,10 @@ static void copy_results(const struct copying *copying) {
     for (size_t i = 0; i < count; i++) {
         const struct evd_result *result = &found[i].result;
         const struct evd_term outcome = outcome_of(copying, &result->subject);
-        bool is_typed = result->value.size_bytes > 0 && !evd_term_is_empty(outcome) &&
-                        evd_glossary_find(glossary, outcome.key) == NULL &&
-                        evd_uuid_map_get(&copying->form->offered_outcomes, outcome.key) == NULL;
+        bool is_typed =
+            result->value.size_bytes > 0 && !evd_term_is_empty(outcome) &&
+            evd_glossary_find(glossary, outcome.key) == NULL &&
+            evd_uuid_map_get(&copying->form->offered_outcomes, evd_term_of(outcome.name, copying->scratch).key) == NULL;
         if (is_typed && evd_uuid_map_get(&seen, outcome.key) == NULL) {
             evd_uuid_map_put(&seen, outcome.key, typed);
             typed[study->typed_outcome_count++] = copy_term(copying, outcome);

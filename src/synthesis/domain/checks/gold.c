@@ -125,7 +125,7 @@ static void check_quotes(const struct evd_form_checks *results, const struct evd
             add_item(&detail,
                      evd_elements_answer_text(&study->elements, &element->answers[i], results->checks->scratch));
     for (; element != NULL; element = element->parent)
-        add_item(&detail, element->identity == NULL ? element->name : element->identity->entered_name);
+        add_item(&detail, evd_element_entered_name(element));
     struct evd_text numbers = shortened(evd_buffer_text(&missing), results->checks->scratch),
                     quote = shortened(revision->quotes.items[0].text, results->checks->scratch);
     evd_buffer_print(&detail, ": " EVD_TEXT_FMT " is not in “" EVD_TEXT_FMT "”", EVD_TEXT_ARG(numbers),

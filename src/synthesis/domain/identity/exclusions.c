@@ -1,6 +1,7 @@
 #include "evidenced/synthesis/domain/identity/exclusions.h"
 
 #include "evidenced/base/buffer.h"
+#include "evidenced/records/list.h"
 
 #include <assert.h>
 
@@ -53,4 +54,27 @@ void evd_plan_move_exclusions(struct evd_analysis_plan *plan, struct evd_uuids s
     }
     *doubts = (struct evd_doubtful_names){(const struct evd_doubtful_name *)all.bytes,
                                           all.size_bytes / sizeof *doubts->items};
+}
+
+static const struct evd_analysis_exclusion *exclusion_of(const struct evd_analysis_definition *definition,
+                                                         evd_uuid study) {
+    for (size_t i = 0; i < definition->exclusions.count; i++)
+        if (evd_uuid_equal(definition->exclusions.items[i].study, study)) return &definition->exclusions.items[i];
+    return NULL;
+}
+
+void evd_definition_restore_exclusions(struct evd_analysis_definition *next,
+                                       const struct evd_analysis_definition *stored, struct evd_uuids studies,
+                                       struct evd_arena *arena) {
+    const struct evd_analysis_definition sent = *next;
+    assert(studies.count == stored->exclusions.count);
+    for (size_t i = 0; i < studies.count; i++) {
+        const evd_uuid report = stored->exclusions.items[i].study, study = studies.items[i];
+        const struct evd_analysis_exclusion *moved = evd_uuid_equal(report, study) ? NULL : exclusion_of(&sent, study);
+        if (moved == NULL || exclusion_of(next, report) != NULL) continue;
+        const struct evd_analysis_exclusion own = {.study = report, .reason = moved->reason};
+        const struct evd_analysis_exclusion *replaced =
+            exclusion_of(stored, study) == NULL ? exclusion_of(next, study) : NULL;
+        EVD_LIST_PUT(arena, next->exclusions, replaced, &own);
+    }
 }

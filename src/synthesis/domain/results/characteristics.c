@@ -1,6 +1,7 @@
 #include "evidenced/synthesis/domain/results/characteristics.h"
 
 #include "evidenced/base/buffer.h"
+#include "evidenced/synthesis/domain/identity/gold.h"
 #include "synthesis/domain/results/reported.h"
 
 enum { EXPECTED_OUTCOMES = 16 };
@@ -75,7 +76,8 @@ struct evd_text evd_characteristic_entered_names(const struct evd_elements *elem
     evd_buffer_init(&names, arena, 64);
     for (const struct evd_element *each = elements->items; each < elements->items + elements->count; each++)
         if (each->question == unit)
-            evd_buffer_print(&names, "%s" EVD_TEXT_FMT, names.size_bytes == 0 ? "" : "; ", EVD_TEXT_ARG(each->name));
+            evd_buffer_print(&names, "%s" EVD_TEXT_FMT, names.size_bytes == 0 ? "" : "; ",
+                             EVD_TEXT_ARG(evd_element_entered_name(each)));
     return evd_buffer_text(&names);
 }
 

@@ -63,8 +63,8 @@ static void check_control(const struct search *search, const struct evd_study_da
         return;
     add(search, study->id,
         evd_text_print(search->arena,
-                       "Its control, " QUOTED ", is sorted with the arms that other studies treat. "
-                       "If that is wrong, sort this study's arms on their own.",
+                       "Its control, " QUOTED ", is grouped opposite the controls of the other studies. If that is "
+                       "wrong, add exceptions for this study where the arms are grouped.",
                        EVD_TEXT_ARG(control->name.name)));
 }
 
@@ -80,7 +80,7 @@ static void check_renamed_arms(const struct search *search, const struct evd_stu
         add(search, study->id,
             evd_text_print(search->arena,
                            "The arm " QUOTED " keeps the intervention that it had as " QUOTED
-                           ", although its new name has another. Check it where the arms are sorted.",
+                           ", although its new name has another. Check it where the arms are grouped.",
                            EVD_TEXT_ARG(arm->name.name), EVD_TEXT_ARG(own->arm)));
     }
 }
@@ -113,8 +113,8 @@ static void check_everybody(const struct search *search, const struct evd_study_
             continue;
         add(search, study->id,
             evd_text_print(search->arena,
-                           QUOTED " is read as everybody, but the other subgroups do not add up to it. "
-                                  "If it is a subgroup, list it in the analysis.",
+                           QUOTED " is read as everybody, but the other subgroups do not add up to it. If it is a "
+                                  "subgroup, list it in the analysis.",
                            EVD_TEXT_ARG(name)));
         return;
     }
@@ -133,8 +133,8 @@ static void check_baseline(const struct search *search, const struct evd_study_d
     if (found == NULL) return;
     add(search, study->id,
         evd_text_print(search->arena,
-                       "Reports " QUOTED " only at " QUOTED ", which is read as a baseline. "
-                       "If it is a result, add that time to the analysis.",
+                       "Reports " QUOTED " only at " QUOTED
+                       ", which is read as a baseline. If it is a result, add that time to the analysis.",
                        EVD_TEXT_ARG(found->outcome.name), EVD_TEXT_ARG(found->time.name)));
 }
 
@@ -192,14 +192,14 @@ static void check_judgements(const struct search *search, const struct evd_form_
         if (is_lost)
             add(search, study->id,
                 evd_text_print(search->arena,
-                               "The judgement for " QUOTED " names none of this study's results. "
-                               "Correct its name, or choose it in the analysis.",
+                               "The judgement for " QUOTED " names none of this study's results. Correct its name, or "
+                               "tick it among the judgements when you edit the analysis.",
                                EVD_TEXT_ARG(row->name)));
         else if (is_own && row->is_doubtful)
             add(search, study->id,
                 evd_text_print(search->arena,
-                               "The judgement for " QUOTED " was typed under a name that two outcomes have had. "
-                               "Check that it is of this one.",
+                               "The judgement that is read as " QUOTED
+                               " was typed under a name that two outcomes have had. Check that it is of this one.",
                                EVD_TEXT_ARG(row->name)));
     }
 }
@@ -224,8 +224,8 @@ static void check_plan(const struct search *search, struct evd_doubtful_names do
         const bool is_own = evd_uuid_equal(each->analysis, search->view->analysis->id);
         if (each->meant == NULL && is_own)
             add(search, each->study,
-                EVD_TEXT("Is left out because a report that was linked to it, or merged into it, had been. "
-                         "Save the analysis to keep it out, or include it again."));
+                EVD_TEXT("Is left out, because it was linked or merged with a report that this analysis leaves out. If "
+                         "that is wrong, include it again."));
         if (each->meant == NULL) continue;
         const struct evd_term meant = {each->meant->label, each->meant->id};
         if (is_own ||

@@ -63,8 +63,7 @@ static evd_uuid study_at(struct evd_call *call, const struct evd_study *record, 
     return evd_link_study_at(record, cut);
 }
 
-/* Replaces each id by that of its study. */
-static void follow(struct evd_call *call, struct evd_uuids ids, evd_stamp cut) {
+void evd_reports_follow(struct evd_call *call, struct evd_uuids ids, evd_stamp cut) {
     for (size_t first = 0; first < ids.count; first += EVD_BATCH_RECORDS) {
         const struct evd_study *records[EVD_BATCH_RECORDS] = {0};
         const struct evd_reader_scope scope = evd_reader_scope_inherit(call);
@@ -83,7 +82,7 @@ struct evd_labelled_plan evd_plan_at_cut(struct evd_call *call, const struct evd
     struct evd_labelled_plan labelled = {.glossary = glossary};
     struct evd_analysis_plan *plan = evd_plan_labelled(stored, glossary, units_ms, &labelled.doubts, arena);
     const struct evd_uuids excluded = evd_plan_excluded(plan, arena);
-    follow(call, excluded, cut);
+    evd_reports_follow(call, excluded, cut);
     evd_plan_move_exclusions(plan, excluded, &labelled.doubts, arena);
     labelled.plan = plan;
     return labelled;

@@ -271,9 +271,12 @@ export function combined(base: Definition, mine: Definition, theirs: Definition)
 /** With the ids of the names that were just picked, so that a rename before Save does not change their meaning. */
 export function withIds(definition: Definition, forms: Schemas['AnalysedForm'][]): Definition {
   const subgroups = definition.subgroups?.flatMap(({ name, includes = [] }) => [name, ...includes]) ?? [];
+  const judged = definition.biasResults?.flatMap((name) => [name, name.split(/ at |, |:/)[0]!]) ?? [];
   const offered = forms.find(({ id }) => id === definition.formId)?.ids;
   const own = definition.ids?.filter(({ formId }) => !formId || formId === definition.formId);
-  return offered ? { ...definition, ids: idsOf([...definition.outcomes, ...subgroups], own, offered) } : definition;
+  return offered
+    ? { ...definition, ids: idsOf([...definition.outcomes, ...subgroups, ...judged], own, offered) }
+    : definition;
 }
 
 /** Each name once, with its counts added up. `chosen` names stay even if no study reports them now. */

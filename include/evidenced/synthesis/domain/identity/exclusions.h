@@ -11,4 +11,10 @@ struct evd_uuids evd_plan_excluded(const struct evd_analysis_plan *plan, struct 
 void evd_plan_move_exclusions(struct evd_analysis_plan *plan, struct evd_uuids studies,
                               struct evd_doubtful_names *doubts, struct evd_arena *arena);
 
+/** The reverse for a definition that replaces `stored`: the report keeps its exclusion, so that a link can be undone.
+ */
+void evd_definition_restore_exclusions(struct evd_analysis_definition *next,
+                                       const struct evd_analysis_definition *stored, struct evd_uuids studies,
+                                       struct evd_arena *arena);
+
 #endif

@@ -27,6 +27,10 @@ struct evd_element_identity {
     bool is_doubtful; /* see gold_instance */
 };
 
+static inline struct evd_text evd_element_entered_name(const struct evd_element *element) {
+    return element->identity == NULL ? element->name : element->identity->entered_name;
+}
+
 /* What identifies the answers to one form. */
 struct evd_form_naming {
     const struct evd_glossary *glossary;

@@ -27,6 +27,9 @@ struct evd_labelled_plan {
 const struct evd_glossary *evd_plan_glossary_read(struct evd_call *call, const struct evd_analysis_plan *plan,
                                                   struct evd_uuids forms);
 
+/** Replaces each report's id by that of the study that it was part of at `cut`. Fetches. */
+void evd_reports_follow(struct evd_call *call, struct evd_uuids ids, evd_stamp cut);
+
 /** Labels a stored plan, and moves each exclusion to the study that its report was part of at `cut`. Fetches. */
 struct evd_labelled_plan evd_plan_at_cut(struct evd_call *call, const struct evd_analysis_plan *stored,
                                          const struct evd_glossary *glossary, evd_stamp cut, int64_t units_ms);

@@ -1,5 +1,6 @@
 import { useProject } from '../../../api/context';
 import { useGet } from '../../../api/query';
+import { idsOf } from '../../../rules/analysis';
 import { timeProblem } from '../../../rules/time-window';
 import { Button, Field, Form, textOf } from '../../../ui/controls';
 import type { StudyProps } from '../result/use-result';
@@ -12,14 +13,12 @@ export function NameRemedy({ result, study, list, name }: StudyProps & { list: N
   const stored = useGet('/analyses', {}).value?.outcomeSorting;
   const [outcome = ''] = result.analysis.definition.outcomes;
   if (!stored) return null;
-  const sort = (to: string, studyId?: string) =>
-    api
-      .post(
-        '/outcome-sorting',
-        {},
-        { outcomeSorting: applyNameSteps(stored, list, [{ kind: 'move', names: [name], studyId, to }]) },
-      )
-      .catch(explainStale);
+  function sort(to: string, studyId?: string) {
+    const sorting = applyNameSteps(stored!, list, [{ kind: 'move', names: [name], studyId, to }]);
+    const own = result.analysis.definition.ids;
+    const outcomeSorting = own ? { ...sorting, ids: idsOf([to], sorting.ids, own) } : sorting;
+    return api.post('/outcome-sorting', {}, { outcomeSorting }).catch(explainStale);
+  }
   async function saveTime(time: string) {
     const problem = timeProblem(time, result.analysis.definition);
     if (problem) throw new Error(problem);
