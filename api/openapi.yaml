@@ -565,7 +565,7 @@ tags:
 
       The project was restored from a backup, loaded from a dump or moved to another store. Or the server's clock was set back by a minute or more.
 
-      Discard the cursor, and read the feed again without one. Then drop from your copy whatever it no longer lists.
+      Discard the cursor, even if a later request would accept it, and read the feed again without one. Then drop from your copy whatever it no longer lists.
 
       ### StaleProjection
 

@@ -22,8 +22,9 @@ static const struct evd_definition *definition_of(struct evd_call *call, const s
 
 bool evd_gold_comparison_read(struct evd_call *call, const struct evd_gold_snapshot *gold,
                               struct evd_comparison *ret_comparison) {
-    const struct evd_form_session_version **inputs =
-        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_form_session_version *, gold->inputs.count),
+    const struct evd_form_session_version **inputs = EVD_NEW_ARRAY(evd_call_arena(call),
+                                                                   const struct evd_form_session_version *,
+                                                                   gold->inputs.count),
                                           *newest = NULL;
     const struct evd_reconciliation_version *saved;
     const struct evd_form *form;
@@ -73,8 +74,10 @@ static struct link link_of(const struct evd_gold_snapshot *snapshot, const struc
                                  .is_old = !snapshot->has_instances}};
     for (size_t i = 0; i < stored->pins.count; i++) {
         const struct evd_annotation_revision *from = stored->revisions[i];
-        answers[i] = (struct evd_answer){
-            .question = from->question, .path = from->path.items, .path_count = from->path.count, .value = &from->value};
+        answers[i] = (struct evd_answer){.question = from->question,
+                                         .path = from->path.items,
+                                         .path_count = from->path.count,
+                                         .value = &from->value};
         written_ms[i] = evd_stamp_ms(from->base.stamp);
         if (from->base.stamp <= link.arms_named || from->value.kind != EVD_ANSWER_TEXT) continue;
         const struct evd_question *question = evd_definition_question(definition, from->question);

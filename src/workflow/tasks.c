@@ -1,11 +1,11 @@
 #include "evidenced/workflow/tasks.h"
 
-#include "evidenced/runtime/level.h"
 #include "evidenced/domain/sessions/standing.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/runtime/writes.h"
 #include "evidenced/workflow/answers.h"
 #include "evidenced/workflow/history.h"
@@ -66,7 +66,9 @@ struct evd_uuids evd_task_inputs_read(struct evd_call *call, const struct evd_st
 
 struct evd_comparison evd_comparison_read(struct evd_call *call, const struct evd_form *form) {
     struct evd_comparison comparison = {.history = evd_form_history_read(call, form),
-                                        .mapped_seq = form->published_seq, .rules = evd_call_level(call) >= EVD_LEVEL_IDS ? EVD_RULES_CURRENT : EVD_RULES_0_7};
+                                        .mapped_seq = form->published_seq,
+                                        .rules =
+                                            evd_call_level(call) >= EVD_LEVEL_IDS ? EVD_RULES_CURRENT : EVD_RULES_0_7};
     const struct evd_form_version *published;
     if (form->published_seq <= 1) return comparison;
     /* Not borrowed from the reader, which lends an attempt only a few definitions. */

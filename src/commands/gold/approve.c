@@ -39,7 +39,8 @@ struct evd_gold_publication *evd_gold_read_unanimous(struct evd_call *call, cons
     return evd_gold_read(call, read, comparison, gold,
                          (struct evd_gold_snapshot){.inputs = inputs,
                                                     .by_value = true,
-                                                    .scores_all = true, .by_outcome = comparison->rules == EVD_RULES_CURRENT,
+                                                    .scores_all = true,
+                                                    .by_outcome = comparison->rules == EVD_RULES_CURRENT,
                                                     .form_version = evd_definition_version(comparison->definition)->seq,
                                                     .published_by = publisher});
 }

@@ -57,7 +57,8 @@ struct evd_gold_publication;
 /** Read what publishing these valid answers needs. `snapshot` gives inputs, form version, publisher and flags; or,
  * without answers and comparison, the reason of a retraction. */
 struct evd_gold_publication *evd_gold_read(struct evd_call *call, const struct evd_task_reads *read,
-struct evd_comparison *comparison, struct evd_gold_answers gold, struct evd_gold_snapshot snapshot);
+                                           struct evd_comparison *comparison, struct evd_gold_answers gold,
+                                           struct evd_gold_snapshot snapshot);
 
 /** The same for what all candidates agree on. `comparison` holds `inputs` as its candidates. NULL if they differ. */
 struct evd_gold_publication *evd_gold_read_unanimous(struct evd_call *call, const struct evd_task_reads *read,

@@ -69,8 +69,10 @@ static void autosave_read(struct evd_call *call) {
     /* A tab that still shows the draft's candidates goes on with them, so that its pairs can be carried over later. */
     if (own != NULL && !evd_uuids_match(own->inputs, basis.inputs) &&
         evd_uuid_equal(request->resolution->inputs, evd_input_etag(own->inputs)))
-        basis = (struct evd_resolution_basis){
-            .inputs = own->inputs, .by_value = own->by_value, .scores_all = own->scores_all, .by_outcome = own->by_outcome};
+        basis = (struct evd_resolution_basis){.inputs = own->inputs,
+                                              .by_value = own->by_value,
+                                              .scores_all = own->scores_all,
+                                              .by_outcome = own->by_outcome};
     read_basis(call, request->resolution, basis, request->generation < task->inputs_since);
 }
 
@@ -203,7 +205,8 @@ static struct evd_outcome prepare(struct evd_call *call, struct reconciling *sta
             (struct evd_gold_snapshot){.inputs = state->read.task->inputs,
                                        .saved = state->version,
                                        .by_value = state->based.basis.by_value,
-                                       .scores_all = state->based.basis.scores_all, .by_outcome = state->based.basis.by_outcome,
+                                       .scores_all = state->based.basis.scores_all,
+                                       .by_outcome = state->based.basis.by_outcome,
                                        .form_version = evd_definition_version(state->comparison.definition)->seq,
                                        .published_by = call->caller,
                                        .reason = reason_of(request),

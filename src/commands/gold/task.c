@@ -125,7 +125,8 @@ static void start_derive(struct evd_call *call) {
     if (task != NULL && renewed_generation(call) == 0) {
         task->generation++;
         const bool by_outcome = evd_call_level(call) >= EVD_LEVEL_IDS;
-        if (!task->scores_all || task->by_outcome != by_outcome || !evd_uuids_match(state->inputs, task->inputs)) task->inputs_since = task->generation;
+        if (!task->scores_all || task->by_outcome != by_outcome || !evd_uuids_match(state->inputs, task->inputs))
+            task->inputs_since = task->generation;
         task->inputs = state->inputs;
         task->scores_all = true;
         task->by_outcome = by_outcome;

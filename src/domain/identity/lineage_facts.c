@@ -45,19 +45,22 @@ static void add_instance(struct survey *survey, const struct evd_question *quest
     const struct evd_text name = evd_text_trim(evd_text_cut(answer->value->text, EVD_LIMIT_RESULT_NAME_BYTES));
     struct evd_gold_instance *instance = &survey->lineage.instances[survey->lineage.count];
     struct evd_instance_facts *facts = &survey->lineage.facts[survey->lineage.count++];
-    *facts = (struct evd_instance_facts){
-        .is_arm = measure == EVD_MEASURE_ARM, .is_outcome = measure == EVD_MEASURE_OUTCOME, .is_old = survey->gold->is_old};
+    *facts = (struct evd_instance_facts){.is_arm = measure == EVD_MEASURE_ARM,
+                                         .is_outcome = measure == EVD_MEASURE_OUTCOME,
+                                         .is_old = survey->gold->is_old};
     facts->is_judged = is_unit && answer->path_count == 1 && (facts->is_outcome || measure == EVD_NONE_OF_measure) &&
                        evd_question_is_judged(survey->gold->definition, question->id);
     instance->context = evd_answer_context(answer->question, answer->path, answer->path_count);
     if (facts->is_arm) facts->arm_name = name;
     if ((facts->is_outcome || facts->is_judged) && name.size_bytes > 0) {
         instance->name = name;
-        instance->named_at = survey->gold->written_ms == NULL ? survey->gold->published_ms : survey->gold->written_ms[at];
+        instance->named_at =
+            survey->gold->written_ms == NULL ? survey->gold->published_ms : survey->gold->written_ms[at];
         facts->is_open = true;
     }
     evd_uuid_map_put(&survey->by_context, instance->context, facts);
-    if (is_unit) evd_uuid_map_put(&survey->by_element, element_key(answer->path[answer->path_count - 1].element), facts);
+    if (is_unit)
+        evd_uuid_map_put(&survey->by_element, element_key(answer->path[answer->path_count - 1].element), facts);
 }
 
 /* Of the instance that the answer is in. */

@@ -1,10 +1,10 @@
 #include "domain/reconciliation/alignment.h"
 
-#include "evidenced/domain/forms/measure.h"
 #include "domain/forms/answer_private.h"
 #include "evidenced/base/ascii.h"
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/fold.h"
+#include "evidenced/domain/forms/measure.h"
 #include "evidenced/domain/reconciliation/equality.h"
 #include "evidenced/records/keys.h"
 
@@ -200,8 +200,8 @@ bool evd_answer_picks_outcome(const struct evd_question *question, const struct 
 
 static evd_uuid picked_outcome(const struct aligner *aligner, const struct instance *instance) {
     const struct evd_answer *pick = find_measured(aligner, instance, EVD_MEASURE_LISTED_OUTCOME);
-    if (pick == NULL ||
-        !evd_answer_picks_outcome(evd_definition_question(aligner->comparison->definition, pick->question), pick->value))
+    if (pick == NULL || !evd_answer_picks_outcome(
+                            evd_definition_question(aligner->comparison->definition, pick->question), pick->value))
         return evd_uuid_nil();
     const struct evd_text parts[] = {instance->answer->question, pick->value->text};
     return evd_uuid_derive("pickedOutcome", parts, 2);
@@ -487,8 +487,8 @@ static void place_namesakes(struct aligner *aligner, struct group group) {
     const evd_uuid *ids = model_ids(aligner, model);
     for (size_t from = 0; from < group.count;) {
         struct group run = run_at(group, from);
-        bool is_scored = run.items != model.items &&
-                         (aligner->comparison->rules < EVD_RULES_0_4 || model.count <= MOST_SCORED_0_4);
+        bool is_scored =
+            run.items != model.items && (aligner->comparison->rules < EVD_RULES_0_4 || model.count <= MOST_SCORED_0_4);
         if (is_scored) place_by_score(aligner, run, model, ids);
         for (size_t i = 0; !is_scored && i < run.count; i++)
             place(aligner, run.items[i], ids[i]);

@@ -251,7 +251,8 @@ struct evd_contradictions evd_gold_contradictions(const struct evd_candidate *go
     for (size_t i = 0; i < gold->count; i++) {
         struct moved moved = move_answer(&rebase, evd_candidate_answer(after, gold, i, arena));
         const struct evd_compared *row = moved.row;
-        if (row != NULL && row->agreed && !row->is_label && !evd_values_agree(row->question, row->value, &moved.value, arena))
+        if (row != NULL && row->agreed && !row->is_label &&
+            !evd_values_agree(row->question, row->value, &moved.value, arena))
             found.items[found.count++] =
                 (struct evd_contradiction){.question = row->question,
                                            .gold = gold->revisions[i],

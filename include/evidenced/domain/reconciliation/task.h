@@ -28,8 +28,10 @@ static inline evd_uuid evd_candidate_version(evd_uuid version, evd_uuid repeats)
 
 /** The comparison that the editor was given. It has no stale choices. */
 static inline struct evd_resolution_basis evd_task_basis(const struct evd_gold_task *task) {
-    return (struct evd_resolution_basis){
-        .inputs = task->inputs, .by_value = task->inputs_since > 0, .scores_all = task->scores_all, .by_outcome = task->by_outcome};
+    return (struct evd_resolution_basis){.inputs = task->inputs,
+                                         .by_value = task->inputs_since > 0,
+                                         .scores_all = task->scores_all,
+                                         .by_outcome = task->by_outcome};
 }
 
 /** Does the draft (may be NULL) continue the task's last Save? */

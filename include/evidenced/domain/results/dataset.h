@@ -16,8 +16,8 @@ struct evd_arena;
 
 struct evd_dataset_option {
     struct evd_text id, label;
-    bool is_outcome;                   /* one that the review lists */
-    struct evd_text unit, direction;   /* of that outcome */
+    bool is_outcome;                       /* one that the review lists */
+    struct evd_text unit, direction;       /* of that outcome */
     const struct evd_outcome_event *event; /* of that outcome; may be NULL */
     evd_uuid outcome; /* its id in the glossary, if it is an outcome and the dataset was labelled */
 };
@@ -33,7 +33,7 @@ struct evd_dataset_question {
     struct evd_dataset_option *options; /* of all versions, the newest's first */
     size_t option_count;
     evd_uuid outcome; /* as of an option, where the label names a result */
-    size_t column; /* a multichoice's options have the columns behind it */
+    size_t column;    /* a multichoice's options have the columns behind it */
 };
 
 struct evd_dataset {
@@ -82,7 +82,7 @@ struct evd_dataset_answer {
 struct evd_dataset_row {
     const struct evd_path_step *path;
     size_t depth;
-    struct evd_text name;                     /* the instance's, or the option's label; of the study's own row: none */
+    struct evd_text name;               /* the instance's, or the option's label; of the study's own row: none */
     struct evd_dataset_answer *answers; /* in the columns' order */
     size_t answer_count;
 };

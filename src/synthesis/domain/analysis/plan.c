@@ -1,7 +1,7 @@
 #include "evidenced/synthesis/domain/analysis/plan.h"
 
-#include "evidenced/domain/identity/glossary.h"
 #include "evidenced/domain/forms/result_name.h"
+#include "evidenced/domain/identity/glossary.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/level.h"
 #include "evidenced/synthesis/domain/results/effect_table.h"
@@ -66,7 +66,8 @@ struct evd_term evd_term_of_time(struct evd_text name, struct evd_arena *scratch
 struct evd_term evd_outcome_term(evd_uuid id, struct evd_text label, struct evd_arena *scratch) {
     const struct evd_text name = evd_text_trim(evd_text_cut(evd_text_trim(label), EVD_LIMIT_RESULT_NAME_BYTES));
     if (name.size_bytes == 0) return (struct evd_term){.name = EVD_TEXT("")};
-    return (struct evd_term){.name = name, .key = evd_uuid_is_nil(id) ? evd_name_key(evd_typed_text(name), scratch) : id};
+    return (struct evd_term){.name = name,
+                             .key = evd_uuid_is_nil(id) ? evd_name_key(evd_typed_text(name), scratch) : id};
 }
 
 struct evd_term evd_named_outcome(struct evd_named_ids ids, evd_uuid form, struct evd_text name,
@@ -100,8 +101,8 @@ evd_uuid evd_assignment_key(evd_uuid study, struct evd_term name) {
 
 evd_uuid evd_arm_assignment_key(const struct evd_arm_assignment *assignment, struct evd_arena *scratch) {
     const bool is_by_key = !evd_uuid_is_nil(assignment->study) && !evd_uuid_is_nil(assignment->key);
-    return evd_assignment_key(assignment->study,
-                              is_by_key ? ((struct evd_term){.key = assignment->key}) : evd_term_of(assignment->arm, scratch));
+    return evd_assignment_key(assignment->study, is_by_key ? ((struct evd_term){.key = assignment->key})
+                                                           : evd_term_of(assignment->arm, scratch));
 }
 
 struct evd_uuid_map evd_arm_sorting_index(const struct evd_arm_sorting *sorting, struct evd_arena *arena) {

@@ -11,7 +11,9 @@ static struct evd_text after(struct evd_text text, size_t skipped) {
 
 bool evd_title_rest_is_time(struct evd_text rest, const void *definition) {
     const struct evd_texts times = ((const struct evd_analysis_definition *)definition)->times;
-    const size_t skipped = evd_text_starts_with(rest, EVD_TEXT(" at ")) ? 4 : evd_text_starts_with(rest, EVD_TEXT(", ")) ? 2 : 0;
+    const size_t skipped = evd_text_starts_with(rest, EVD_TEXT(" at ")) ? 4
+                           : evd_text_starts_with(rest, EVD_TEXT(", ")) ? 2
+                                                                        : 0;
     if (skipped == 0) return rest.size_bytes == 0;
     for (size_t i = 0; i < times.count; i++)
         if (evd_text_equal_ignoring_case(times.items[i], after(rest, skipped))) return true;
@@ -49,8 +51,9 @@ static struct evd_text corrected_unit(const struct evd_analysis_definition *defi
     bool is_known = false;
     for (size_t i = 0; i < definition->outcomes.count; i++) {
         const struct evd_text own =
-            outcomes[i] == NULL ? definition->unit
-                                : evd_entry_corrected_unit(outcomes[i], definition->unit, words->at_ms, units_ms, words->arena);
+            outcomes[i] == NULL
+                ? definition->unit
+                : evd_entry_corrected_unit(outcomes[i], definition->unit, words->at_ms, units_ms, words->arena);
         if (is_known && !evd_text_equal(own, unit)) return definition->unit;
         unit = own;
         is_known = true;

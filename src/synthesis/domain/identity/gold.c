@@ -99,8 +99,9 @@ static const struct evd_gold_instance *instance_of(const struct identifying *run
 }
 
 static struct evd_text written_or_label(const struct identifying *run, struct evd_title_word word) {
-    const bool is_same = evd_text_equal(word.name, word.entry->label) ||
-                         evd_uuid_equal(evd_name_key(word.name, run->arena), evd_name_key(word.entry->label, run->arena));
+    const bool is_same =
+        evd_text_equal(word.name, word.entry->label) ||
+        evd_uuid_equal(evd_name_key(word.name, run->arena), evd_name_key(word.entry->label, run->arena));
     return is_same ? word.name : word.entry->label;
 }
 
@@ -132,7 +133,8 @@ static void add_judged(const struct identifying *run, struct evd_element_identit
         .form = word.entry->form, .id = word.entry->id, .rest = {title.bytes + end, title.size_bytes - end}};
     if (evd_judged_rest_is_time(judged.rest) &&
         (identity->title.size_bytes == 0 || evd_uuid_equal(judged.form, run->form))) {
-        const struct evd_text name = written_or_label(run, (struct evd_title_word){word.entry, {title.bytes + start, end - start}});
+        const struct evd_text name =
+            written_or_label(run, (struct evd_title_word){word.entry, {title.bytes + start, end - start}});
         identity->title = evd_text_print(run->arena, "%.*s" EVD_TEXT_FMT EVD_TEXT_FMT, (int)start, title.bytes,
                                          EVD_TEXT_ARG(name), EVD_TEXT_ARG(judged.rest));
     }
@@ -215,7 +217,8 @@ static void identify_instance(const struct identifying *run, struct evd_element 
     const struct evd_gold_instance *instance = instance_of(run, name->revision, false);
     const struct evd_dataset_option *listed = evd_element_listed_outcome(element);
     const struct evd_glossary_entry *picked = listed == NULL ? NULL : evd_glossary_find(run->glossary, listed->outcome);
-    identity->key = evd_answer_context(name->revision->question, name->revision->path.items, name->revision->path.count);
+    identity->key =
+        evd_answer_context(name->revision->question, name->revision->path.items, name->revision->path.count);
     if (instance != NULL) {
         identity->key = instance->key;
         identity->arm_labels.items = instance->arm_labels.items;
@@ -225,7 +228,8 @@ static void identify_instance(const struct identifying *run, struct evd_element 
         identity->outcome = name->outcome = picked->id;
         name->label = listed->label;
         /* Any other name is what the study calls it. */
-        if (picked->first_span != picked->last_span && evd_entry_was_called(picked, evd_name_key(element->name, run->arena)))
+        if (picked->first_span != picked->last_span &&
+            evd_entry_was_called(picked, evd_name_key(element->name, run->arena)))
             element->name = listed->label;
     } else if (element->question->measure == EVD_MEASURE_OUTCOME) {
         identity->is_doubtful = identify_typed_outcome(run, name);
@@ -250,7 +254,8 @@ void evd_elements_identify(const struct evd_elements *elements, const struct evd
         bool is_doubtful = false;
         element->identity = identity;
         identity->entered_name = element->name;
-        for (struct evd_dataset_answer *each = element->answers; each < element->answers + element->answer_count; each++) {
+        for (struct evd_dataset_answer *each = element->answers; each < element->answers + element->answer_count;
+             each++) {
             if (each->revision->value.kind != EVD_ANSWER_TEXT) continue;
             if (each->question == element->question)
                 name = each;

@@ -8,8 +8,8 @@
 
 struct evd_words {
     const struct evd_glossary *glossary;
-    int64_t at_ms; /* when it was stored; EVD_REQUESTED: it is a request */
-    bool is_old;   /* it has no ids */
+    int64_t at_ms;                   /* when it was stored; EVD_REQUESTED: it is a request */
+    bool is_old;                     /* it has no ids */
     struct evd_uuid_map given;       /* by word and scope: the entry that the record gives it */
     struct evd_uuid_map known;       /* the words that have any id */
     struct evd_uuid_map typed;       /* those that have an entry without one */
@@ -30,7 +30,8 @@ struct evd_words evd_words_of(const struct evd_glossary *glossary, struct evd_na
 void evd_typed_names_add(struct evd_uuid_map *set, struct evd_named_ids ids);
 
 /** What the name means in the scope, or NULL for a typed text. Unless `joins`, an outcome added later is not it. */
-const struct evd_glossary_entry *evd_words_find(struct evd_words *words, evd_uuid scope, struct evd_text name, bool joins);
+const struct evd_glossary_entry *evd_words_find(struct evd_words *words, evd_uuid scope, struct evd_text name,
+                                                bool joins);
 
 /** The entry's label, or the name if only its spelling differs. */
 struct evd_text evd_words_label(const struct evd_words *words, const struct evd_glossary_entry *entry,

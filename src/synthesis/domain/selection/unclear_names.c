@@ -100,8 +100,8 @@ static bool may_be_part(const struct search *search, const struct evd_study_data
         most = fmax(most, each->participants);
     }
     if (!(sum > 0) || !(whole->participants > 0)) return false;
-    return most >= whole->participants ||
-           (evd_text_equal_ignoring_case(name, EVD_TEXT("total")) && fmod(sum, whole->participants) != 0);
+    return most >= whole->participants || (evd_text_equal_ignoring_case(name, EVD_TEXT("total")) &&
+                                           floor(sum / whole->participants) * whole->participants != sum);
 }
 
 static void check_everybody(const struct search *search, const struct evd_study_data *study) {

@@ -27,7 +27,8 @@ void evd_analysis_definition_keep_usable(struct evd_analysis_definition *definit
 /** Never NULL: a plan that has none gives an empty one. */
 const struct evd_outcome_sorting *evd_outcome_sorting_of(const struct evd_analysis_plan *plan);
 
-/* A name and its key: an outcome's id, or a digest that ignores case and outer spaces. The empty name has the nil key. */
+/* A name and its key: an outcome's id, or a digest that ignores case and outer spaces. The empty name has the nil key.
+ */
 struct evd_term {
     struct evd_text name;
     evd_uuid key;
