@@ -197,3 +197,17 @@ bool evd_bson_equal(const struct evd_type *type, const void *a, const void *b, s
     struct evd_image right = evd_bson_encode(type, b, arena);
     return left.size_bytes == right.size_bytes && memcmp(left.bson, right.bson, left.size_bytes) == 0;
 }
+
+void *evd_bson_copy(const struct evd_type *type, const void *from, struct evd_arena *arena) {
+    const struct evd_image image = evd_bson_encode(type, from, arena);
+    void *copy = evd_arena_alloc(arena, type->size_bytes);
+    const enum evd_decoded decoded = evd_bson_decode(type, image.bson, image.size_bytes, arena, copy);
+    assert(decoded != EVD_DECODED_CORRUPT);
+    return copy;
+}
+
+bool evd_bson_can_store(const struct evd_type *type, const void *record, struct evd_arena *scratch) {
+    const struct evd_image image = evd_bson_encode(type, record, scratch);
+    return evd_bson_decode(type, image.bson, image.size_bytes, scratch, evd_arena_alloc(scratch, type->size_bytes)) !=
+           EVD_DECODED_CORRUPT;
+}

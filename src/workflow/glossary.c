@@ -16,6 +16,14 @@ struct evd_uuids evd_forms_in_stages(const struct evd_workflow *workflow, struct
     return ids;
 }
 
+struct evd_uuids evd_glossary_forms(const struct evd_workflow *workflow, struct evd_uuids more,
+                                    struct evd_arena *arena) {
+    struct evd_uuids forms = evd_forms_in_stages(workflow, arena);
+    for (size_t i = 0; i < more.count; i++)
+        if (!evd_uuids_contain(forms, more.items[i])) EVD_LIST_PUT(arena, forms, NULL, &more.items[i]);
+    return forms;
+}
+
 /* The ids of at most `most` versions of each form, the newest last. */
 static struct evd_uuids version_ids(struct evd_call *call, struct evd_uuids forms, int64_t most) {
     struct evd_arena *arena = evd_call_arena(call);

@@ -31,6 +31,12 @@ enum evd_decoded evd_bson_decode(const struct evd_type *type, const uint8_t *bso
  */
 struct evd_image evd_bson_encode(const struct evd_type *type, const void *from, struct evd_arena *arena);
 
+/** A deep copy of a struct whose texts and lists are within their bounds. */
+void *evd_bson_copy(const struct evd_type *type, const void *from, struct evd_arena *arena);
+
+/** Would it be read back? Not if a text or a list exceeds its bound. */
+bool evd_bson_can_store(const struct evd_type *type, const void *record, struct evd_arena *scratch);
+
 /** Would both structs be stored as the same bytes? */
 bool evd_bson_equal(const struct evd_type *type, const void *a, const void *b, struct evd_arena *arena);
 

@@ -9,6 +9,10 @@
 /** By id, in the arena. */
 struct evd_uuids evd_forms_in_stages(const struct evd_workflow *workflow, struct evd_arena *arena);
 
+/** Those, and then the others of `more`. A judgement may be of the outcome of any of them. */
+struct evd_uuids evd_glossary_forms(const struct evd_workflow *workflow, struct evd_uuids more,
+                                    struct evd_arena *arena);
+
 /** All versions up to `cut`, read in scopes. It lives in `arena`, or in a child of the call's if that is NULL. */
 const struct evd_glossary *evd_glossary_read(struct evd_call *call, struct evd_uuids forms, evd_stamp cut,
                                              struct evd_arena *arena);

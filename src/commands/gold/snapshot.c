@@ -26,11 +26,9 @@ struct evd_gold_publication {
 
 enum { RECENT_VERSIONS = 16 };
 
-/* A judgement may be of another form's outcome. */
 static const struct evd_glossary *read_glossary(struct evd_call *call, evd_uuid form, int64_t most_versions) {
     struct evd_arena *arena = evd_call_arena(call);
-    struct evd_uuids forms = evd_forms_in_stages(evd_workflow_read(call), arena);
-    if (!evd_uuids_contain(forms, form)) EVD_LIST_PUT(arena, forms, NULL, &form);
+    const struct evd_uuids forms = evd_glossary_forms(evd_workflow_read(call), (struct evd_uuids){&form, 1}, arena);
     struct evd_glossary *glossary = evd_glossary_read_recent(call, forms, most_versions);
     if (glossary != NULL) evd_glossary_finish(glossary, arena);
     return glossary;

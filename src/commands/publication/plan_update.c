@@ -98,10 +98,8 @@ static bool store_names(struct evd_call *call, struct evd_analysis_plan *plan, c
 
 /* A new name can make a text too long for its field. */
 static bool fits(const struct evd_analysis_plan *plan, struct evd_arena *arena) {
-    const struct evd_image image = evd_bson_encode(&evd_type_analysis_plan, plan, arena);
-    struct evd_analysis_plan decoded = {0};
-    return image.size_bytes <= EVD_LIMIT_ANALYSIS_PLAN_BYTES &&
-           evd_bson_decode(&evd_type_analysis_plan, image.bson, image.size_bytes, arena, &decoded) == EVD_DECODED;
+    return evd_bson_encode(&evd_type_analysis_plan, plan, arena).size_bytes <= EVD_LIMIT_ANALYSIS_PLAN_BYTES &&
+           evd_bson_can_store(&evd_type_analysis_plan, plan, arena);
 }
 
 const struct evd_plan_update *evd_plan_update_read(struct evd_call *call, const struct evd_next_version *next) {

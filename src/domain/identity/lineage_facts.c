@@ -1,7 +1,7 @@
 /* The instances of one publication, from its own answers. */
 #include "domain/identity/lineage_facts.h"
 
-#include "domain/reconciliation/alignment.h"
+#include "domain/reconciliation/picked_outcomes.h"
 #include "evidenced/base/arena.h"
 #include "evidenced/domain/forms/measure.h"
 #include "evidenced/domain/reconciliation/equality.h"

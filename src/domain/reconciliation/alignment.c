@@ -1,6 +1,7 @@
 #include "domain/reconciliation/alignment.h"
 
 #include "domain/forms/answer_private.h"
+#include "domain/reconciliation/picked_outcomes.h"
 #include "evidenced/base/ascii.h"
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/fold.h"
@@ -23,8 +24,6 @@ struct instance {
     const struct evd_answer *answer; /* its name; the answers below it follow */
     const struct instance *parent;
     struct evd_text folded_name;
-    evd_uuid outcome; /* a hash of its unit and the option that it picks; nil: none */
-    struct instance *next_of_outcome;
     evd_uuid frame, key, id;             /* hashes of its parent and unit, and of those with its name */
     char text[EVD_UUID_TEXT_BYTES + 1];  /* `id`, which follows from the name alone until the instance is placed */
     struct features references, answers; /* only where the name is ambiguous; a time point counts as a reference */
@@ -190,83 +189,20 @@ static const struct evd_answer *find_measured(const struct aligner *aligner, con
     return NULL;
 }
 
-/* Picked outcomes. */
-
-bool evd_answer_picks_outcome(const struct evd_question *question, const struct evd_answer_value *value) {
-    if (evd_question_measure(question) != EVD_MEASURE_LISTED_OUTCOME || value->kind != EVD_ANSWER_TEXT) return false;
-    const struct evd_question_option *option = evd_question_find_option(question, value->text);
-    return option == NULL || option->outcome != NULL;
-}
-
-static evd_uuid picked_outcome(const struct aligner *aligner, const struct instance *instance) {
-    const struct evd_answer *pick = find_measured(aligner, instance, EVD_MEASURE_LISTED_OUTCOME);
-    if (pick == NULL || !evd_answer_picks_outcome(
-                            evd_definition_question(aligner->comparison->definition, pick->question), pick->value))
-        return evd_uuid_nil();
-    const struct evd_text parts[] = {instance->answer->question, pick->value->text};
-    return evd_uuid_derive("pickedOutcome", parts, 2);
-}
-
-/* Does each candidate who picked the outcome use this name for it? A candidate's instances follow one another. */
-static bool is_name_shared(const struct instance *first, struct evd_text folded_name) {
-    bool is_used = false;
-    for (const struct instance *each = first; each != NULL; each = each->next_of_outcome) {
-        is_used |= evd_text_equal(each->folded_name, folded_name);
-        if (each->next_of_outcome != NULL && each->next_of_outcome->side == each->side) continue;
-        if (!is_used) return false;
-        is_used = false;
-    }
-    return true;
-}
-
-static bool is_older(const struct instance *a, const struct instance *b) {
-    const int64_t seqs[] = {a->side->candidate->form_version_seq, b->side->candidate->form_version_seq};
-    return seqs[0] != seqs[1] ? seqs[0] < seqs[1] : evd_text_compare(a->folded_name, b->folded_name) < 0;
-}
-
-/* They take the oldest name, because earlier gold has the ids that follow from it. */
-static void unify_names(struct instance *first, struct evd_arena *arena) {
+/* Instances that pick one outcome get one name. */
+static void line_up_outcomes(const struct aligner *aligner) {
+    struct evd_outcome_pick *picks = EVD_NEW_ARRAY(aligner->arena, struct evd_outcome_pick, aligner->count);
     size_t count = 0;
-    for (const struct instance *each = first; each != NULL; each = each->next_of_outcome)
-        count++;
-    struct instance **unshared = EVD_NEW_ARRAY(arena, struct instance *, count), *oldest = NULL;
-    count = 0;
-    for (struct instance *each = first; each != NULL; each = each->next_of_outcome) {
-        if (is_name_shared(first, each->folded_name)) continue;
-        unshared[count++] = each;
-        if (oldest == NULL || is_older(each, oldest)) oldest = each;
+    for (struct instance *each = aligner->instances; each < aligner->instances + aligner->count; each++) {
+        const struct evd_answer *pick = find_measured(aligner, each, EVD_MEASURE_LISTED_OUTCOME);
+        if (pick != NULL && evd_answer_picks_outcome(
+                                evd_definition_question(aligner->comparison->definition, pick->question), pick->value))
+            picks[count++] = (struct evd_outcome_pick){.candidate = each->side->candidate,
+                                                       .unit = each->answer->question,
+                                                       .option = pick->value->text,
+                                                       .folded_name = &each->folded_name};
     }
-    for (size_t i = 0; i < count; i++)
-        unshared[i]->folded_name = oldest->folded_name;
-}
-
-static evd_uuid unit_name_key(const struct instance *instance) {
-    const struct evd_text parts[] = {instance->answer->question, instance->folded_name};
-    return evd_uuid_derive("unitName", parts, 2);
-}
-
-static void line_up_outcomes(struct aligner *aligner) {
-    struct instance *const end = aligner->instances + aligner->count;
-    struct evd_uuid_map firsts, holders; /* by outcome; by name, with `end` for one that two outcomes have */
-    evd_uuid_map_init(&firsts, aligner->arena, aligner->count + 1);
-    evd_uuid_map_init(&holders, aligner->arena, aligner->count + 1);
-    for (struct instance *each = aligner->instances; each < end; each++) {
-        each->outcome = picked_outcome(aligner, each);
-        if (evd_uuid_is_nil(each->outcome)) continue;
-        each->next_of_outcome = evd_uuid_map_get(&firsts, each->outcome);
-        evd_uuid_map_put(&firsts, each->outcome, each);
-    }
-    for (struct instance *each = aligner->instances; each < end; each++)
-        if (evd_uuid_map_get(&firsts, each->outcome) == each) unify_names(each, aligner->arena);
-    for (struct instance *each = aligner->instances; each < end; each++) {
-        if (evd_uuid_is_nil(each->outcome)) continue;
-        const struct instance *holder = evd_uuid_map_get(&holders, unit_name_key(each));
-        const bool is_contested = holder != NULL && (holder == end || !evd_uuid_equal(holder->outcome, each->outcome));
-        evd_uuid_map_put(&holders, unit_name_key(each), is_contested ? end : each);
-    }
-    for (struct instance *each = aligner->instances; each < end; each++)
-        if (!evd_uuid_is_nil(each->outcome) && evd_uuid_map_get(&holders, unit_name_key(each)) == end)
-            each->folded_name = evd_uuid_part(&each->outcome);
+    evd_outcome_picks_line_up(picks, count, aligner->arena);
 }
 
 /* Placing. */

@@ -14,9 +14,6 @@
 /** The name in NFC and case-folded, in the arena. */
 struct evd_text evd_name_folded(struct evd_text name, struct evd_arena *arena);
 
-/** Does the answer pick one of the review's outcomes? An option that the form has lost was one. */
-bool evd_answer_picks_outcome(const struct evd_question *question, const struct evd_answer_value *value);
-
 /** Order of answers: an instance sorts before everything below it. */
 int evd_answer_outermost_first(const void *a, const void *b);
 

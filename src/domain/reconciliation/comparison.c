@@ -2,8 +2,8 @@
 
 #include "domain/forms/answer_private.h"
 #include "domain/reconciliation/alignment.h"
+#include "domain/reconciliation/picked_outcomes.h"
 #include "evidenced/base/uuid_map.h"
-#include "evidenced/domain/fold.h"
 #include "evidenced/domain/forms/form_change.h"
 #include "evidenced/domain/reconciliation/equality.h"
 #include "evidenced/domain/sessions/draft.h"
@@ -194,10 +194,10 @@ static void agree_on_spelling(const struct evd_comparison *comparison, struct ev
                               struct evd_arena *arena) {
     if (name->agreed || name->question == NULL || name->question->kind.value != EVD_QUESTION_UNIT) return;
     const struct evd_answer_value *chosen = name->first->value;
-    const struct evd_text folded = evd_fold(evd_text_trim(chosen->text), EVD_FOLD_CASE, arena);
+    const struct evd_text folded = evd_name_folded(evd_text_trim(chosen->text), arena);
     for (size_t i = 0; i < comparison->candidate_count; i++) {
         const struct evd_answer_value *own = name->answers[i] == NULL ? NULL : name->answers[i]->value;
-        if (own == NULL || !evd_text_equal(evd_fold(evd_text_trim(own->text), EVD_FOLD_CASE, arena), folded)) return;
+        if (own == NULL || !evd_text_equal(evd_name_folded(evd_text_trim(own->text), arena), folded)) return;
         if (evd_text_compare(evd_text_trim(own->text), evd_text_trim(chosen->text)) < 0) chosen = own;
     }
     name->value = chosen;

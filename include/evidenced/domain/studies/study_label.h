@@ -17,7 +17,10 @@
  */
 struct evd_text evd_study_label(const struct evd_study *study, struct evd_arena *arena);
 
-/** The part of that label before the year. Borrows from the study. */
+/** The label of release 0.6.0, which gave "Lund 2020 left" a second year. Empty for any other kind of name. */
+struct evd_text evd_study_former_label(const struct evd_study *study, struct evd_arena *arena);
+
+/** The part of a label before the year. Borrows from the study. */
 struct evd_text evd_study_short_name(const struct evd_study *study);
 
 /** Has the name a word such as "Group" or "Ministry", so that it is no person's? */

@@ -122,10 +122,8 @@ static struct evd_outcome refuse_content(struct evd_call *call, const struct edi
     if (evd_bson_encode(&evd_type_analysis_plan, evd_plan_without_ids(&next, arena), arena).size_bytes >
         EVD_LIMIT_ANALYSIS_PLAN_BYTES)
         return evd_size_exceeded(arena, EVD_LIMIT_ANALYSIS_PLAN_BYTES, "bytes for all analyses of a project");
-    const struct evd_image image = evd_bson_encode(&evd_type_analysis_plan, &next, arena);
-    if (image.size_bytes > MOST_BYTES_WITH_IDS ||
-        evd_bson_decode(&evd_type_analysis_plan, image.bson, image.size_bytes, arena,
-                        EVD_NEW(arena, struct evd_analysis_plan)) == EVD_DECODED_CORRUPT)
+    if (evd_bson_encode(&evd_type_analysis_plan, &next, arena).size_bytes > MOST_BYTES_WITH_IDS ||
+        !evd_bson_can_store(&evd_type_analysis_plan, &next, arena))
         return evd_size_exceeded(arena, EVD_LIMIT_ARM_NAMES, "names in one analysis or sorting");
     evd_errors_init(errors, arena);
     if (edit->definition != NULL) {

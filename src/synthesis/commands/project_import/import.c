@@ -88,13 +88,8 @@ static void empty_part_arenas(struct evd_call *call) {
 }
 
 static void keep_report(struct evd_call *call, struct evd_review_source *source) {
-    const struct evd_type *type = &evd_type_project_import_report;
-    const struct evd_image image =
-        evd_bson_encode(type, evd_review_source_report(source, false, evd_call_arena(call)), call->arena);
-    struct evd_project_import_report *copy = EVD_NEW(call->arena, struct evd_project_import_report);
-    const enum evd_decoded decoded = evd_bson_decode(type, image.bson, image.size_bytes, call->arena, copy);
-    assert(decoded == EVD_DECODED); /* the report cuts its texts */
-    source->report = copy;
+    source->report = evd_bson_copy(&evd_type_project_import_report,
+                                   evd_review_source_report(source, false, evd_call_arena(call)), call->arena);
     source->project = NULL;
     source->templates = NULL;
     empty_part_arenas(call);

@@ -65,13 +65,6 @@ static void omit(struct planning *planning, const struct evd_imported_study *stu
     evd_imported_project_omit(planning->project, omission, planning->arena);
 }
 
-/* The codec knows the bounds of every field. */
-static bool can_be_stored(const struct evd_type *type, const void *record, struct evd_arena *scratch) {
-    const struct evd_image image = evd_bson_encode(type, record, scratch);
-    return evd_bson_decode(type, image.bson, image.size_bytes, scratch, evd_arena_alloc(scratch, type->size_bytes)) ==
-           EVD_DECODED;
-}
-
 static void check_references(struct planning *planning, const struct evd_imported_study *study) {
     const size_t count = evd_imported_report_count(study);
     if (count < study->reference_count) omit(planning, study, "Only its first 31 references are imported.");
@@ -82,7 +75,7 @@ static void check_references(struct planning *planning, const struct evd_importe
         struct evd_study_row given = i < study->reference_count ? study->references[i] : row;
         if (evd_study_row_normalise(&given, planning->scratch) != 0)
             omit(planning, study, "A reference is imported without its malformed identifier.");
-        if (!can_be_stored(&evd_type_study_row, &row, planning->scratch))
+        if (!evd_bson_can_store(&evd_type_study_row, &row, planning->scratch))
             obstruct(planning, study->label, EVD_TEXT("A field of its reference is too long."));
     }
 }

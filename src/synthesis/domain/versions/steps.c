@@ -1,5 +1,6 @@
 #include "evidenced/synthesis/domain/versions/steps.h"
 
+#include "evidenced/records/bson.h"
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/pooling.h"
 #include "evidenced/synthesis/domain/analysis/time_words.h"
@@ -151,7 +152,7 @@ static struct evd_changed_study changed_study(const struct run *run, enum evd_ch
         bool is_absorbed = fate->drop_reason.size_bytes == 0 && !evd_uuid_equal(fate->study, id);
         changed.reason = is_absorbed ? EVD_TEXT("Now counted with another study") : fate->drop_reason;
     }
-    return *(struct evd_changed_study *)evd_view_copy(&evd_type_changed_study, &changed, run->arena);
+    return *(struct evd_changed_study *)evd_bson_copy(&evd_type_changed_study, &changed, run->arena);
 }
 
 static void add_studies(const struct run *run, struct evd_change_step *step, const struct evd_analysis_result *next) {

@@ -5,20 +5,11 @@
 #include "evidenced/records/bson.h"
 #include "evidenced/synthesis/domain/wording/numbers.h"
 
-#include <assert.h>
 #include <math.h>
 
 /* Results have ten digits, of which the last may differ between platforms. */
 #define TOLERANCE  1e-8
 #define NEGLIGIBLE 1e-12
-
-void *evd_view_copy(const struct evd_type *type, const void *view, struct evd_arena *arena) {
-    const struct evd_image image = evd_bson_encode(type, view, arena);
-    void *copy = evd_arena_alloc(arena, type->size_bytes);
-    enum evd_decoded decoded = evd_bson_decode(type, image.bson, image.size_bytes, arena, copy);
-    assert(decoded != EVD_DECODED_CORRUPT);
-    return copy;
-}
 
 bool evd_shown_numbers_agree(struct evd_text a, struct evd_text b) {
     double x = evd_shown_number(a), y = evd_shown_number(b);
@@ -59,7 +50,7 @@ struct evd_pooled_totals *evd_pooled_totals_of(const struct evd_analysis_result 
                                        .subgroups = {result->subgroups.items, result->subgroups.count}};
     if (info->no_effect != NULL) totals.no_effect = evd_text_from(info->no_effect);
     totals.text = text_of(result, format);
-    return evd_view_copy(&evd_type_pooled_totals, &totals, arena);
+    return evd_bson_copy(&evd_type_pooled_totals, &totals, arena);
 }
 
 const struct evd_analysis_fit *evd_pooled_totals_fit(const struct evd_pooled_totals *totals,

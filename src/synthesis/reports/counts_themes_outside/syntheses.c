@@ -1,6 +1,7 @@
 /* Computes the syntheses while a report is read, and writes their part of the manuscript. */
 #include "synthesis/reports/counts_themes_outside/syntheses.h"
 
+#include "evidenced/records/bson.h"
 #include "evidenced/synthesis/domain/counts_themes_outside/retractions.h"
 #include "evidenced/synthesis/domain/versions/totals.h"
 #include "evidenced/synthesis/reports/counts_themes_outside/check.h"
@@ -122,7 +123,7 @@ struct evd_outcome evd_report_synthesis_summaries(const struct evd_report *repor
     struct evd_synthesis_summary *items =
         results.count == 0 ? NULL : EVD_NEW_ARRAY(arena, struct evd_synthesis_summary, results.count);
     for (size_t i = 0; i < results.count; i++)
-        items[i] = *(struct evd_synthesis_summary *)evd_view_copy(&evd_type_synthesis_summary, results.items[i].summary,
+        items[i] = *(struct evd_synthesis_summary *)evd_bson_copy(&evd_type_synthesis_summary, results.items[i].summary,
                                                                   arena);
     *ret_items = items;
     *ret_count = results.count;

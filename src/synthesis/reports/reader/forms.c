@@ -2,22 +2,15 @@
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
-#include "evidenced/records/list.h"
 #include "evidenced/synthesis/reports/stored/analysis_plan.h"
 #include "evidenced/workflow/merge.h"
 #include "export/answers/export.h"
 #include "synthesis/reports/reader/parts.h"
 
-#include <assert.h>
-
 enum { EXPECTED_GOLD = 4096 };
 
 static void define(struct evd_result_form *form, const struct evd_form_version *newest, struct evd_arena *arena) {
-    const struct evd_image image = evd_bson_encode(&evd_type_form_version, newest, arena);
-    struct evd_form_version *copy = EVD_NEW(arena, struct evd_form_version);
-    enum evd_decoded decoded = evd_bson_decode(&evd_type_form_version, image.bson, image.size_bytes, arena, copy);
-    assert(decoded != EVD_DECODED_CORRUPT);
-    form->definition = evd_definition_compile(copy, arena);
+    form->definition = evd_definition_compile(evd_bson_copy(&evd_type_form_version, newest, arena), arena);
     form->effects = evd_effect_form_of(form->definition, arena);
     form->bias = evd_bias_form_of(form->definition, arena);
 }
@@ -104,10 +97,7 @@ struct evd_outcome evd_report_forms_label(struct evd_call *call, struct evd_repo
     struct evd_arena *scratch = evd_call_arena(call);
     const struct evd_analysis_plan *plan = report->stored_plan = evd_analysis_plan_read(call, request->stamp);
     if (plan == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
-    struct evd_uuids forms = evd_forms_in_stages(report->workflow, scratch);
-    for (size_t i = 0; i < request->forms.count; i++)
-        if (!evd_uuids_contain(forms, request->forms.items[i]))
-            EVD_LIST_PUT(scratch, forms, NULL, &request->forms.items[i]);
+    const struct evd_uuids forms = evd_glossary_forms(report->workflow, request->forms, scratch);
     const struct evd_glossary *glossary = report->glossary =
         request->glossary != NULL
             ? request->glossary

@@ -2,7 +2,6 @@
 
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
-#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/identity/exclusions.h"
 #include "evidenced/workflow/batch.h"
 #include "evidenced/workflow/flow_profiles.h"
@@ -36,9 +35,7 @@ const struct evd_analysis_plan *evd_analysis_plan_read(struct evd_call *call, ev
 static const struct evd_glossary *read_glossary(struct evd_call *call, const struct evd_analysis_plan *plan,
                                                 struct evd_uuids more, evd_stamp cut) {
     struct evd_arena *arena = evd_call_arena(call);
-    struct evd_uuids forms = evd_forms_in_stages(evd_workflow_at(call, cut), arena);
-    for (size_t i = 0; i < more.count; i++)
-        if (!evd_uuids_contain(forms, more.items[i])) EVD_LIST_PUT(arena, forms, NULL, &more.items[i]);
+    const struct evd_uuids forms = evd_glossary_forms(evd_workflow_at(call, cut), more, arena);
     return evd_glossary_read(call, evd_plan_forms(plan, forms, arena), cut, NULL);
 }
 
@@ -49,17 +46,21 @@ const struct evd_glossary *evd_plan_glossary_read(struct evd_call *call, const s
 
 /* Exclusions. */
 
-static evd_uuid study_at(struct evd_call *call, const struct evd_study *record, evd_stamp cut) {
-    for (size_t depth = 0; depth < EVD_LIMIT_STUDY_ALIASES && (record->removed != NULL || record->event_count > 0);
-         depth++) {
-        const struct evd_study *then = evd_screened_study_at(call, evd_screening_workflow_at(call, cut), record, cut),
-                               *primary;
-        if (!evd_study_is_merged(then)) break;
-        EVD_WANT(call, STUDY, then->removed->merged_into, &primary);
+const struct evd_study *evd_primary_at(struct evd_call *call, const struct evd_workflow *workflow,
+                                       const struct evd_study *record, evd_stamp cut) {
+    const struct evd_study *study = evd_screened_study_at(call, workflow, record, cut);
+    for (size_t depth = 0; evd_study_is_merged(study) && depth < EVD_LIMIT_STUDY_ALIASES; depth++) {
+        EVD_WANT(call, STUDY, study->removed->merged_into, &record);
         evd_reader_fetch(call);
-        if (primary == NULL) break;
-        record = primary;
+        if (record == NULL) break;
+        study = evd_screened_study_at(call, workflow, record, cut);
     }
+    return study;
+}
+
+static evd_uuid study_at(struct evd_call *call, const struct evd_study *record, evd_stamp cut) {
+    const bool has_history = record->removed != NULL || record->event_count > 0;
+    if (has_history) record = evd_primary_at(call, evd_screening_workflow_at(call, cut), record, cut);
     return evd_link_study_at(record, cut);
 }
 

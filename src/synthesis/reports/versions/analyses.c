@@ -87,7 +87,7 @@ struct evd_outcome evd_version_refuse_analyses(struct evd_call *call, const stru
     return size_bytes > EVD_LIMIT_VERSION_BYTES ? evd_version_too_large(call) : evd_ok();
 }
 
-/* Keeping a result. evd_view_copy would take several times the memory, and copy every quote for every analysis. */
+/* Keeping a result. evd_bson_copy would take several times the memory, and copy every quote for every analysis. */
 
 static void *keep_structs(const struct evd_type *type, const void *items, size_t count, struct evd_arena *arena);
 

@@ -119,15 +119,9 @@ static struct evd_outcome read_side(const struct comparison *comparison, struct 
 static struct evd_record_fate fate_of(const struct comparison *comparison, const struct evd_study *stored) {
     struct evd_call *call = comparison->call;
     const evd_stamp stamp = comparison->after.stamp;
-    const struct evd_study *study = evd_screened_study_at(call, comparison->rules.workflow, stored, stamp);
+    const struct evd_study *study = evd_primary_at(call, comparison->rules.workflow, stored, stamp);
     struct evd_record_fate fate = {.is_retracted = comparison->after.version == NULL &&
                                                    evd_study_was_retracted(stored, evd_stamp_ms(stamp))};
-    for (size_t depth = 0; evd_study_is_merged(study) && depth < EVD_LIMIT_STUDY_ALIASES; depth++) {
-        EVD_WANT(call, STUDY, study->removed->merged_into, &stored);
-        evd_reader_fetch(call);
-        if (stored == NULL) break;
-        study = evd_screened_study_at(call, comparison->rules.workflow, stored, stamp);
-    }
     fate.study = evd_link_study_at(study, stamp);
     if (!evd_study_exists(study) && study->removed->at <= evd_stamp_ms(stamp)) {
         fate.drop_reason = EVD_TEXT(EVD_FLOW_UNDONE_LABEL);
@@ -194,11 +188,8 @@ static struct evd_outcome read_sides(struct comparison *comparison) {
     const struct evd_analysis_plan *earlier = evd_analysis_plan_read(call, before->stamp),
                                    *later = evd_analysis_plan_read(call, after->stamp);
     if (earlier == NULL || later == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
-    struct evd_uuids forms = evd_forms_in_stages(evd_workflow_at(call, after->stamp), arena);
     const struct evd_uuids earlier_forms = evd_forms_in_stages(evd_workflow_at(call, before->stamp), arena);
-    for (size_t i = 0; i < earlier_forms.count; i++)
-        if (!evd_uuids_contain(forms, earlier_forms.items[i]))
-            EVD_LIST_PUT(arena, forms, NULL, &earlier_forms.items[i]);
+    struct evd_uuids forms = evd_glossary_forms(evd_workflow_at(call, after->stamp), earlier_forms, arena);
     forms = evd_plan_forms(earlier, evd_plan_forms(later, forms, arena), arena);
     comparison->glossary = evd_glossary_read(call, forms, after->stamp, comparison->arena);
     if (comparison->glossary == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);

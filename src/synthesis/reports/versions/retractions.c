@@ -7,6 +7,7 @@
 #include "evidenced/domain/references/retraction_status.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
+#include "evidenced/records/bson.h"
 #include "evidenced/records/json.h"
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/checks/acceptance.h"
@@ -152,7 +153,7 @@ static void add_match(struct evd_call *call, struct listing *listing, const stru
         .reference = evd_reference_of_study(study, EVD_TEXT(""), evd_call_arena(call)).text,
         .match = study->retraction_match};
     listing->view.matches.items[listing->view.matches.count++] =
-        *(struct evd_matched_study *)evd_view_copy(&evd_type_matched_study, &matched, call->arena);
+        *(struct evd_matched_study *)evd_bson_copy(&evd_type_matched_study, &matched, call->arena);
 }
 
 static void read_marked(struct evd_call *call, struct listing *listing) {

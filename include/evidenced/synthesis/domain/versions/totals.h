@@ -31,7 +31,4 @@ struct evd_shift {
 struct evd_shift evd_shift_of(const struct evd_pooled_totals *before, const struct evd_pooled_totals *after,
                               struct evd_arena *arena);
 
-/** A deep copy of a struct of that type, whose texts and lists are within their bounds. */
-void *evd_view_copy(const struct evd_type *type, const void *view, struct evd_arena *arena);
-
 #endif

@@ -5,6 +5,8 @@
 #include "evidenced/runtime/reader.h"
 #include "evidenced/synthesis/domain/identity/plan.h"
 
+struct evd_workflow;
+
 /**
  * The newest plan whose stamp is at most `cut`, or an empty one with seq 0. NULL if the store has lost it.
  *
@@ -26,6 +28,10 @@ struct evd_labelled_plan {
 /** Of the plan's forms, those in stages, and `forms`. See evd_glossary_read. */
 const struct evd_glossary *evd_plan_glossary_read(struct evd_call *call, const struct evd_analysis_plan *plan,
                                                   struct evd_uuids forms);
+
+/** The record as it was at `cut`, or else the one that it had been merged into. Fetches. */
+const struct evd_study *evd_primary_at(struct evd_call *call, const struct evd_workflow *workflow,
+                                       const struct evd_study *record, evd_stamp cut);
 
 /** Replaces each report's id by that of the study that it was part of at `cut`. Fetches. */
 void evd_reports_follow(struct evd_call *call, struct evd_uuids ids, evd_stamp cut);
