@@ -37,6 +37,8 @@ const died = (drug: number, placebo: number, more: Tree = {}) => counts({ listed
 /** Its risk ratios are 0.5 for Death and 2 for Cure. */
 const BOTH = trial(died(20, 40), counts({ listed: 'b' }, 60, 30));
 
+const LONGEST_LABEL = 400;
+
 const JUDGED_IN_TABLES = [choice('biasOverall', 'outcome', 'Low', 'High')];
 const setting = (hospital: string, home = 'Home') => [
   {
@@ -555,6 +557,34 @@ test('an exclusion returns to its trial when a link is undone, although the anal
   assert.deepEqual([await reasons(made, id), await unclearIn(made, id)], [['excluded'], [0]]);
   await made.post(`studies/${excluded}/unlink`, { mainReportId: other });
   assert.deepEqual([await reasons(made, id), await unclearIn(made, id)], [['pooled', 'excluded'], []]);
+});
+
+for (const how of ['link', 'merge'])
+  test(`an exclusion that a ${how} moves to another study is no change of the definition`, async () => {
+    const made = await sorted([death], [trial(died(20, 40)), trial(died(10, 40)), trial(died(4, 40))]);
+    const [, other, excluded] = made.review.studies as [string, string, string];
+    await made.analyse('Death', 'RR', { exclusions: [{ studyId: excluded, reason: 'Fabricated' }] });
+    const version = await made.post('versions', { name: 'First' });
+    if (how === 'link') await made.post(`studies/${excluded}/link`, { mainReportId: other });
+    else await merge(made.review, excluded, other);
+
+    const { analyses }: Schemas['ReviewChanges'] = await made.get(`versions/${version.id}/changes`);
+    const steps = analyses[0]!.steps.map(({ kind, studies }) => [kind, studies.map(({ id }) => id)]);
+    assert.deepEqual(steps, [['corrected', [other]]]);
+  });
+
+test('the longest labels leave a table of findings readable', async () => {
+  const made = await sorted([death], SETTINGS, setting('Hospital'));
+  const analysisId = await made.analyse('Death', 'RR', { subgroupQuestionId: 'setting' });
+  await rate(made, { outcome: 'Death at 1 year: Hospital', analysisId, subgroup: 'Hospital' });
+  const [outcome, option] = ['D'.repeat(LONGEST_LABEL), 'H'.repeat(LONGEST_LABEL)];
+  const [{ id, version, definition }] = (await made.get('grade-tables')).items;
+  await made.list([named(death, outcome)], setting(option));
+  await made.post(`grade-tables/${id}`, { baseVersion: version, definition });
+
+  const [row] = await findingRows(made);
+  assert.equal(row!.state, 'current');
+  assert.match(row!.outcome, /^D{200}/);
 });
 
 test('one typed name that meant two outcomes to two reviewers is a finding', async () => {

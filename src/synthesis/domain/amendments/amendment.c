@@ -253,6 +253,20 @@ static const struct evd_question_option *option_in(const struct evd_form_version
     return NULL;
 }
 
+/* Its name in `later`. One that is gone stays apart from an outcome that was renamed to its label. */
+static struct evd_text later_label(const struct evd_question *question, const struct evd_question_option *option,
+                                   const struct evd_form_version *later, struct evd_arena *arena) {
+    const struct evd_question_option *became = option_in(later, question->id, option->id);
+    if (became != NULL) return became->label;
+    const struct evd_text label = evd_text_trim(option->label);
+    for (size_t i = 0; i < question->options.count; i++) {
+        const struct evd_question_option *other = option_in(later, question->id, question->options.items[i].id);
+        if (other != NULL && evd_text_equal(evd_text_trim(other->label), label))
+            return evd_text_print(arena, EVD_TEXT_FMT " (removed)", EVD_TEXT_ARG(label));
+    }
+    return label;
+}
+
 /*
  * An event or a rank that `earlier` did not state is left out, because it only says what was meant. An outcome that
  * `later` has too gets its name there. Both may be NULL.
@@ -266,9 +280,8 @@ static struct evd_text outcome_lines(const struct evd_form_version *version, con
         for (size_t at = 0; question->measures.value == EVD_MEASURE_LISTED_OUTCOME && at < question->options.count;
              at++) {
             const struct evd_question_option *option = &question->options.items[at],
-                                             *was = option_in(earlier, question->id, option->id),
-                                             *became = option_in(later, question->id, option->id);
-            add_outcome(&out, became == NULL ? option->label : became->label,
+                                             *was = option_in(earlier, question->id, option->id);
+            add_outcome(&out, later_label(question, option, later, arena),
                         without_first_statements(option->outcome, was == NULL ? NULL : was->outcome, arena));
         }
     }

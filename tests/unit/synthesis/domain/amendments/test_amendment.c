@@ -156,6 +156,22 @@ START_TEST(a_renamed_outcome_is_neither_removed_nor_added) {
 }
 END_TEST
 
+START_TEST(a_removal_is_reported_although_another_outcome_takes_the_label) {
+    struct evd_question_option was[] = {{.id = EVD_TEXT("a"), .label = EVD_TEXT("Pain")},
+                                        {.id = EVD_TEXT("b"), .label = EVD_TEXT("Knee pain")}},
+                               is[] = {{.id = EVD_TEXT("b"), .label = EVD_TEXT("Pain")}};
+    struct evd_question before = {.measures = evd_name_of(EVD_MEASURE_LISTED_OUTCOME), .options = {was, 2}};
+    struct evd_question after = {.measures = before.measures, .options = {is, 1}};
+    const struct evd_form_version versions[] = {{.questions = {&before, 1}}, {.questions = {&after, 1}}};
+    const struct evd_protocol_change change =
+        evd_outcomes_change(&versions[0], &versions[1], EVD_TEXT("Data"), arena());
+    ck_assert_str_eq(string(change.amendment.summary),
+                     "Outcomes were removed from the form “Data”. The outcome “Knee pain” was renamed “Pain”.");
+    ck_assert_str_eq(string(change.amendment.before), "Pain (removed)");
+    ck_assert_str_eq(string(change.amendment.after), "");
+}
+END_TEST
+
 /* NULL: the plan has no analysis. */
 static struct evd_protocol_change analysis_change(struct evd_analysis_definition *was,
                                                   struct evd_analysis_definition *is) {
@@ -305,6 +321,7 @@ EVD_TEST_MAIN("domain: amendments", stating_the_question_is_no_change_but_cleari
               a_first_event_is_a_change_only_if_it_reverses_the_sides_of_counts, criteria_are_compared_by_line,
               a_long_change_is_cut_between_characters, only_the_listed_outcomes_of_a_form_count,
               a_renamed_outcome_is_neither_removed_nor_added,
+              a_removal_is_reported_although_another_outcome_takes_the_label,
               an_analysis_changes_with_its_method_and_not_with_its_name_or_layout,
               a_change_amends_once_work_has_begun_and_an_addition_only_a_plan_or_a_version,
               settings_that_were_undone_are_counted_and_are_no_amendments, an_analysis_that_came_or_went_is_one_change,
