@@ -37268,6 +37268,14 @@ components:
             type: string
             format: uuid
           description: One for each of `options`.
+        excludedReportIds:
+          type: array
+          maxItems: 1000
+          items:
+            type: string
+            format: uuid
+          description: Reports in the definition's `exclusions` that were linked to this study or merged into it. Remove them
+            there to put the study back.
     AnalysisSubgroup:
       type: object
       description: A subgroup of the rows.

@@ -587,6 +587,44 @@ test('the longest labels leave a table of findings readable', async () => {
   assert.match(row!.outcome, /^D{200}/);
 });
 
+/** The first trial stays in. The last is left out, and then linked to the second. */
+async function linkedExclusion(more: (other: string) => object[] = () => []) {
+  const made = await sorted([death], [trial(died(20, 40)), trial(died(10, 40)), trial(died(4, 40))]);
+  const [, other, excluded] = made.review.studies as [string, string, string];
+  const exclusions = [{ studyId: excluded, reason: 'Fabricated' }, ...more(other)];
+  const id = await made.analyse('Death', 'RR', { exclusions });
+  const version = await made.post('versions', { name: 'First' });
+  await made.post(`studies/${excluded}/link`, { mainReportId: other });
+  const unlink = () => made.post(`studies/${excluded}/unlink`, { mainReportId: other });
+  return { made, id, version, exclusions, excluded, unlink };
+}
+
+test('two exclusions keep their reasons through a link and a save, which is no amendment', async () => {
+  const { made, id, exclusions, unlink } = await linkedExclusion((studyId) => [{ studyId, reason: 'Wrong dose' }]);
+  await update(made, id, { name: 'Deaths' });
+  assert.match((await pooled(made.review, id)).studies[1]!.explanation!, /Wrong dose/);
+  await unlink();
+  assert.deepEqual((await pooled(made.review, id)).analysis.definition.exclusions, exclusions);
+  assert.deepEqual((await made.get('protocol')).amendments, []);
+});
+
+test('a definition that was read during a link leaves out the same trial after it is undone', async () => {
+  const { made, id, unlink } = await linkedExclusion();
+  const { definition } = (await pooled(made.review, id)).analysis;
+  const copy = await made.post('analyses', { definition });
+  await unlink();
+  await made.post(`analyses/${id}`, { baseVersion: 1, definition });
+  assert.deepEqual(await reasons(made, id), ['pooled', 'pooled', 'excluded']);
+  assert.deepEqual(await reasons(made, copy.id), ['pooled', 'pooled', 'excluded']);
+});
+
+test('an analysis is unchanged once the study that a link left out is put back', async () => {
+  const { made, id, version, excluded } = await linkedExclusion();
+  assert.deepEqual((await pooled(made.review, id)).studies[1]!.excludedReportIds, [excluded]);
+  await update(made, id, { exclusions: [] });
+  assert.deepEqual((await changesSince(made, version)).analyses, ['unchanged']);
+});
+
 test('one typed name that meant two outcomes to two reviewers is a finding', async () => {
   const review = await Review.create(daemon);
   await review.addForm({ target: 2 }, questionsOf([death, cure]));
@@ -615,4 +653,12 @@ test('an outcome was not sought in a study that came after its removal', async (
   await made.list([death]);
   await made.add([trial(died(20, 40))]);
   assert.deepEqual(await reasons(made, id), ['pooled', 'notSought']);
+});
+
+test('an outcome stays sought in a study that is corrected after its removal', async () => {
+  const made = await sorted([death, cure], [BOTH, trial(died(20, 40))]);
+  const id = await made.analyse('Cure', 'RR');
+  await made.list([death]);
+  await made.correct(1, { events: { 20: 21 } });
+  assert.deepEqual(await reasons(made, id), ['pooled', 'notReported']);
 });

@@ -123,7 +123,7 @@ static void add_entry(struct evd_glossary *glossary, const struct evd_form_versi
     entry->scope = scope;
     entry->is_text =
         evd_measure_is_in(evd_question_measure(question), EVD_MEASURES(TIME) | EVD_MEASURES(SCALE) | EVD_MEASURES(ARM));
-    entry->last_seq = version->seq;
+    entry->last_seq = entry->last_asked_seq = version->seq;
     add_label(glossary, entry, version, evd_text_trim(label), scratch);
     if (option != NULL && option->outcome != NULL)
         add_unit(glossary->arena, entry, option->outcome->unit, version->published_at);
@@ -164,6 +164,21 @@ static void add_time(struct evd_glossary *glossary, const struct evd_form_versio
     (*form)->last_seq = version->seq;
 }
 
+static void note_asked(struct evd_glossary *glossary, const struct evd_form_version *version,
+                       const struct evd_question *question) {
+    struct evd_glossary_entry *entry =
+        evd_uuid_map_get(&glossary->by_id, evd_glossary_id(version->form, question->id, EVD_TEXT("")));
+    if (entry != NULL) entry->last_asked_seq = version->seq;
+}
+
+static void note_if_absent(struct evd_glossary_entry *entry, const struct evd_form_version *version) {
+    if (entry->last_asked_seq == version->seq) entry->dropped_ms = 0;
+    if (entry->last_asked_seq == version->seq - 1) entry->dropped_ms = version->published_at;
+    if (entry->is_removed || entry->last_seq == version->seq) return;
+    entry->is_removed = true;
+    entry->last_span->until_ms = version->published_at;
+}
+
 /* In a form that asks for no outcome, a result takes the label of its question. */
 void evd_glossary_add(struct evd_glossary *glossary, const struct evd_form_version *version,
                       struct evd_arena *scratch) {
@@ -177,16 +192,14 @@ void evd_glossary_add(struct evd_glossary *glossary, const struct evd_form_versi
     for (const struct evd_question *each = questions; each < end; each++) {
         const enum evd_measure measure = evd_question_measure(each);
         const bool is_series = each->kind.value == EVD_QUESTION_SERIES && measure != EVD_NONE_OF_measure;
-        if (!asks_outcome && (is_series || evd_measure_is_in(measure, EVD_ARM_RESULTS | EVD_STUDY_RESULTS)))
+        const bool is_result = is_series || evd_measure_is_in(measure, EVD_ARM_RESULTS | EVD_STUDY_RESULTS);
+        if (is_result && !asks_outcome)
             add_entry(glossary, version, each, NULL, evd_outcome_scope(version->form), scratch);
+        if (is_result && asks_outcome) note_asked(glossary, version, each);
         add_options(glossary, version, each, scratch);
     }
-    for (struct evd_glossary_entry *entry = glossary->entries; entry != NULL; entry = entry->next) {
-        if (entry->is_removed || entry->last_seq == version->seq || !evd_uuid_equal(entry->form, version->form))
-            continue;
-        entry->is_removed = true;
-        entry->last_span->until_ms = version->published_at;
-    }
+    for (struct evd_glossary_entry *entry = glossary->entries; entry != NULL; entry = entry->next)
+        if (evd_uuid_equal(entry->form, version->form)) note_if_absent(entry, version);
 }
 
 static void give_label(struct evd_glossary *glossary, struct evd_glossary_entry *entry, struct evd_arena *scratch) {

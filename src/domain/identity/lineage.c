@@ -246,8 +246,8 @@ bool evd_lineage_can_identify(const struct evd_lineage *lineage, evd_uuid form, 
         if (glossary == NULL) return false;
         const int64_t named_ms = facts->earlier_seq != 0 ? facts->earlier_ms : lineage->instances[i].named_at;
         for (const struct evd_glossary_form *each = glossary->forms; each != NULL; each = each->next) {
-            const bool was_seen_before =
-                evd_uuid_equal(each->id, form) && facts->earlier_seq != 0 && facts->earlier_seq < each->first_seq;
+            const bool was_seen_before = evd_uuid_equal(each->id, form) && facts->earlier_seq != 0 &&
+                                         (facts->earlier_seq < each->first_seq || facts->seen_seq < each->first_seq);
             if (each->first_seq > 1 && (facts->is_old || was_seen_before || named_ms <= each->published_ms[0]))
                 return false;
         }

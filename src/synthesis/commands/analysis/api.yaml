@@ -415,6 +415,7 @@ types:
       offeredConversions: Members of the definition's `conversions`. Each would give numbers to this study, which has no row.
       obstacles: The first few additions that would bring the study, or more of it, into the analysis.
       optionKeys: One for each of `options`.
+      excludedReportIds: Reports in the definition's `exclusions` that were linked to this study or merged into it. Remove them there to put the study back.
   result_not_pooled:
     description: A final result that is in no analysis. Arms that are left out for the same reason are one entry.
     members:

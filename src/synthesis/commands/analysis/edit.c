@@ -7,7 +7,6 @@
 #include "evidenced/synthesis/commands/bodies.h"
 #include "evidenced/synthesis/domain/analysis/views.h"
 #include "evidenced/synthesis/domain/identity/arms.h"
-#include "evidenced/synthesis/domain/identity/exclusions.h"
 #include "evidenced/synthesis/domain/imported/doubts.h"
 #include "evidenced/synthesis/reports/stored/analysis_plan.h"
 
@@ -32,13 +31,6 @@ struct edit {
     const struct evd_form *form, *bias_form;
 };
 
-static void restore_exclusions(struct evd_call *call, struct edit *edit, struct evd_analysis stored) {
-    const struct evd_uuids studies =
-        evd_plan_excluded(&(struct evd_analysis_plan){.analyses = {&stored, 1}}, evd_call_arena(call));
-    evd_reports_follow(call, studies, INT64_MAX);
-    evd_definition_restore_exclusions(edit->definition, stored.definition, studies, evd_call_arena(call));
-}
-
 /* Gives the request its ids. A daemon of 0.7.0 may drop them, and then its labels are read by their time. */
 static void identify(struct evd_call *call, struct edit *edit) {
     struct evd_arena *arena = evd_call_arena(call);
@@ -56,7 +48,6 @@ static void identify(struct evd_call *call, struct edit *edit) {
     const struct evd_analysis *stored = evd_analysis_find(naming.plan, call->ids.analysis);
     edit->replaced = stored == NULL ? NULL : stored->definition;
     edit->definition = evd_definition_identify(edit->definition, edit->replaced, naming);
-    if (stored != NULL) restore_exclusions(call, edit, *stored);
     if (stored != NULL && !edit->resets_omitted)
         edit->definition = evd_analysis_with_kept_event(
             edit->replaced, edit->definition, evd_definitions_share_outcomes(edit->replaced, edit->definition, arena),

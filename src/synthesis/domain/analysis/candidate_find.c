@@ -58,6 +58,12 @@ static bool may_compare(const struct search *search) {
     return has_sides(search, has_side) || has_side[EVD_SIDE_UNSORTED];
 }
 
+/* A correction under a later version of the form does not undo the search that came before it. */
+static bool came_after_removal(const struct evd_study_data *study, const struct evd_glossary_entry *outcome) {
+    return outcome->last_asked_seq < study->form_seq && outcome->dropped_ms != 0 &&
+           outcome->dropped_ms <= study->first_final_ms;
+}
+
 /* Were its reviewers asked for one of the outcomes? Nobody was for imported data, unless the outcome came later. */
 static bool was_sought(const struct search *search) {
     const struct evd_analysis_rules *rules = search->rules;
@@ -65,7 +71,7 @@ static bool was_sought(const struct search *search) {
     for (size_t i = 0; i < rules->definition->outcomes.count; i++) {
         const struct evd_glossary_entry *listed = evd_glossary_find(rules->glossary, rules->named_outcomes[i].key);
         const int64_t since = listed == NULL ? 0 : listed->first_seq;
-        if (listed != NULL && listed->is_removed && listed->last_seq < study->form_seq) continue;
+        if (listed != NULL && came_after_removal(study, listed)) continue;
         if (since <= study->form_seq && (!study->is_imported || since > 1)) return true;
     }
     /* The caller has found no result that is not blank. */

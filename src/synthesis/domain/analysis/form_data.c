@@ -453,6 +453,17 @@ static struct evd_form_data *find_or_add_form(struct evd_review_data *data, cons
     return found != NULL ? found : add_form(data, form);
 }
 
+/* An unchanged answer keeps its revision. */
+static int64_t first_final_ms(const struct evd_elements *elements) {
+    int64_t first_ms = INT64_MAX;
+    for (size_t at = 0; at < elements->count; at++)
+        for (size_t i = 0; i < elements->items[at].answer_count; i++) {
+            const int64_t own_ms = evd_stamp_ms(elements->items[at].answers[i].revision->base.stamp);
+            if (own_ms < first_ms) first_ms = own_ms;
+        }
+    return first_ms;
+}
+
 const struct evd_study_data *evd_study_data_of(struct evd_review_data *data, const struct evd_result_form *form,
                                                const struct evd_result_study *study, struct evd_arena *arena,
                                                struct evd_arena *scratch) {
@@ -472,6 +483,7 @@ const struct evd_study_data *evd_study_data_of(struct evd_review_data *data, con
     copy->label = evd_text_copy(arena, study->labelled->label);
     copy->reason = study->waiting != NULL ? EVD_NOT_OMITTED : study->reason;
     copy->form_seq = study->elements.form_seq;
+    copy->first_final_ms = first_final_ms(&study->elements);
     copy->is_imported = study->study != NULL && study->study->origin != NULL && study->study->origin->has_answers;
     if (study->study != NULL) copy->year = (int)study->study->year;
     if (copy->reason == EVD_NOT_OMITTED) {

@@ -16,7 +16,7 @@
 struct run {
     struct evd_analysis_rules rules;
     const struct evd_form_data *form, *bias_form; /* the second may be NULL */
-    struct evd_uuid_map exclusions;
+    struct evd_uuid_map exclusions;               /* struct evd_study_exclusion */
     struct evd_pooling *pooling;
     /* What the studies gave. */
     struct evd_analysis_rows rows;
@@ -47,7 +47,7 @@ static bool is_ineligible(const struct run *run, const struct evd_study_data *st
 
 static struct evd_candidates candidates_of(const struct run *run, const struct evd_study_data *study,
                                            struct evd_risk risk) {
-    const struct evd_analysis_exclusion *exclusion = evd_uuid_map_get(&run->exclusions, study->id);
+    const struct evd_study_exclusion *exclusion = evd_uuid_map_get(&run->exclusions, study->id);
     if (exclusion != NULL && !is_ineligible(run, study))
         return (struct evd_candidates){.obstacle = {.reason = EVD_UNPOOLED_EXCLUDED, .detail = exclusion->reason}};
     if (study->reason != EVD_NOT_OMITTED)
@@ -119,6 +119,10 @@ static struct evd_analysis_study add_study(struct run *run, const struct evd_stu
     if (found.unanswered_arms.size_bytes > 0)
         evd_analysis_study_warn(&view, "Left out for lack of an answer by which this analysis is restricted:",
                                 found.unanswered_arms, run->rules.arena);
+    if (found.obstacle.reason == EVD_UNPOOLED_EXCLUDED) {
+        const struct evd_study_exclusion *exclusion = evd_uuid_map_get(&run->exclusions, study->id);
+        view.excluded_reports = exclusion->reports;
+    }
     if (parts.count == 0) return view;
     if (run->rules.split == EVD_SPLIT_NONE) parts.items[0].subgroup = subgroup;
     for (size_t i = 0; i < parts.count; i++) {
@@ -385,10 +389,8 @@ static struct evd_pooling *pool(const struct evd_analysis *analysis, const struc
     struct run run = {.rules = evd_analysis_rules_of(definition, plan, form, data, arena),
                       .form = form,
                       .bias_form = evd_review_data_form(data, definition->bias_form),
+                      .exclusions = evd_exclusions_by_study(analysis, data->moved, arena),
                       .pooling = pooling};
-    evd_uuid_map_init(&run.exclusions, arena, definition->exclusions.count + 1);
-    for (size_t i = 0; i < definition->exclusions.count; i++)
-        evd_uuid_map_put(&run.exclusions, definition->exclusions.items[i].study, &definition->exclusions.items[i]);
     pooling->scope = data->scope;
     pooling->subgroup_by = subgroup_heading(&run);
     pooling->restricted_to = evd_restrictions_words(&run.rules.restrictions, arena);
@@ -403,7 +405,7 @@ static struct evd_pooling *pool(const struct evd_analysis *analysis, const struc
     if (!omits_leave_one_out) evd_conversions_offer(&run.rows, pooling->view.studies.items);
     take_doubts(&run, plan);
     take_rows(&run);
-    evd_unclear_names_find(&run.rules, data, &pooling->view);
+    evd_unclear_names_find(&run.rules, data, &run.exclusions, &pooling->view);
     struct evd_meta_settings settings = settings_of(&run);
     settings.omits_leave_one_out = omits_leave_one_out;
     pooling->meta = evd_meta_analyse(settings, run.rows.items, run.rows.count, arena);

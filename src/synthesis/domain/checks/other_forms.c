@@ -64,6 +64,9 @@ void evd_other_forms_check(struct evd_checks *checks, size_t at, struct evd_text
         evd_uuid_map_put(&settled, result->rows.items[i].study, checks);
     for (size_t i = 0; i < definition->exclusions.count; i++)
         evd_uuid_map_put(&settled, definition->exclusions.items[i].study, checks);
+    for (size_t i = 0; i < result->studies.count; i++)
+        if (result->studies.items[i].excluded_reports.count > 0)
+            evd_uuid_map_put(&settled, result->studies.items[i].id, checks);
     for (const struct evd_other_form_study *study = checks->in_other_forms; study != NULL; study = study->next) {
         if (!study->fits[at] || evd_uuid_map_get(&settled, study->id) != NULL) continue;
         const struct evd_text detail = evd_text_print(checks->scratch,

@@ -16,65 +16,52 @@ struct evd_uuids evd_plan_excluded(const struct evd_analysis_plan *plan, struct 
     return (struct evd_uuids){(evd_uuid *)ids.bytes, ids.size_bytes / sizeof(evd_uuid)};
 }
 
-/* A study that has an exclusion of its own keeps that one. */
-static void move(const struct evd_analysis *analysis, const evd_uuid *studies, struct evd_buffer *doubts) {
-    struct evd_analysis_definition *definition = analysis->definition;
-    const struct evd_analysis_exclusion *stored = definition->exclusions.items;
-    const size_t count = definition->exclusions.count;
-    struct evd_uuid_map excluded;
-    evd_uuid_map_init(&excluded, doubts->arena, count + 1);
-    for (size_t i = 0; i < count; i++)
-        if (evd_uuid_equal(stored[i].study, studies[i])) evd_uuid_map_put(&excluded, studies[i], definition);
-    definition->exclusions.items = EVD_NEW_ARRAY(doubts->arena, struct evd_analysis_exclusion, count);
-    definition->exclusions.count = 0;
-    for (size_t i = 0; i < count; i++) {
-        if (!evd_uuid_equal(stored[i].study, studies[i])) {
-            if (evd_uuid_map_get(&excluded, studies[i]) != NULL) continue;
-            evd_uuid_map_put(&excluded, studies[i], definition);
-            const struct evd_doubtful_name doubt = {.analysis = analysis->id, .study = studies[i]};
-            evd_buffer_add(doubts, &doubt, sizeof doubt);
-        }
-        struct evd_analysis_exclusion *kept = &definition->exclusions.items[definition->exclusions.count++];
-        *kept = stored[i];
-        kept->study = studies[i];
-    }
-}
-
-void evd_plan_move_exclusions(struct evd_analysis_plan *plan, struct evd_uuids studies,
-                              struct evd_doubtful_names *doubts, struct evd_arena *arena) {
-    struct evd_buffer all;
-    size_t first = 0;
-    evd_buffer_init(&all, arena, (doubts->count + 1) * sizeof *doubts->items);
-    if (doubts->count > 0) evd_buffer_add(&all, doubts->items, doubts->count * sizeof *doubts->items);
+struct evd_moved_exclusions evd_moved_exclusions_of(const struct evd_analysis_plan *plan, struct evd_uuids studies,
+                                                    struct evd_arena *arena) {
+    struct evd_buffer moved;
+    size_t next = 0;
+    evd_buffer_init(&moved, arena, sizeof(struct evd_moved_exclusion));
     for (size_t i = 0; i < plan->analyses.count; i++) {
-        const size_t count = plan->analyses.items[i].definition->exclusions.count;
-        assert(first + count <= studies.count);
-        if (count > 0) move(&plan->analyses.items[i], studies.items + first, &all);
-        first += count;
+        const struct evd_analysis *analysis = &plan->analyses.items[i];
+        assert(next + analysis->definition->exclusions.count <= studies.count);
+        for (size_t at = 0; at < analysis->definition->exclusions.count; at++) {
+            const struct evd_moved_exclusion each = {.analysis = analysis->id,
+                                                     .report = analysis->definition->exclusions.items[at].study,
+                                                     .study = studies.items[next++]};
+            if (!evd_uuid_equal(each.report, each.study)) evd_buffer_add(&moved, &each, sizeof each);
+        }
     }
-    *doubts = (struct evd_doubtful_names){(const struct evd_doubtful_name *)all.bytes,
-                                          all.size_bytes / sizeof *doubts->items};
+    return (struct evd_moved_exclusions){(const struct evd_moved_exclusion *)moved.bytes,
+                                         moved.size_bytes / sizeof(struct evd_moved_exclusion)};
 }
 
-static const struct evd_analysis_exclusion *exclusion_of(const struct evd_analysis_definition *definition,
-                                                         evd_uuid study) {
-    for (size_t i = 0; i < definition->exclusions.count; i++)
-        if (evd_uuid_equal(definition->exclusions.items[i].study, study)) return &definition->exclusions.items[i];
-    return NULL;
+static evd_uuid study_of(struct evd_moved_exclusions moved, evd_uuid analysis, evd_uuid report) {
+    for (size_t i = 0; i < moved.count; i++)
+        if (evd_uuid_equal(moved.items[i].analysis, analysis) && evd_uuid_equal(moved.items[i].report, report))
+            return moved.items[i].study;
+    return report;
 }
 
-void evd_definition_restore_exclusions(struct evd_analysis_definition *next,
-                                       const struct evd_analysis_definition *stored, struct evd_uuids studies,
-                                       struct evd_arena *arena) {
-    const struct evd_analysis_definition sent = *next;
-    assert(studies.count == stored->exclusions.count);
-    for (size_t i = 0; i < studies.count; i++) {
-        const evd_uuid report = stored->exclusions.items[i].study, study = studies.items[i];
-        const struct evd_analysis_exclusion *moved = evd_uuid_equal(report, study) ? NULL : exclusion_of(&sent, study);
-        if (moved == NULL || exclusion_of(next, report) != NULL) continue;
-        const struct evd_analysis_exclusion own = {.study = report, .reason = moved->reason};
-        const struct evd_analysis_exclusion *replaced =
-            exclusion_of(stored, study) == NULL ? exclusion_of(next, study) : NULL;
-        EVD_LIST_PUT(arena, next->exclusions, replaced, &own);
+struct evd_uuid_map evd_exclusions_by_study(const struct evd_analysis *analysis, struct evd_moved_exclusions moved,
+                                            struct evd_arena *arena) {
+    const struct evd_analysis_definition *definition = analysis->definition;
+    struct evd_uuid_map by_study;
+    evd_uuid_map_init(&by_study, arena, definition->exclusions.count + 1);
+    for (size_t i = 0; i < definition->exclusions.count; i++) {
+        const struct evd_analysis_exclusion *stored = &definition->exclusions.items[i];
+        const evd_uuid study = study_of(moved, analysis->id, stored->study);
+        struct evd_study_exclusion *exclusion = evd_uuid_map_get(&by_study, study);
+        if (exclusion == NULL) {
+            exclusion = EVD_NEW(arena, struct evd_study_exclusion);
+            exclusion->reason = stored->reason;
+            evd_uuid_map_put(&by_study, study, exclusion);
+        }
+        if (evd_uuid_equal(study, stored->study)) {
+            exclusion->reason = stored->reason;
+            exclusion->is_own = true;
+        } else {
+            EVD_LIST_PUT(arena, exclusion->reports, NULL, &stored->study);
+        }
     }
+    return by_study;
 }

@@ -524,10 +524,11 @@ static void add_uncounted(bool has_comparisons, bool has_unsought, bool has_rest
     if (has_comparisons)
         evd_builder_print(builder, "Studies that are known to make only other comparisons are not counted.");
     if (has_unsought)
-        evd_builder_print(builder,
-                          "%s the outcome was not sought, because it was added to the review later or their data were "
-                          "imported without it. They may have reported it.",
-                          has_comparisons ? " Nor are those in which" : "Studies are not counted if");
+        evd_builder_print(
+            builder,
+            "%s the outcome was not sought, because the form did not ask for it at the time or their data were "
+            "imported without it. They may have reported it.",
+            has_comparisons ? " Nor are those in which" : "Studies are not counted if");
     if (has_restriction)
         evd_builder_print(builder,
                           "%sA restricted analysis does not count the studies that are outside its restriction.",

@@ -3,6 +3,7 @@
 #include "synthesis/domain/analysis/risk.h"
 #include "synthesis/domain/selection/judged.h"
 
+#include <assert.h>
 #include <math.h>
 
 #define QUOTED "“" EVD_TEXT_FMT "”"
@@ -204,7 +205,17 @@ static void check_judgements(const struct search *search, const struct evd_form_
     }
 }
 
-/* Records of 0.7.0 or earlier, and exclusions. */
+/* Exclusions. */
+
+static void check_exclusion(const struct search *search, evd_uuid study, const struct evd_study_exclusion *exclusion) {
+    assert(exclusion != NULL);
+    if (exclusion->is_own) return;
+    add(search, study,
+        EVD_TEXT("Is left out, because it was linked or merged with a report that this analysis leaves out. If that is "
+                 "wrong, put it back."));
+}
+
+/* Records of 0.7.0 or earlier. */
 
 static void check_typed_outcomes(const struct search *search, const struct evd_study_data *study) {
     for (const struct evd_study_result *each = study->results; each < study->results + study->result_count; each++) {
@@ -222,11 +233,6 @@ static void check_plan(const struct search *search, struct evd_doubtful_names do
     for (size_t i = 0; i < doubts.count; i++) {
         const struct evd_doubtful_name *each = &doubts.items[i];
         const bool is_own = evd_uuid_equal(each->analysis, search->view->analysis->id);
-        if (each->meant == NULL && is_own)
-            add(search, each->study,
-                EVD_TEXT("Is left out, because it was linked or merged with a report that this analysis leaves out. If "
-                         "that is wrong, include it again."));
-        if (each->meant == NULL) continue;
         const struct evd_term meant = {each->meant->label, each->meant->id};
         if (is_own ||
             (evd_uuid_is_nil(each->analysis) && evd_analysis_has_outcome(search->rules, evd_uuid_nil(), meant)))
@@ -240,7 +246,7 @@ static void check_plan(const struct search *search, struct evd_doubtful_names do
 }
 
 void evd_unclear_names_find(const struct evd_analysis_rules *rules, const struct evd_review_data *data,
-                            struct evd_analysis_result *view) {
+                            const struct evd_uuid_map *exclusions, struct evd_analysis_result *view) {
     const struct search search = {.rules = rules, .view = view, .arena = rules->arena};
     const struct evd_form_data *bias_form = evd_review_data_form(data, rules->definition->bias_form);
     const enum evd_side unusual = unusual_side(&search);
@@ -248,8 +254,10 @@ void evd_unclear_names_find(const struct evd_analysis_rules *rules, const struct
     check_plan(&search, data->doubts);
     for (const struct evd_study_data *study = rules->form->studies; study != NULL; study = study->next, shown++) {
         const bool has_rows = shown->reason.size_bytes == 0;
+        const bool is_excluded = evd_text_equal(shown->reason, evd_unpooled_code(EVD_UNPOOLED_EXCLUDED));
+        if (is_excluded) check_exclusion(&search, study->id, evd_uuid_map_get(exclusions, study->id));
         /* An import names its own doubts. */
-        if (study->is_imported || evd_text_equal(shown->reason, evd_unpooled_code(EVD_UNPOOLED_EXCLUDED))) continue;
+        if (is_excluded || study->is_imported) continue;
         check_renamed_arms(&search, study);
         if (evd_analysis_study_is_outside(shown)) continue;
         check_typed_outcomes(&search, study);

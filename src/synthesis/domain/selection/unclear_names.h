@@ -5,8 +5,8 @@
 #include "evidenced/synthesis/domain/analysis/pooling.h"
 #include "synthesis/domain/analysis/rules.h"
 
-/** Sets the view's `unclear_names`. Its studies and rows are final. */
+/** Sets the view's `unclear_names`. Its studies and rows are final. `exclusions` are from evd_exclusions_by_study. */
 void evd_unclear_names_find(const struct evd_analysis_rules *rules, const struct evd_review_data *data,
-                            struct evd_analysis_result *view);
+                            const struct evd_uuid_map *exclusions, struct evd_analysis_result *view);
 
 #endif

@@ -11,13 +11,14 @@ static bool proposes(const struct evd_report *report) {
 struct evd_outcome evd_report_analyses_read(struct evd_call *call, struct evd_report *report) {
     struct evd_report_analyses *analyses = report->analyses = EVD_NEW(report->totals, struct evd_report_analyses);
     const int64_t units_ms = report->request.glossary != NULL ? evd_stamp_ms(report->request.stamp) : INT64_MAX;
-    const struct evd_labelled_plan labelled =
-        evd_plan_at_cut(call, report->stored_plan, report->glossary, report->request.stamp, units_ms);
-    const struct evd_analysis_plan *plan = labelled.plan;
+    struct evd_doubtful_names doubts;
+    const struct evd_analysis_plan *plan =
+        evd_plan_labelled(report->stored_plan, report->glossary, units_ms, &doubts, evd_call_arena(call));
     *analyses = (struct evd_report_analyses){
         .plan = plan, .items = plan->analyses.items, .count = plan->analyses.count, .data.arena = report->totals};
     analyses->data.glossary = report->glossary;
-    analyses->data.doubts = labelled.doubts;
+    analyses->data.doubts = doubts;
+    analyses->data.moved = evd_moved_exclusions_read(call, plan, report->request.stamp);
     analyses->finals = (struct evd_final_results){.arena = report->totals};
     struct evd_protocol protocol;
     const struct evd_outcome read = evd_protocol_read(call, report->request.stamp, EVD_PROTOCOL_STATEMENTS, &protocol);

@@ -2,7 +2,6 @@
 
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
-#include "evidenced/synthesis/domain/identity/exclusions.h"
 #include "evidenced/workflow/batch.h"
 #include "evidenced/workflow/flow_profiles.h"
 #include "evidenced/workflow/glossary.h"
@@ -64,7 +63,9 @@ static evd_uuid study_at(struct evd_call *call, const struct evd_study *record, 
     return evd_link_study_at(record, cut);
 }
 
-void evd_reports_follow(struct evd_call *call, struct evd_uuids ids, evd_stamp cut) {
+struct evd_moved_exclusions evd_moved_exclusions_read(struct evd_call *call, const struct evd_analysis_plan *plan,
+                                                      evd_stamp cut) {
+    const struct evd_uuids ids = evd_plan_excluded(plan, evd_call_arena(call));
     for (size_t first = 0; first < ids.count; first += EVD_BATCH_RECORDS) {
         const struct evd_study *records[EVD_BATCH_RECORDS] = {0};
         const struct evd_reader_scope scope = evd_reader_scope_inherit(call);
@@ -75,23 +76,14 @@ void evd_reports_follow(struct evd_call *call, struct evd_uuids ids, evd_stamp c
             if (records[i] != NULL) ids.items[first + i] = study_at(call, records[i], cut);
         evd_reader_scope_end(call, &scope);
     }
-}
-
-struct evd_labelled_plan evd_plan_at_cut(struct evd_call *call, const struct evd_analysis_plan *stored,
-                                         const struct evd_glossary *glossary, evd_stamp cut, int64_t units_ms) {
-    struct evd_arena *arena = evd_call_arena(call);
-    struct evd_labelled_plan labelled = {.glossary = glossary};
-    struct evd_analysis_plan *plan = evd_plan_labelled(stored, glossary, units_ms, &labelled.doubts, arena);
-    const struct evd_uuids excluded = evd_plan_excluded(plan, arena);
-    evd_reports_follow(call, excluded, cut);
-    evd_plan_move_exclusions(plan, excluded, &labelled.doubts, arena);
-    labelled.plan = plan;
-    return labelled;
+    return evd_moved_exclusions_of(plan, ids, evd_call_arena(call));
 }
 
 struct evd_labelled_plan evd_labelled_plan_read(struct evd_call *call, evd_stamp cut) {
     const struct evd_analysis_plan *stored = evd_analysis_plan_read(call, cut);
     if (stored == NULL || stored->seq == 0) return (struct evd_labelled_plan){.plan = stored};
     const struct evd_glossary *glossary = read_glossary(call, stored, (struct evd_uuids){0}, cut);
-    return glossary == NULL ? ((struct evd_labelled_plan){0}) : evd_plan_at_cut(call, stored, glossary, cut, INT64_MAX);
+    if (glossary == NULL) return (struct evd_labelled_plan){0};
+    return (struct evd_labelled_plan){evd_plan_labelled(stored, glossary, INT64_MAX, NULL, evd_call_arena(call)),
+                                      glossary};
 }

@@ -194,8 +194,7 @@ static struct evd_outcome read_sides(struct comparison *comparison) {
     comparison->glossary = evd_glossary_read(call, forms, after->stamp, comparison->arena);
     if (comparison->glossary == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     after->state.plan = evd_plan_labelled(later, comparison->glossary, INT64_MAX, NULL, arena);
-    /* An exclusion that a link or a merge has moved since is a change of the data, not of the definition. */
-    comparison->corrected = evd_plan_at_cut(call, earlier, comparison->glossary, after->stamp, INT64_MAX).plan;
+    comparison->corrected = evd_plan_labelled(earlier, comparison->glossary, INT64_MAX, NULL, arena);
     comparison->has_rules = evd_flow_rules_read(call, after->stamp, &comparison->rules);
     if (comparison->has_rules.code != EVD_OK)
         comparison->rules.workflow = evd_screening_workflow_at(call, after->stamp);

@@ -73,5 +73,24 @@ START_TEST(an_option_that_is_added_again_is_the_same_only_as_a_text_or_under_an_
 }
 END_TEST
 
+START_TEST(a_result_is_dropped_with_its_question_and_not_when_the_form_asks_for_outcomes) {
+    struct evd_question questions[] = {
+        {.id = EVD_TEXT("q"), .label = EVD_TEXT("Deaths"), .measures = evd_name_of(EVD_MEASURE_EVENTS)},
+        {.id = EVD_TEXT("o"), .measures = evd_name_of(EVD_MEASURE_OUTCOME)}};
+    struct evd_form_version version = {.form = form, .seq = 1, .published_at = 10, .questions = {questions, 1}};
+    begin();
+    evd_glossary_add(glossary, &version, &memory);
+    version = (struct evd_form_version){.form = form, .seq = 2, .published_at = 20, .questions = {questions, 2}};
+    evd_glossary_add(glossary, &version, &memory);
+    ck_assert_int_eq(entry("")->dropped_ms, 0);
+    version = (struct evd_form_version){.form = form, .seq = 3, .published_at = 30, .questions = {questions + 1, 1}};
+    evd_glossary_add(glossary, &version, &memory);
+    ck_assert_int_eq(entry("")->last_asked_seq, 2);
+    ck_assert_int_eq(entry("")->dropped_ms, 30);
+    evd_arena_done(&memory);
+}
+END_TEST
+
 EVD_TEST_MAIN("domain: the glossary", swapped_labels_stay_with_their_ids, a_label_has_one_holder,
-              an_option_that_is_added_again_is_the_same_only_as_a_text_or_under_an_older_release)
+              an_option_that_is_added_again_is_the_same_only_as_a_text_or_under_an_older_release,
+              a_result_is_dropped_with_its_question_and_not_when_the_form_asks_for_outcomes)

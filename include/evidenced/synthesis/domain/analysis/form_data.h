@@ -5,6 +5,7 @@
 #include "evidenced/synthesis/domain/analysis/views.h"
 #include "evidenced/synthesis/domain/conversion/formulas.h"
 #include "evidenced/synthesis/domain/identity/arms.h"
+#include "evidenced/synthesis/domain/identity/exclusions.h"
 #include "evidenced/synthesis/domain/identity/gold.h"
 #include "evidenced/synthesis/domain/identity/plan.h"
 #include "evidenced/synthesis/domain/results/form_study.h"
@@ -131,11 +132,12 @@ struct evd_study_data {
     size_t typed_outcome_count;
     struct evd_term *untaken_outcomes; /* it reports these, but Move in left their results out */
     size_t untaken_outcome_count;
-    int64_t form_seq;      /* the version of the form that its reviewers answered */
-    bool is_imported;      /* its first final answers came from a file */
-    int year;              /* of publication, or 0 */
-    bool has_waiting_bias; /* a changed judgement is missing from its rows */
-    bool is_retracted;     /* any of its reports */
+    int64_t form_seq;       /* the version of the form that its reviewers answered */
+    int64_t first_final_ms; /* when its oldest final answer was published */
+    bool is_imported;       /* its first final answers came from a file */
+    int year;               /* of publication, or 0 */
+    bool has_waiting_bias;  /* a changed judgement is missing from its rows */
+    bool is_retracted;      /* any of its reports */
 };
 
 struct evd_event_meaning {
@@ -173,6 +175,7 @@ struct evd_review_data {
     struct evd_review_scope scope;
     const struct evd_glossary *glossary; /* that labelled the gold and the plan; may be NULL */
     struct evd_doubtful_names doubts;    /* of the plan */
+    struct evd_moved_exclusions moved;   /* likewise */
     bool keeps_sources;
     bool keeps_appraisals; /* also of the forms that no analysis names */
     size_t item_count;     /* past EVD_MOST_ANALYSED_ITEMS nothing more is added, and the data must not be used */

@@ -11,12 +11,11 @@
 #include "evidenced/domain/identity/glossary.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
 
-/* A name in an old record that two outcomes or options have had, or an exclusion that has followed its study. */
+/* A name in an old record that two outcomes or options have had. */
 struct evd_doubtful_name {
     evd_uuid analysis; /* nil: it is in the sorting of outcomes */
     struct evd_text name;
-    const struct evd_glossary_entry *meant; /* NULL for an exclusion, */
-    evd_uuid study;                         /* which is now of this one */
+    const struct evd_glossary_entry *meant;
 };
 
 struct evd_doubtful_names {

@@ -3,6 +3,7 @@
 #define EVIDENCED_SYNTHESIS_REPORTS_STORED_ANALYSIS_PLAN_H
 
 #include "evidenced/runtime/reader.h"
+#include "evidenced/synthesis/domain/identity/exclusions.h"
 #include "evidenced/synthesis/domain/identity/plan.h"
 
 struct evd_workflow;
@@ -22,7 +23,6 @@ const struct evd_analysis_plan *evd_analysis_plan_read(struct evd_call *call, ev
 struct evd_labelled_plan {
     const struct evd_analysis_plan *plan; /* NULL: the store has lost a record */
     const struct evd_glossary *glossary;
-    struct evd_doubtful_names doubts;
 };
 
 /** Of the plan's forms, those in stages, and `forms`. See evd_glossary_read. */
@@ -33,14 +33,11 @@ const struct evd_glossary *evd_plan_glossary_read(struct evd_call *call, const s
 const struct evd_study *evd_primary_at(struct evd_call *call, const struct evd_workflow *workflow,
                                        const struct evd_study *record, evd_stamp cut);
 
-/** Replaces each report's id by that of the study that it was part of at `cut`. Fetches. */
-void evd_reports_follow(struct evd_call *call, struct evd_uuids ids, evd_stamp cut);
+/** The plan's exclusions whose reports were part of another study at `cut`. Fetches. */
+struct evd_moved_exclusions evd_moved_exclusions_read(struct evd_call *call, const struct evd_analysis_plan *plan,
+                                                      evd_stamp cut);
 
-/** Labels a stored plan, and moves each exclusion to the study that its report was part of at `cut`. Fetches. */
-struct evd_labelled_plan evd_plan_at_cut(struct evd_call *call, const struct evd_analysis_plan *stored,
-                                         const struct evd_glossary *glossary, evd_stamp cut, int64_t units_ms);
-
-/** All of that, for a view. */
+/** The newest plan at `cut`, labelled. */
 struct evd_labelled_plan evd_labelled_plan_read(struct evd_call *call, evd_stamp cut);
 
 #endif

@@ -17,7 +17,9 @@ export function StudyRow({ result, study, sorting }: StudyProps & { sorting: Sor
   const update = useUpdate(result);
   const [isAsking, setAsking] = useState(false);
   const { id, label, reason, needsAttention } = study;
-  const exclusions = withoutStudy(result.analysis.definition.exclusions, id);
+  const exclusions = withoutStudy(result.analysis.definition.exclusions, id).filter(
+    ({ studyId }) => !study.excludedReportIds?.includes(studyId),
+  );
   return (
     <li id={id} class="stack tight analysis-study" tabIndex={-1}>
       <div class="row">
