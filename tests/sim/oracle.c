@@ -29,6 +29,7 @@ void sim_oracle_end(struct sim *sim) {
     free(sim->oracle->memberships);
     free(sim->oracle->revocations);
     free(sim->oracle->steps);
+    free(sim->oracle->instances);
     free(sim->oracle);
 }
 
@@ -99,6 +100,28 @@ static void check_level(struct sim *sim, const struct sim_attempt *attempt) {
     sim->oracle->level = attempt->level;
 }
 
+static void note_instances(struct sim_oracle *oracle, const struct sim_attempt *attempt,
+                           const struct simulated_commit *commit) {
+    for (const struct evd_write *write = commit->writes; write < commit->writes + commit->count; write++) {
+        if (write->key.in != EVD_IN_INSTANCE) continue;
+        if (write->kind == EVD_INSERT) {
+            struct sim_instance *added =
+                sim_list_add(&oracle->instances, &oracle->instance_count, &oracle->instance_capacity, sizeof *added);
+            *added = (struct sim_instance){.id = write->key.id, .host = attempt->host};
+        }
+        for (size_t i = 0; write->kind == EVD_DELETE && i < oracle->instance_count; i++)
+            oracle->instances[i].is_gone |= evd_uuid_equal(oracle->instances[i].id, write->key.id);
+    }
+}
+
+/* The others no longer wait for a host whose record is gone. The write lease must have stopped it before that. */
+static void check_instance(struct sim *sim, const struct sim_attempt *attempt) {
+    const struct sim_oracle *oracle = sim->oracle;
+    for (size_t i = 0; i < oracle->instance_count; i++)
+        if (oracle->instances[i].host == attempt->host && !oracle->instances[i].is_gone) return;
+    sim_fail(sim, "%s was written by a host whose record was gone", attempt->command->name);
+}
+
 void sim_oracle_committed(struct sim *sim, const struct simulated_commit *commit) {
     const struct sim_attempt *attempt = commit->tag;
     struct sim_intent *intent = attempt->intent;
@@ -108,7 +131,9 @@ void sim_oracle_committed(struct sim *sim, const struct simulated_commit *commit
     sim->oracle->late += commit->late;
     digest_commit(sim, commit);
     check_stamps(sim, commit);
+    note_instances(sim->oracle, attempt, commit);
     if (attempt->command->scope == EVD_WRITES_INSTANCES) return;
+    if (sim->fleet) check_instance(sim, attempt);
     check_level(sim, attempt);
     sim_bulk_check_commit(sim, commit);
     sim_oracle_member(sim, attempt, commit);

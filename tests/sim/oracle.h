@@ -71,6 +71,12 @@ struct sim_oracle {
     size_t membership_count, membership_capacity;
     struct sim_revocation *revocations;
     size_t revocation_count, revocation_capacity;
+    struct sim_instance {
+        evd_uuid id;
+        unsigned host;
+        bool is_gone;
+    } * instances;
+    size_t instance_count, instance_capacity;
     evd_uuid *steps; /* command ids of drivers that took effect */
     size_t step_count, step_capacity;
     uint64_t fence_broken_at;                 /* the last instant at which a fence expired or was released by hand */

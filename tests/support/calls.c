@@ -68,6 +68,7 @@ static void compare_messages(void) {
         ck_assert_uint_lt(kind, KINDS);
         bool is_write = kind >= 2 && strcmp(call, "swap") != 0;
         bool is_sent = (is_write && is_bulk) || take_message(as_message[kind][1], collection);
+        if (!is_sent && strcmp(call, "swap") == 0) is_sent = take_message("insert", collection); /* a new record */
         /* A get may have taken the find of a later scan. */
         ck_assert_msg(is_sent || kind < 2, "no message for %s %s of\n%s", call, collection, seen.calls);
         batched_gets += !is_sent;
