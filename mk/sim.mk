@@ -72,7 +72,7 @@ check-sim-chain-embedded: $(CHAIN)
 check-sim-chain-mongodb: $(CHAIN) mongodb-tool
 	@CHAIN_SEEDS=2 $(ON_MONGODB) env $(LONG_CHAIN)
 
-MUTATION_SETS = $(addprefix mutate-,sessions conformance workflow locks revisions)
+MUTATION_SETS = $(addprefix mutate-,sessions conformance workflow chain locks revisions)
 LOCK_TESTS    = $(addprefix $(O)/tests/unit/locks/test_,simulation coordinator)
 MAIN_ARCHIVE  = $(TEST_MAIN:.o=.a)
 MUTATE        = COMPILE='$(CC) -D_GNU_SOURCE -DEVD_TEST=1 -w -Iinclude -Isrc -I$(O)/gen -include evidenced/base/banned.h $(LIBRARY_CFLAGS)' \
@@ -96,7 +96,10 @@ mutate-conformance:
 	@ARGUMENTS='--first-failure --schedules 3000' CAUGHT='^conformance: ' $(MUTATE) $(O)/tests/sim/main
 
 mutate-workflow:
-	@ARGUMENTS='--workflow --first-failure --schedules 1000 --steps 600' $(MUTATE) $(O)/tests/sim/chain/main $(O)/tests/sim/main
+	@ARGUMENTS='--workflow --first-failure --schedules 1000 --steps 600' $(MUTATE) $(O)/tests/sim/main
+
+mutate-chain:
+	@$(MUTATE) $(O)/tests/sim/chain/main
 
 mutate-locks: $(LOCK_TESTS:=.o)
 	@$(MUTATE) $(LOCK_TESTS)
