@@ -38,11 +38,11 @@ class FrontEnd {
 
   constructor(readonly ids: Record<string, string>) {}
 
-  async call(caller: Caller, id: string, body?: object, headers: Record<string, string> = {}) {
+  async call(caller: Caller, id: string, body?: object, headers: Record<string, string> = {}, query = '') {
     const operation = operationsOf(core).find(({ operationId }) => operationId === id);
     assert.ok(operation, `the core has no ${id}`);
     const path = operation.path.replace(/\{(\w+)\}/g, (_: string, name: string) => this.ids[name]);
-    const { status, json, text } = await caller.ask(operation.method, path, { body, headers });
+    const { status, json, text } = await caller.ask(operation.method, path + query, { body, headers });
     const own = `#/paths/${operation.path.replaceAll('/', '~1')}/${operation.method.toLowerCase()}/responses/${status}`;
     const type = status < 400 ? 'json' : 'problem+json';
     const schema = `core${operation.responses[status].$ref ?? own}/content/application~1${type}/schema`;
@@ -170,8 +170,14 @@ async function screen(): Promise<Set<string>> {
   const { state, stamp } = await app.call(ada, 'withdraw', { stage, baseVersion: versionId, draft: null });
   assert.equal(state, 'withdrawn');
 
-  const { items } = await app.call(review.admin, 'getChangeFeed');
-  assert.ok(BigInt(items.find(({ id }: any) => id === ids['study']).stamp) >= BigInt(stamp));
+  // A page ends where the changes are not sealed yet, however few they are.
+  let page = await app.call(review.admin, 'getChangeFeed');
+  const { items } = page;
+  while (page.hasMore) {
+    page = await app.call(review.admin, 'getChangeFeed', undefined, {}, `?cursor=${page.cursor}`);
+    items.push(...page.items);
+  }
+  assert.ok(BigInt(items.findLast(({ id }: any) => id === ids['study']).stamp) >= BigInt(stamp));
   return app.called;
 }
 
