@@ -625,6 +625,39 @@ test('an analysis is unchanged once the study that a link left out is put back',
   assert.deepEqual((await changesSince(made, version)).analyses, ['unchanged']);
 });
 
+test('the manuscript follows an exclusion to another study', async () => {
+  const { made, excluded, unlink } = await linkedExclusion();
+  const manuscript = async () => (await made.review.admin.get(`${made.review.path}/exports/manuscript.md`)).text;
+  assert.match(await manuscript(), /risk ratio[^.]* 0\.50\b/);
+  await unlink();
+  await made.post(`studies/${excluded}/link`, { mainReportId: made.review.studies[0] });
+  assert.match(await manuscript(), /risk ratio[^.]* 0\.25\b/);
+});
+
+for (const [what, kind] of [
+  ['putting a study back', 'definition'],
+  ['undoing its link', 'corrected'],
+])
+  test(`${what} after a version is a step of the kind “${kind}”`, async () => {
+    const { made, id, unlink } = await linkedExclusion();
+    const version = await made.post('versions', { name: 'Second' });
+    await (kind === 'definition' ? update(made, id, { exclusions: [] }) : unlink());
+    const { analyses }: Schemas['ReviewChanges'] = await made.get(`versions/${version.id}/changes`);
+    const steps = analyses[0]!.steps.map((step) => [step.kind, step.studies.map((study) => study.id)]);
+    assert.deepEqual(steps, [[kind, [made.review.studies[1]]]]);
+  });
+
+test('a new study that is left out through its report changes nothing', async () => {
+  const made = await sorted([death], [trial(died(20, 40))]);
+  const id = await made.analyse('Death', 'RR');
+  const version = await made.post('versions', { name: 'First' });
+  await made.add([trial(died(4, 40)), trial(died(4, 40))]);
+  const [, main, report] = made.review.studies;
+  await update(made, id, { exclusions: [{ studyId: report, reason: 'Fabricated' }] });
+  await made.post(`studies/${report}/link`, { mainReportId: main });
+  assert.deepEqual((await changesSince(made, version)).analyses, ['unchanged']);
+});
+
 test('one typed name that meant two outcomes to two reviewers is a finding', async () => {
   const review = await Review.create(daemon);
   await review.addForm({ target: 2 }, questionsOf([death, cure]));

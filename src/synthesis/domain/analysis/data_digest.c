@@ -165,6 +165,7 @@ const struct evd_data_digests *evd_data_digests_of(const struct evd_review_data 
     evd_sha256_begin(&digests->shared);
     evd_sha256_add(&digests->shared, &labels, sizeof labels);
     ADD(&digests->shared, scope);
+    add_array(&digests->shared, data->moved.items, data->moved.count * sizeof *data->moved.items);
     for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next) {
         evd_sha256_add(&digests->shared, &form->id, sizeof form->id);
         add_text(&digests->shared, form->name);

@@ -119,10 +119,8 @@ static struct evd_analysis_study add_study(struct run *run, const struct evd_stu
     if (found.unanswered_arms.size_bytes > 0)
         evd_analysis_study_warn(&view, "Left out for lack of an answer by which this analysis is restricted:",
                                 found.unanswered_arms, run->rules.arena);
-    if (found.obstacle.reason == EVD_UNPOOLED_EXCLUDED) {
-        const struct evd_study_exclusion *exclusion = evd_uuid_map_get(&run->exclusions, study->id);
-        view.excluded_reports = exclusion->reports;
-    }
+    const struct evd_study_exclusion *exclusion = evd_uuid_map_get(&run->exclusions, study->id);
+    if (exclusion != NULL) view.excluded_reports = exclusion->reports;
     if (parts.count == 0) return view;
     if (run->rules.split == EVD_SPLIT_NONE) parts.items[0].subgroup = subgroup;
     for (size_t i = 0; i < parts.count; i++) {

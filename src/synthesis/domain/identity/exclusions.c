@@ -35,7 +35,7 @@ struct evd_moved_exclusions evd_moved_exclusions_of(const struct evd_analysis_pl
                                          moved.size_bytes / sizeof(struct evd_moved_exclusion)};
 }
 
-static evd_uuid study_of(struct evd_moved_exclusions moved, evd_uuid analysis, evd_uuid report) {
+evd_uuid evd_excluded_study(struct evd_moved_exclusions moved, evd_uuid analysis, evd_uuid report) {
     for (size_t i = 0; i < moved.count; i++)
         if (evd_uuid_equal(moved.items[i].analysis, analysis) && evd_uuid_equal(moved.items[i].report, report))
             return moved.items[i].study;
@@ -49,7 +49,7 @@ struct evd_uuid_map evd_exclusions_by_study(const struct evd_analysis *analysis,
     evd_uuid_map_init(&by_study, arena, definition->exclusions.count + 1);
     for (size_t i = 0; i < definition->exclusions.count; i++) {
         const struct evd_analysis_exclusion *stored = &definition->exclusions.items[i];
-        const evd_uuid study = study_of(moved, analysis->id, stored->study);
+        const evd_uuid study = evd_excluded_study(moved, analysis->id, stored->study);
         struct evd_study_exclusion *exclusion = evd_uuid_map_get(&by_study, study);
         if (exclusion == NULL) {
             exclusion = EVD_NEW(arena, struct evd_study_exclusion);

@@ -122,6 +122,28 @@ static struct reported_names reported_names_of(const struct evd_form_data *form,
     return names;
 }
 
+static bool excludes(const struct evd_analysis_definition *definition, evd_uuid report) {
+    for (size_t i = 0; definition != NULL && i < definition->exclusions.count; i++)
+        if (evd_uuid_equal(definition->exclusions.items[i].study, report)) return true;
+    return false;
+}
+
+/* A copy whose exclusions name the studies that they applied to. One that `later` has too moves with the later data. */
+static struct evd_analysis_definition *with_excluded_studies(const struct evd_analysis *analysis,
+                                                             struct evd_moved_exclusions moved,
+                                                             const struct evd_analysis_definition *later,
+                                                             struct evd_arena *arena) {
+    const struct evd_analysis_definition *from = analysis->definition;
+    struct evd_analysis_definition *to = evd_arena_copy(arena, from, sizeof *from);
+    to->exclusions.items = EVD_NEW_ARRAY(arena, struct evd_analysis_exclusion, from->exclusions.count);
+    for (size_t i = 0; i < from->exclusions.count; i++) {
+        struct evd_analysis_exclusion *each = &to->exclusions.items[i];
+        *each = from->exclusions.items[i];
+        if (!excludes(later, each->study)) each->study = evd_excluded_study(moved, analysis->id, each->study);
+    }
+    return to;
+}
+
 static struct evd_analysis_definition *carry_definition(const struct evd_form_pairing *pairing,
                                                         const struct evd_analysis_definition *before,
                                                         const struct evd_analysis_definition *after,
@@ -143,8 +165,10 @@ struct evd_analysis_plan *evd_form_pairing_carry(const struct evd_form_pairing *
     struct evd_analysis_plan *plan = evd_arena_copy(arena, before, sizeof *before);
     struct reported_names names = reported_names_of(pairing->before, arena);
     assert(successor != NULL);
-    analysis->definition =
-        carry_definition(pairing, evd_analysis_find(before, analysis->id)->definition, successor->definition, arena);
+    const struct evd_analysis_definition *was = with_excluded_studies(
+        evd_analysis_find(before, analysis->id), pair->before.data->moved, successor->definition, arena);
+    const struct evd_analysis_definition *is = with_excluded_studies(successor, pair->after.data->moved, NULL, arena);
+    analysis->definition = carry_definition(pairing, was, is, arena);
     plan->sorting = evd_arena_copy(arena, before->sorting, sizeof *before->sorting);
     plan->outcome_sorting = evd_arena_copy(arena, earlier, sizeof *earlier);
     CARRY(plan->sorting->arms, pairing, arena,

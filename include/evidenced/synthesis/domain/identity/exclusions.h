@@ -25,6 +25,9 @@ struct evd_uuids evd_plan_excluded(const struct evd_analysis_plan *plan, struct 
 struct evd_moved_exclusions evd_moved_exclusions_of(const struct evd_analysis_plan *plan, struct evd_uuids studies,
                                                     struct evd_arena *arena);
 
+/** The study that the analysis's exclusion of this report applies to. */
+evd_uuid evd_excluded_study(struct evd_moved_exclusions moved, evd_uuid analysis, evd_uuid report);
+
 /* Why an analysis leaves a study out. */
 struct evd_study_exclusion {
     struct evd_text reason;   /* its own, or else that of the first report */
