@@ -89,6 +89,7 @@ static size_t count_ahead(const struct evd_queue *queue, size_t own_count) {
 
 static int64_t expected_wait_ms(const struct evd_queue *queue, size_t own_count) {
     int64_t sum_ms = 0, longest_ms = 0;
+    assert(queue->window > 1);
     for (size_t i = 0; i < queue->window; i++) {
         sum_ms += queue->intervals_ms[i];
         if (queue->intervals_ms[i] > longest_ms) longest_ms = queue->intervals_ms[i];

@@ -69,9 +69,9 @@ struct evd_risk evd_risk_of(const struct evd_analysis_rules *rules, const struct
     struct evd_risk worst = {0};
     for (size_t i = 0; judged != NULL && i < judged->bias_count; i++) {
         const struct evd_appraised_result *row = &judged->bias_rows[i];
-        if (applies(rules, bias_form, judged, row, pooled))
-            worst = evd_risk_worse(
-                worst, (struct evd_risk){.judgements = row->judgements, .overall = row->risk, .is_appraised = true});
+        const struct evd_risk earlier = worst,
+                              own = {.judgements = row->judgements, .overall = row->risk, .is_appraised = true};
+        if (applies(rules, bias_form, judged, row, pooled)) worst = evd_risk_worse(earlier, own);
     }
     return worst;
 }

@@ -150,7 +150,8 @@ static struct evd_text relabel_result(struct evd_words *words, evd_uuid form, st
         struct evd_text part = {label.bytes + start, end - start};
         if (start > outcome->label.size_bytes)
             part = evd_entry_corrected_unit(outcome, part, words->at_ms, units_ms, words->arena);
-        corrected = evd_names_join(corrected, ", ", part, words->arena);
+        const struct evd_text before = corrected;
+        corrected = evd_names_join(before, ", ", part, words->arena);
     }
     return corrected;
 }
