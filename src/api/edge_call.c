@@ -174,7 +174,7 @@ bool evd_edge_recall_caller(struct evd_edge_request *request) {
 
 static struct evd_edge_reply *authenticate(struct evd_edge_request *request) {
     struct evd_call *call = &request->call;
-    struct evd_identity identity;
+    struct evd_identity identity = {0};
     if (request->door == EVD_DOOR_CONTROL && request->token.size_bytes == 0) {
         call->caller = request->edge->operator_id;
         request->is_known = call->is_operator = call->may_create_projects = true;
