@@ -4,10 +4,12 @@
 #include "evidenced/base/arena.h"
 #include "evidenced/domain/fold.h"
 
+#include <assert.h>
 #include <string.h>
 
 /* Without the zeros that do not change its value. */
 static struct evd_text canonical_decimal(struct evd_text text, struct evd_arena *arena) {
+    assert(text.size_bytes > 0);
     bool is_negative = text.bytes[0] == '-';
     size_t start = is_negative, end = text.size_bytes;
     if (memchr(text.bytes, '.', end) != NULL) {
