@@ -3232,6 +3232,7 @@ paths:
         - Refused
         - SizeLimitExceeded
         - CommandDigestMismatch
+        - ValidationFailed
         - Malformed
         - NotFound
         - StoreUnavailable
@@ -20429,7 +20430,8 @@ paths:
         - Reconciliation
       summary: Approve studies without differences
       description: |-
-        Publishes gold for open tasks that nobody works on and whose candidates all agree. Counts are in the operation's `result.approval`.
+        Publishes gold for open tasks that nobody works on and whose candidates all agree. In a study that was
+        reconciled before it finalises only additions, and keeps the earlier choices. Counts are in the operation's `result.approval`.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -37837,7 +37839,8 @@ components:
           type: integer
           format: int64
           minimum: 0
-          description: Being worked on, queried, locked, unreadable or in a completed stage.
+          description: Reconciled before and without additions, being worked on, queried, locked, unreadable or in a completed
+            stage.
     ApproveUnanimousRequest:
       type: object
       description: Starts a bulk approval.
@@ -51513,6 +51516,15 @@ components:
           items:
             $ref: "#/components/schemas/TodoItem"
           description: What the caller can do now, in the same order. Nothing is listed twice.
+        findingsOfWork:
+          type: array
+          maxItems: 100
+          items:
+            type: string
+            maxLength: 100
+            x-max-bytes: 100
+          description: The kinds of findings that the to-do list does not count as `findings` now, because it or a step lists
+            their work.
     OverviewState:
       type: string
       description: |-
@@ -55003,6 +55015,13 @@ components:
             - "null"
           description: For a member who is no longer a reviewer, but stays in another role. They keep that role and their
             comparisons.
+        successorId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: Another reviewer. A review is requested of them in each study whose additions would otherwise have too few
+            reviewers.
       additionalProperties: false
     ReleasePlaceRequest:
       type: object
@@ -61649,6 +61668,11 @@ components:
           format: int64
           minimum: 0
           description: The rest.
+        forNobody:
+          type: integer
+          format: int64
+          minimum: 0
+          description: At least so many of the rest can be done by no member. Invite somebody, give a role, or change the team size.
     WeakMatch:
       type: object
       description: A loaded row that gives only an author and year, or only a short title. If its own study is missing, it has

@@ -70,6 +70,10 @@ static enum evd_ctl_exit show_overview(struct evd_ctl *ctl) {
             json_t *step = json_array_get(steps, i);
             summarise(ctl, step, "forYou");
             summarise(ctl, step, "forOthers");
+            summarise(ctl, step, "forNobody");
+            if (json_is_string(json_object_get(step, "forNobody")))
+                evd_ctl_complain(ctl, "No member can do this in %s: %s. Invite somebody, or change the team size.",
+                                 evd_ctl_member(step, "stageName"), evd_ctl_member(step, "forNobody"));
             if (strcmp(evd_ctl_member(step, "kind"), "import") == 0) status = check_import(ctl, step);
         }
         evd_ctl_show_table(ctl, steps, columns, EVD_COUNT_OF(columns));

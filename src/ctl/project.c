@@ -150,13 +150,15 @@ const struct evd_ctl_verb evd_ctl_verb_member_unlink = {
 
 static enum evd_ctl_exit release(struct evd_ctl *ctl) {
     return evd_ctl_follow(ctl, EVD_CTL_PATH_RELEASE_MEMBER, ctl->operands[0],
-                          json_pack("{s:b, s:b}", "dryRun", evd_ctl_has(ctl, EVD_CTL_OPTION_DRY_RUN), "keepRoles",
-                                    evd_ctl_has(ctl, EVD_CTL_OPTION_KEEP_ROLES)));
+                          json_pack("{s:b, s:b, s:s*}", "dryRun", evd_ctl_has(ctl, EVD_CTL_OPTION_DRY_RUN), "keepRoles",
+                                    evd_ctl_has(ctl, EVD_CTL_OPTION_KEEP_ROLES), "successorId",
+                                    evd_ctl_value(ctl, EVD_CTL_OPTION_SUCCESSOR)));
 }
 
 const struct evd_ctl_verb evd_ctl_verb_member_release = {
-    EVD_CTL_PROJECT_VERB("member release", "INVESTIGATOR", ID, 1,
-                         EVD_CTL_CHANGING | EVD_CTL_TAKES(DRY_RUN) | EVD_CTL_TAKES(KEEP_ROLES), 0),
+    EVD_CTL_PROJECT_VERB(
+        "member release", "INVESTIGATOR", ID, 1,
+        EVD_CTL_CHANGING | EVD_CTL_TAKES(DRY_RUN) | EVD_CTL_TAKES(KEEP_ROLES) | EVD_CTL_TAKES(SUCCESSOR), 0),
     .summary = "Remove a member who leaves. Their finished work stays, and the rest is freed.",
     .example = "evidencectl member release $PERSON --dry-run",
     .run = release,

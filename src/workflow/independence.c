@@ -1,6 +1,8 @@
 #include "evidenced/workflow/independence.h"
 
 #include "evidenced/domain/screening/independence.h"
+#include "evidenced/domain/sessions/additions.h"
+#include "evidenced/domain/studies/study.h"
 #include "evidenced/effects/statistics.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/study_update.h"
@@ -11,6 +13,28 @@ bool evd_stage_hides_votes(struct evd_call *call, const struct evd_stage_rules *
     bool is_complete;
     const struct evd_stage_totals *totals = evd_statistics_read(call, rules, &is_complete);
     return !is_complete || evd_totals_have_pending_votes(totals, call->caller);
+}
+
+bool evd_stage_hides_sessions(struct evd_call *call, const struct evd_stage_rules *rules) {
+    for (size_t i = 0; i < rules->workflow->count; i++) {
+        const struct evd_stage_rules *other = &rules->workflow->stages[i];
+        if (evd_totals_reveal_votes(rules, other, evd_call_arena(call)) && evd_stage_hides_votes(call, other))
+            return true;
+    }
+    return false;
+}
+
+bool evd_answers_are_visible_on(struct evd_call *call, const struct evd_study *study, evd_uuid form,
+                                int64_t form_version_seq) {
+    if (evd_answers_are_visible(call->membership, study, form, EVD_ANY_ANSWERS)) return true;
+    if (!evd_answers_are_visible(call->membership, study, form, EVD_EARLIER_ANSWERS)) return false;
+    const struct evd_form *head;
+    const struct evd_form_session *own;
+    EVD_WANT(call, FORM, form, &head);
+    EVD_WANT(call, FORM_SESSION, evd_study_session_id(study, form, call->caller), &own);
+    evd_reader_fetch(call);
+    return head != NULL && own != NULL &&
+           !evd_additions_are_answered_on(evd_session_lacked_additions(head, own), form_version_seq);
 }
 
 bool evd_form_hides_votes(struct evd_call *call, evd_uuid form) {

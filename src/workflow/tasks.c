@@ -1,5 +1,6 @@
 #include "evidenced/workflow/tasks.h"
 
+#include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/sessions/standing.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
@@ -45,21 +46,43 @@ void evd_tasks_update(struct evd_call *call, const struct evd_study_update *upda
     }
 }
 
-struct evd_uuids evd_task_inputs_read(struct evd_call *call, const struct evd_study *study, evd_uuid form) {
+struct sessions {
+    const struct evd_form_session **items;
+    size_t count;
+};
+
+static struct sessions read_qualifying(struct evd_call *call, const struct evd_study *study, evd_uuid form) {
     const struct evd_form_summary *entry = evd_summary_find(study->summary, form);
     size_t count = entry == NULL ? 0 : entry->members.count;
-    const struct evd_form_session **sessions =
-        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_form_session *, count);
-    struct evd_uuids inputs = {EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, count + 1), 0};
+    struct sessions sessions = {.items = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_form_session *, count)};
     for (size_t i = 0; i < count; i++) {
         const struct evd_summary_member *member = &entry->members.items[i];
         if (evd_standing_qualifies((enum evd_standing)member->standing.value))
-            EVD_WANT(call, FORM_SESSION, evd_study_session_id(study, form, member->reviewer), &sessions[i]);
+            EVD_WANT(call, FORM_SESSION, evd_study_session_id(study, form, member->reviewer), &sessions.items[i]);
     }
     evd_reader_fetch(call);
     for (size_t i = 0; i < count; i++)
-        if (sessions[i] != NULL)
-            inputs.items[inputs.count++] = evd_candidate_version(sessions[i]->current_version, sessions[i]->repeats);
+        if (sessions.items[i] != NULL) sessions.items[sessions.count++] = sessions.items[i];
+    return sessions;
+}
+
+bool evd_additions_under_way_read(struct evd_call *call, const struct evd_study *study, evd_uuid form) {
+    if (!evd_summary_owes_additions(evd_summary_find(study->summary, form))) return false;
+    const struct evd_form *head;
+    EVD_WANT(call, FORM, form, &head);
+    const struct sessions sessions = read_qualifying(call, study, form);
+    return head != NULL && evd_additions_are_under_way(head, sessions.items, sessions.count);
+}
+
+struct evd_uuids evd_task_inputs_read(struct evd_call *call, const struct evd_study *study, evd_uuid form) {
+    const struct evd_gold_snapshot *gold = NULL;
+    if (evd_additions_under_way_read(call, study, form))
+        EVD_WANT(call, GOLD_SNAPSHOT, evd_task_find(study, form)->gold, &gold);
+    const struct sessions sessions = read_qualifying(call, study, form);
+    if (gold != NULL) return (struct evd_uuids){gold->inputs.items, gold->inputs.count};
+    struct evd_uuids inputs = {EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, sessions.count + 1), sessions.count};
+    for (size_t i = 0; i < sessions.count; i++)
+        inputs.items[i] = evd_candidate_version(sessions.items[i]->current_version, sessions.items[i]->repeats);
     evd_uuids_sort(inputs);
     return inputs;
 }

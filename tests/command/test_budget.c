@@ -213,7 +213,7 @@ static void pin_forms_and_stages(void) {
     pin_view(&evd_command_get_overview, ids, house.admin,
              "get project 1\nget membership 1\nget analysisHead 1\nscan stage 1\nget settingsVersion 1\nget stagePool "
              "1\nget form 1\n"
-             "get stageTotals 1\nscan pendingProgress 0\nscan changeRequest 0\nscan study 0\n"
+             "get stageTotals 1\nscan pendingProgress 0\nscan membership 2\nscan changeRequest 0\nscan study 0\n"
              "scan operation 0\nscan operation 0\nget missingFiles 1\nscan operation 0\nscan operation 0\nscan "
              "duplicatePair 0\n");
     pin_view(&evd_command_get_form_version, ids, person(1), "get membership 1\nget formVersion 1\n");

@@ -4,11 +4,13 @@ import type { Page } from 'playwright-core';
 import type { Caller, Schemas } from '../http/support/caller.js';
 import { approve } from '../http/support/gold.js';
 import { analyseAll } from '../http/support/grade.js';
-import { read, republish } from '../http/support/publishing.js';
+import { read, republish, settled } from '../http/support/publishing.js';
 import { cells, complete, exported, outcomeTables, type OutcomeTable } from '../http/support/results.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
+import { plotRow } from './analyses.js';
 import { audit, card, click, question, sees, textbox } from './browser.js';
+import { giveReason } from './reasons.js';
 import { daemon, open, setUpStories, story } from './stories.js';
 import { cell, LAPTOP, listing } from './tables.js';
 import { followTodo } from './todo.js';
@@ -24,8 +26,9 @@ const TRIALS = [
 ];
 
 /** Ada leads and compares. She and Ben extracted both trials alike. */
-async function finishedReview(questions: Schemas['QuestionInput'][], { withDeaths = false } = {}) {
+async function finishedReview(questions: Schemas['QuestionInput'][], { withDeaths = false, strict = false } = {}) {
   const review = await Review.create(daemon);
+  if (strict) await body(review.admin.post(`${review.path}/blinding`, { blinding: 'strict' }));
   const [ada, ben] = [await review.member('admin', 'reviewer', 'reconciler'), await review.member('reviewer')];
   const screening = await Screening.add(review, { agreement: { mode: 'single' } });
   await review.addForm({ target: 2 }, questions);
@@ -69,9 +72,7 @@ async function show(review: Review, person: Caller, path: string) {
   return page;
 }
 
-async function changeOutcomes(page: Page) {
-  await click(page, 'Edit the outcomes');
-  await question(page, 'Outcome 1').getByLabel('Unit or scale').fill('cm');
+async function addDeath(page: Page) {
   await click(page, 'Add an outcome');
   const added = question(page, 'Outcome 2');
   await added.getByRole('textbox', { name: 'Outcome', exact: true }).fill('Death');
@@ -79,6 +80,12 @@ async function changeOutcomes(page: Page) {
   await added.getByLabel('Usual time points').fill('1 year');
   await added.getByLabel('This event is').selectOption({ label: 'Unwanted' });
   await card(page, 'Outcomes').getByRole('button', { name: 'Save' }).click();
+}
+
+async function changeOutcomes(page: Page) {
+  await click(page, 'Edit the outcomes');
+  await question(page, 'Outcome 1').getByLabel('Unit or scale').fill('cm');
+  await addDeath(page);
   await sees(page.getByRole('alertdialog'), 'Are the numbers of “Pain” in “cm” already?');
   await sees(page.getByRole('alertdialog'), 'The label also changes in the plot');
   await click(page, 'Yes, only the label was wrong');
@@ -104,13 +111,13 @@ async function nextStudy(page: Page, review: Review, place: string, done: number
   await page.waitForURL(new RegExp(`/${place}/.*(${left.join('|')})`));
   const at = review.studies.findIndex((id) => page.url().includes(id));
   await sees(page, `The trial of ${TRIALS[at]!.authors}`);
-  await sees(page, 'Added to the form: “Death” and “Funder”.');
+  await sees(page, /Added to the form: “Death”( and “Funder”)?\./);
   assert.equal(await question(page, 'Pain').count(), 0);
   done.push(at);
   return at;
 }
 
-async function answerAdditions(page: Page, review: Review, funder: string) {
+async function answerAdditions(page: Page, review: Review, funder?: string) {
   for (const done: number[] = []; done.length < TRIALS.length; ) {
     const { deaths } = TRIALS[await nextStudy(page, review, 'extract', done)]!;
     await sees(page, 'Not handed in');
@@ -120,8 +127,8 @@ async function answerAdditions(page: Page, review: Review, funder: string) {
       await cell(page, `Death, 1 year, ${arm}: Events`).fill(String(deaths[at]));
       await cell(page, `Death, 1 year, ${arm}: n`).fill('100');
     }
-    await textbox(page, 'Funder').fill(funder);
-    if (done.length === 1) await audit(page, 'additions');
+    if (funder) await textbox(page, 'Funder').fill(funder);
+    if (funder && done.length === 1) await audit(page, 'additions');
     await click(page, 'Complete');
   }
   await click(page, 'Back to the Overview');
@@ -163,6 +170,50 @@ story('after late changes, the to-do list leads to the numbers of a review that 
   const { review: direct } = await finishedReview(questions, { withDeaths: true });
   assert.deepEqual(await effects(review), await effects(direct));
   assert.deepEqual(await plots(await analyseAll(review)), await plots(direct));
+});
+
+story('after a late outcome, an old number is corrected at once, and agreeing additions take one step', async () => {
+  const { review, ada, ben } = await finishedReview(listing({ Pain: pain('mm') }), { strict: true });
+  const [{ id: plot }] = (await read(review, '/analyses')).items;
+  const page = await show(review, ada, 'protocol');
+  const go = (path: string) => page.goto(page.url().replace(/#.*/, `#/projects/${review.project}/${path}`));
+  await click(page, 'Edit the outcomes');
+  await addDeath(page);
+  await sees(page, 'Edit the outcomes');
+  await settled(review);
+  await answerAdditions(await show(review, ben, `additions/${review.stage}`), review);
+  await go('overview');
+  await sees(page, '2 of 2 extracted');
+
+  await go(`analyses/${plot}`);
+  await plotRow(page, 'Abbott').getByText('3.1', { exact: true }).click();
+  await click(question(page, 'Drug: Mean'), 'Change');
+  await page.locator('input:focus').waitFor();
+  assert.equal(await page.getByText('Death').count(), 0, 'the colleague’s additions stay hidden');
+  await page.keyboard.type('2.2');
+  await click(page, 'Finalise');
+  await giveReason(page);
+  await plotRow(page, 'Abbott', '−2.00').waitFor();
+
+  await go(`additions/${review.stage}`);
+  await answerAdditions(page, review);
+  await go('comparisons');
+  await click(page, 'Finalise all that agree');
+  await sees(page, 'Finalised 2 studies; 0 with differences, 0 skipped.');
+  const rows = cells(await exported(review, 'effects.csv'), 'outcome', 'm1i').sort();
+  assert.deepEqual(rows, ['Death|', 'Death|', 'Pain|2.2', 'Pain|3.5']);
+  assert.deepEqual((await body(ada.get(`${review.path}/disclosures`))).items, []);
+});
+
+story('when one of a pair has left, the overview says that nobody can do the work, and what helps', async () => {
+  const { review, ada, ben } = await finishedReview(listing({ Pain: pain('mm') }));
+  await review.addStudies([{ title: 'A third trial' }]);
+  await complete(review, ada, review.studies.at(-1)!, outcomeTables([]));
+  await body(ada.post(`${review.path}/members`, { investigatorId: ben.id, roles: [] }));
+  const page = await show(review, ada, 'overview');
+  await sees(page, '1 study to extract, and no member can do that. Invite another reviewer, or change the team size');
+  assert.equal(await page.getByText('For others').count(), 0);
+  await audit(page, 'nobody');
 });
 
 story('the lead stops waiting for a reviewer who stays in another role, and is told what that means', async () => {

@@ -113,7 +113,7 @@ async function extract(page: Page) {
 
 async function correct(page: Page) {
   await follow(page, 'See the checks');
-  await sees(page, '1 open problem');
+  await sees(page, '1 problem to fix');
   await click(page, 'Open the comparison');
   await sees(page, 'Correct the final answers');
   await sees(page, 'The quote says standard error');

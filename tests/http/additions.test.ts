@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import type { Caller, Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
-import { approve, choose, reconcile, taskPath } from './support/gold.js';
+import { approve, choose, reconcile, start, taskPath } from './support/gold.js';
 import { analyseAll } from './support/grade.js';
 import { operate } from './support/merging.js';
 import { QUESTIONS } from './support/outcome-form.js';
@@ -20,6 +20,7 @@ before(async () => (daemon = await Daemon.start()));
 after(() => daemon.done());
 
 const FUNDER: Schemas['QuestionInput'] = { id: 'funder', label: 'Funder', kind: 'text', required: true };
+const COUNTRY: Schemas['QuestionInput'] = { id: 'country', label: 'Country', kind: 'text' };
 const ASK = { completed: 'keepCounted', askAdditions: true };
 
 /** One study that Ada and Ben extracted alike, with final answers and a plot. */
@@ -79,7 +80,6 @@ test('each reviewer gets one task, the study is compared after the last, and its
   await answer(review, ada, { funder: 'A charity' });
   assert.deepEqual(await waiting(review, ada), ['additions 0 1']);
   assert.equal(await stateOfTask(review), 'waiting');
-  assert.equal((await review.admin.post(`${taskPath(review)}/task/start`, {})).json.outcome, 'Refused');
   assert.equal((await approve(review)).approved, 0);
   assert.equal(await estimate(), -10);
 
@@ -95,6 +95,95 @@ test('each reviewer gets one task, the study is compared after the last, and its
   assert.deepEqual(await waiting(review, review.admin), []);
   assert.deepEqual(await findings(review), earlier);
   assert.equal(await estimate(), -10);
+  await verified(review);
+});
+
+test('a study without final answers is not compared while a reviewer owes what another has answered', async () => {
+  const { review, ada } = await finished();
+  const baseGold = (await body(review.admin.get(`${taskPath(review)}/gold`))).goldId;
+  await body(review.admin.post(`${taskPath(review)}/gold/retract`, { baseGold, reason: 'Too early' }));
+  await ask(review);
+  await answer(review, ada, { funder: 'A charity' });
+  // A second request leaves both reviewers owing, and Ada still ahead.
+  for (const isAskedAgain of [false, true]) {
+    if (isAskedAgain) await republish(review, [...QUESTIONS, FUNDER, COUNTRY], { policy: ASK });
+    assert.match((await review.admin.post(`${taskPath(review)}/task/start`, {})).json.detail, /yet to answer/);
+  }
+});
+
+/** Changes the treated arm's mean in the final answers, as somebody who clicked it in the plot. */
+async function correctMean(review: Review, person: Caller, value: string) {
+  const { rows } = (await start(person, taskPath(review))).view;
+  const { question, path } = rows.find((row) => row.question === 'mean' && row.values[0]!.value === '30')!;
+  await reconcile(person, taskPath(review), { answers: [{ question, path, value, baseRevision: null }] });
+}
+
+test('owed additions hide no earlier answer, cost no progress and block no correction', async () => {
+  const { review, ada, ben, estimate } = await finished({ strict: true });
+  await body(review.admin.post(`${review.path}/forms/${review.form}/consensus`, { consensus: true }));
+  const sessionOfAda = `${review.path}/sessions/${(await body(ada.get(review.session()))).sessionId}`;
+  const answersFile = `${review.path}/forms/${review.form}/exports/answers.csv`;
+  await ask(review);
+  const { steps }: Schemas['Overview'] = await body(ben.get(`${review.path}/overview?complete=true`));
+  assert.equal(steps.find(({ kind }) => kind === 'extraction')!.done, 1);
+  assert.equal((await ben.get(sessionOfAda)).status, 200);
+  assert.equal((await ben.get(answersFile)).headers.get('withheld'), null);
+  await correctMean(review, ben, '31');
+  assert.equal(await estimate(), -9);
+
+  await answer(review, ada, { funder: 'A charity' });
+  await correctMean(review, ben, '32');
+  assert.equal(await estimate(), -8);
+  assert.equal((await ben.get(sessionOfAda)).json.reason, 'blinded');
+  for (const route of ['task', 'gold'])
+    assert.doesNotMatch((await ben.get(`${taskPath(review)}/${route}`)).text, /A charity|funder/);
+  await verified(review);
+
+  await answer(review, ben, { funder: 'A charity' });
+  assert.deepEqual(await approve(review), { approved: 1, differing: 0, skipped: 0 });
+  assert.equal(await estimate(), -8);
+  assert.match((await ben.get(`${taskPath(review)}/gold`)).text, /A charity/);
+  assert.deepEqual(await waiting(review, ben), []);
+  await verified(review);
+});
+
+test('a correction does not settle additions that only one reviewer has answered', async () => {
+  const { review, ada, ben } = await finished();
+  await ask(review);
+  await answer(review, ada, { funder: 'A charity' });
+  await correctMean(review, review.admin, '31');
+  await operate(review, `members/${ben.id}/release`, {});
+  assert.equal(await stateOfTask(review), 'open');
+});
+
+test('approval leaves a corrected study to a reconciler if its additions differ', async () => {
+  const { review, ada, ben, estimate } = await finished();
+  await correctMean(review, review.admin, '31');
+  await ask(review);
+  await answer(review, ada, { funder: 'A charity' });
+  await answer(review, ben, { funder: 'Industry' });
+  assert.deepEqual(await approve(review), { approved: 0, differing: 1, skipped: 0 });
+  assert.equal(await estimate(), -9);
+});
+
+test('a successor who joins later is asked for the studies whose additions the leaver did not answer', async () => {
+  const { review, ada, ben } = await finished();
+  const release = `members/${ben.id}/release`;
+  await ask(review);
+  await operate(review, release, {});
+  const [cy, observer] = [await review.member('reviewer'), await review.member('observer')];
+  const refusal = await review.admin.post(`${review.path}/${release}`, { successorId: observer.id });
+  assert.equal(refusal.json.errors[0].code, 'notAReviewer');
+  await operate(review, release, { successorId: ada.id });
+  assert.deepEqual(await waiting(review, ada), ['additions 1 0']);
+  await operate(review, release, { successorId: cy.id });
+  assert.deepEqual(await waiting(review, cy), ['unfinished 1 0', 'additions 0 1']);
+
+  await answer(review, ada, { funder: 'None' });
+  const answers = flatten({ ...means({ Drug: 30, Placebo: 40 }, { listed: 'pain' })(), funder: 'None' });
+  await body(cy.post(`${review.session()}/complete`, review.body({}, { answers, formVersion: 2 })));
+  await reconcile(review.admin, taskPath(review), choose({ funder: 'None' }));
+  assert.deepEqual(await lateItems(review), funderWas('extracted by only some of the reviewers'));
   await verified(review);
 });
 

@@ -274,7 +274,7 @@ test('a scoping review has fewer sections, and shows what is unfinished', async 
     idsOf(manuscript).filter((id) => /bias|analys|measures|certainty/.test(id)),
     [],
   );
-  assert.match(textOf(manuscript, 'open-findings'), /\[Undecided studies \(1 open problem\)\./);
+  assert.match(textOf(manuscript, 'open-findings'), /\[Undecided studies \(1 study\)\./);
   assert.match(
     textOf(manuscript, 'criteria'),
     /^Ghana\nThe listed reasons for exclusion of full texts were: Population\.$/,

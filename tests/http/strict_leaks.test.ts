@@ -2,41 +2,24 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { until } from './locks/cluster.js';
+import { blindedReview } from './support/blinded_review.js';
 import { newKey, type Caller, type Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { choose, reconcile, taskPath } from './support/gold.js';
-import { read, settled } from './support/publishing.js';
+import { read } from './support/publishing.js';
 import { ranked } from './support/ranking.js';
-import { Review, questions } from './support/review.js';
 import { differences, walk } from './support/route_walk.js';
-import { Screening, body } from './support/screening.js';
+import { type Screening, body } from './support/screening.js';
 import { Tab } from './support/tab.js';
-
-/** A priority screening stage, a stage with a form, a stage with both, and one that shares the latter's form. */
-async function setUp(daemon: Daemon) {
-  const review = await Review.create(daemon);
-  const { admin, path } = review;
-  await body(admin.post(`${path}/blinding`, { blinding: 'strict' }));
-  await review.addForm({ target: 2 }, questions);
-  const exclusionReasons = [{ id: 'animals', label: 'Animals' }];
-  const screening = await Screening.add(
-    review,
-    { agreement: { mode: 'dual' }, exclusionReasons },
-    { order: 'priority' },
-  );
-  const design = [{ id: 'design', label: 'Design', kind: 'text' }];
-  const form = await body(admin.post(`${path}/forms`, { name: 'Data', capacity: { target: 1 }, questions: design }));
-  const combined = await Screening.add(review, { agreement: { mode: 'dual' } }, { formId: form.id, name: 'Both' });
-  const sharing = await body(admin.post(`${path}/stages`, { name: 'Same form', formId: form.id }));
-  await body(admin.post(`${path}/forms/${form.id}/publications`, { baseVersion: 3 }));
-  await review.addStudies(['Aspirin', 'Heparin', 'Warfarin', 'Clopidogrel'].map((title) => ({ title })));
-  await settled(review);
-  return { review, screening, combined, combinedForm: form.id as string, sharing: sharing.id as string };
-}
 
 /** With `includes`, Ben includes and extracts much. Without it, he excludes and extracts little. */
 async function world(daemon: Daemon, includes: boolean) {
-  const { review, screening, combined, combinedForm, sharing } = await setUp(daemon);
+  const { review, screening, combined, combinedForm, sharing } = await blindedReview(daemon, [
+    'Aspirin',
+    'Heparin',
+    'Warfarin',
+    'Clopidogrel',
+  ]);
   const { admin, path } = review;
   const [ben, cy, viewer] = [
     await review.member('reviewer'),

@@ -13,7 +13,13 @@
 /** For evd_study_update_write, before the Study is written: queue entries, returned reviews and their notices. */
 void evd_tasks_update(struct evd_call *call, const struct evd_study_update *update);
 
-/** The current versions of the qualifying sessions, sorted. */
+/** See evd_additions_are_under_way. Reads only if somebody owes additions. */
+bool evd_additions_under_way_read(struct evd_call *call, const struct evd_study *study, evd_uuid form);
+
+/**
+ * The versions that the task compares, sorted: the current ones of the qualifying sessions. While additions are under
+ * way they are those that the gold was made from, so that it can be corrected without showing any addition.
+ */
 struct evd_uuids evd_task_inputs_read(struct evd_call *call, const struct evd_study *study, evd_uuid form);
 
 /** A comparison for new gold: under the form's mappings, and the options of its published version. */

@@ -188,7 +188,7 @@ static bool is_hidden(const struct evd_call *call, const struct change *change) 
     const struct evd_screening_outcome *outcome = evd_screening_find(study, record->profile)->outcome;
     if (!evd_uuid_is_nil(record->profile) && !evd_screening_is_visible(viewer, study, record->profile, outcome))
         return true;
-    return !evd_uuid_is_nil(record->form) && !evd_answers_are_visible(viewer, study, record->form);
+    return !evd_uuid_is_nil(record->form) && !evd_answers_are_visible(viewer, study, record->form, EVD_ANY_ANSWERS);
 }
 
 static struct evd_outcome get_refuse(struct evd_call *call) {

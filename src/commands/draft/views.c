@@ -140,7 +140,7 @@ static void lease_read(struct evd_call *call) {
     if (study == NULL || !evd_view_sees_form_work(call, evd_blinding_read(call, study), study, session->form))
         state->session = NULL;
     else
-        state->hides_size = !evd_answers_are_visible(call->membership, study, session->form);
+        state->hides_size = !evd_answers_are_visible(call->membership, study, session->form, EVD_ANY_ANSWERS);
 }
 
 static struct evd_outcome lease_refuse(struct evd_call *call) {

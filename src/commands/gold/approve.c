@@ -10,13 +10,14 @@ struct batch {
     const struct evd_study *studies[BATCH];
     struct evd_task_reads reads[BATCH];
     struct evd_gold_publication *publications[BATCH]; /* NULL: not approved */
+    struct evd_based_resolution *choices[BATCH];      /* NULL: no reconciler has made any */
     struct evd_comparison comparison;                 /* of the latest study */
     size_t answers, differing, dormant;
     struct evd_outcome outcome;
 };
 
-/* Approval never overrides a reconciler's work, an accepted query or a retraction, and skips additions that nobody
- * looked for. */
+/* Approval never overrides a reconciler's unfinished work, an accepted query or a retraction, and skips additions that
+ * nobody looked for. */
 static bool is_unattended(const struct evd_call *call, const struct evd_task_reads *read) {
     const struct evd_gold_task *task = read->task;
     return read->outcome.code == EVD_OK && read->study->bulk_lock == NULL &&
@@ -24,41 +25,83 @@ static bool is_unattended(const struct evd_call *call, const struct evd_task_rea
            evd_additions_left_to_reconciler(evd_summary_find(read->study->summary, task->form)) == 0 &&
            !evd_editor_claim_excludes(task->claim, evd_uuid_nil(), call->now_ms) &&
            !evd_assignment_is_live(task->assignment, call->now_ms) && task->review == NULL &&
-           task->queries.count == 0 && evd_uuid_is_nil(task->saved) && evd_uuid_is_nil(task->retraction) &&
+           task->queries.count == 0 && evd_uuid_is_nil(task->retraction) &&
            evd_uuid_is_nil(task->gold) == evd_uuid_is_nil(task->settled_for);
+}
+
+static struct evd_gold_snapshot snapshot_of(const struct evd_comparison *comparison, struct evd_uuids inputs,
+                                            evd_uuid publisher) {
+    return (struct evd_gold_snapshot){.inputs = inputs,
+                                      .by_value = true,
+                                      .scores_all = true,
+                                      .by_outcome = comparison->rules == EVD_RULES_CURRENT,
+                                      .form_version = evd_definition_version(comparison->definition)->seq,
+                                      .published_by = publisher};
+}
+
+/* NULL if a difference is left, or a choice is stale. `choices` may be NULL. */
+static struct evd_gold_publication *read_settled(struct evd_call *call, const struct evd_task_reads *read,
+                                                 struct evd_comparison *comparison,
+                                                 const struct evd_based_resolution *choices,
+                                                 struct evd_gold_snapshot snapshot) {
+    const struct evd_resolution *resolution = choices == NULL ? NULL : &choices->resolution;
+    struct evd_errors errors;
+    evd_errors_init(&errors, evd_call_arena(call));
+    evd_compare(comparison, resolution, &errors);
+    struct evd_gold_answers gold = evd_resolve(comparison, resolution, true, &errors);
+    if (choices != NULL) evd_choices_check(comparison, choices, &errors);
+    if (errors.total > 0 || gold.count > EVD_LIMIT_PINS) return NULL;
+    return evd_gold_read(call, read, comparison, gold, snapshot);
 }
 
 struct evd_gold_publication *evd_gold_read_unanimous(struct evd_call *call, const struct evd_task_reads *read,
                                                      struct evd_comparison *comparison, struct evd_uuids inputs,
                                                      evd_uuid publisher) {
-    struct evd_errors errors;
-    evd_errors_init(&errors, evd_call_arena(call));
-    evd_compare(comparison, NULL, &errors);
-    struct evd_gold_answers gold = evd_resolve(comparison, NULL, true, &errors);
-    if (errors.total > 0) return NULL;
-    return evd_gold_read(call, read, comparison, gold,
-                         (struct evd_gold_snapshot){.inputs = inputs,
-                                                    .by_value = true,
-                                                    .scores_all = true,
-                                                    .by_outcome = comparison->rules == EVD_RULES_CURRENT,
-                                                    .form_version = evd_definition_version(comparison->definition)->seq,
-                                                    .published_by = publisher});
+    return read_settled(call, read, comparison, NULL, snapshot_of(comparison, inputs, publisher));
 }
 
-static struct evd_gold_publication *prepare(struct evd_call *call, struct evd_phase_step *step,
-                                            const struct evd_task_reads *read) {
+/* Additions are a step that no reconciler has touched. Her choices in the earlier one carry over. */
+static void prepare_additions(struct evd_call *call, struct batch *batch, size_t at,
+                              struct evd_gold_snapshot snapshot) {
+    const struct evd_task_reads *read = &batch->reads[at];
+    const struct evd_gold_snapshot *gold;
+    EVD_WANT(call, GOLD_SNAPSHOT, read->task->gold, &gold);
+    evd_reader_fetch(call);
+    if (gold == NULL || !evd_uuid_equal(gold->saved, read->task->saved) ||
+        !evd_form_history_asks_additions(batch->comparison.history, gold->form_version, snapshot.form_version))
+        return;
+    const struct evd_resolution_basis basis = {.inputs = snapshot.inputs,
+                                               .by_value = snapshot.by_value,
+                                               .scores_all = snapshot.scores_all,
+                                               .by_outcome = snapshot.by_outcome};
+    struct evd_based_resolution *choices = EVD_NEW(evd_call_arena(call), struct evd_based_resolution);
+    *choices =
+        evd_resolution_read(call, (struct evd_resolution_source){.study = read->study, .form = read->form}, basis);
+    snapshot.saved = evd_reconciliation_version_id(read, call->command_id);
+    snapshot.by_consensus = gold->by_consensus;
+    batch->publications[at] = read_settled(call, read, &batch->comparison, choices, snapshot);
+    batch->choices[at] = choices;
+    batch->differing += batch->publications[at] == NULL;
+}
+
+static void prepare(struct evd_call *call, struct evd_phase_step *step, size_t at) {
     struct batch *batch = step->reads;
+    const struct evd_task_reads *read = &batch->reads[at];
     struct evd_comparison *comparison = &batch->comparison;
     struct evd_uuids inputs = evd_task_inputs_read(call, read->study, read->task->form);
     if (inputs.count == 0 || evd_candidates_read(call, inputs, comparison).code != EVD_OK) {
         batch->answers = BATCH_ANSWERS; /* how much was read is unknown */
-        return NULL;
+        return;
     }
-    struct evd_gold_publication *publication =
-        evd_gold_read_unanimous(call, read, comparison, inputs, step->operation->requested_by);
-    batch->answers += comparison->row_count;
-    batch->differing += publication == NULL;
-    return publication;
+    comparison->row_count = 0;
+    const struct evd_gold_snapshot snapshot = snapshot_of(comparison, inputs, step->operation->requested_by);
+    if (evd_uuid_is_nil(read->task->saved)) {
+        batch->publications[at] = read_settled(call, read, comparison, NULL, snapshot);
+        batch->differing += batch->publications[at] == NULL;
+    } else {
+        prepare_additions(call, batch, at, snapshot);
+    }
+    batch->answers += comparison->row_count > 0 ? comparison->row_count : comparison->candidates[0].count;
 }
 
 static void batch_read(struct evd_call *call, struct evd_phase_step *step) {
@@ -78,9 +121,10 @@ static void batch_read(struct evd_call *call, struct evd_phase_step *step) {
             !evd_position_counts(evd_study_form_position(workflow, form.uuid, batch->studies[i], evd_call_arena(call)));
         batch->reads[i] = evd_task_read_of(call, workflow, batch->studies[i], form.uuid);
         if (evd_outcome_entry_of(batch->reads[i].outcome.code)->retryable) batch->outcome = batch->reads[i].outcome;
-        if (is_unattended(call, &batch->reads[i])) batch->publications[i] = prepare(call, step, &batch->reads[i]);
+        if (is_unattended(call, &batch->reads[i])) prepare(call, step, i);
         /* The reader lends an attempt only a few definitions. */
-        if (batch->answers >= BATCH_ANSWERS || (earlier != NULL && earlier != batch->comparison.pinned))
+        if (batch->answers >= BATCH_ANSWERS || batch->choices[i] != NULL ||
+            (earlier != NULL && earlier != batch->comparison.pinned))
             step->count = i + 1;
     }
 }
@@ -98,6 +142,7 @@ static bool batch_derive(struct evd_call *call, struct evd_phase_step *step) {
     for (size_t i = 0; i < step->count; i++) {
         approved += batch->publications[i] != NULL;
         if (batch->publications[i] == NULL || step->operation->dry_run) continue;
+        if (batch->choices[i] != NULL) evd_reconciliation_version_write(call, &batch->reads[i], batch->choices[i]);
         evd_gold_write(call, &batch->reads[i], batch->publications[i]);
         evd_study_update_write(call, batch->reads[i].update);
     }

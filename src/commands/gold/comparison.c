@@ -7,6 +7,7 @@
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/level.h"
 #include "evidenced/workflow/answers.h"
+#include "evidenced/workflow/independence.h"
 #include "evidenced/workflow/review.h"
 #include "evidenced/workflow/shared_answers.h"
 
@@ -39,6 +40,21 @@ static void read_corrections(struct evd_call *call, struct comparing *state) {
     }
 }
 
+static bool hides_earlier_answers(const struct evd_call *call, const struct evd_study *study) {
+    return evd_form_blinds(call->membership, study, call->ids.form) &&
+           !evd_answers_are_visible(call->membership, study, call->ids.form, EVD_EARLIER_ANSWERS);
+}
+
+static bool hides_candidate(struct evd_call *call, const struct comparing *state) {
+    for (size_t i = 0; i < state->comparison.candidate_count; i++) {
+        const struct evd_candidate *candidate = &state->comparison.candidates[i];
+        if (!evd_uuid_equal(candidate->author, call->caller) &&
+            !evd_answers_are_visible_on(call, state->study, call->ids.form, candidate->form_version_seq))
+            return true;
+    }
+    return false;
+}
+
 static void comparison_read(struct evd_call *call) {
     struct comparing *state = EVD_CALL_STATE(call, comparing);
     EVD_WANT(call, STUDY, call->ids.study, &state->study);
@@ -54,7 +70,7 @@ static void comparison_read(struct evd_call *call) {
                                  EVD_TEXT("Reviewers cannot compare answers while the study still needs votes."));
     if (evd_blinding_is_strict(call->membership)) state->outcome = evd_blinded();
     if (!evd_view_sees_form_work(call, evd_blinding_read(call, state->study), state->study, call->ids.form) ||
-        evd_form_blinds(call->membership, state->study, call->ids.form))
+        hides_earlier_answers(call, state->study))
         return;
     const struct evd_gold_task *task = evd_task_find(state->study, call->ids.form);
     EVD_WANT(call, RECONCILIATION_VERSION, task->saved, &state->saved);
@@ -67,6 +83,7 @@ static void comparison_read(struct evd_call *call) {
     state->comparison = evd_comparison_read(call, state->form);
     state->comparison.rules = evd_basis_rules(&shown);
     state->outcome = evd_candidates_read(call, shown.inputs, &state->comparison);
+    if (state->outcome.code == EVD_OK && hides_candidate(call, state)) state->outcome = evd_blinded();
     if (state->outcome.code != EVD_OK) return;
     state->based = evd_resolution_read(
         call, (struct evd_resolution_source){.study = state->study, .form = state->form, .draft = state->draft}, shown);

@@ -52,6 +52,12 @@ void evd_task_want_partners(struct evd_call *call, const struct evd_task_reads *
 /** Write the study and render a task receipt. draft_etag: 0 for none. */
 void evd_task_write(struct evd_call *call, const struct evd_task_reads *read, int64_t draft_etag);
 
+evd_uuid evd_reconciliation_version_id(const struct evd_task_reads *read, evd_uuid command_id);
+
+/** Store the choices as the task's next Save, by the caller. The caller writes the Study. */
+void evd_reconciliation_version_write(struct evd_call *call, const struct evd_task_reads *read,
+                                      const struct evd_based_resolution *choices);
+
 struct evd_gold_publication;
 
 /** Read what publishing these valid answers needs. `snapshot` gives inputs, form version, publisher and flags; or,

@@ -140,6 +140,25 @@ const struct evd_command evd_command_put_reconciliation_draft = {
 
 /* Save and Complete. */
 
+evd_uuid evd_reconciliation_version_id(const struct evd_task_reads *read, evd_uuid command_id) {
+    return evd_made_id("reconciliationVersion", evd_task_id(read->study->base.id, read->task->form), command_id, 0);
+}
+
+void evd_reconciliation_version_write(struct evd_call *call, const struct evd_task_reads *read,
+                                      const struct evd_based_resolution *choices) {
+    struct evd_reconciliation_version version = {.base.id = evd_reconciliation_version_id(read, call->command_id),
+                                                 .study = read->study->base.id,
+                                                 .form = read->task->form,
+                                                 .author = call->caller,
+                                                 .previous = read->task->saved,
+                                                 .inputs = choices->basis.inputs,
+                                                 .resolution = EVD_CHANGE(call, resolution, &choices->resolution),
+                                                 .basis = EVD_CHANGE(call, resolution_basis, &choices->basis),
+                                                 .saved_at = call->now_ms};
+    EVD_INSERT_RECORD(call, reconciliation_version, &version);
+    read->task->saved = version.base.id;
+}
+
 static bool completes(const struct evd_call *call) {
     return call->command == &evd_command_complete_reconciliation;
 }
@@ -183,8 +202,7 @@ static struct evd_outcome prepare(struct evd_call *call, struct reconciling *sta
     const struct evd_reconcile_request *request = call->request;
     if (state->read.outcome.code != EVD_OK) return state->read.outcome;
     state->current_etag = evd_input_etag(evd_task_inputs_read(call, state->read.study, call->ids.form));
-    state->version =
-        evd_made_id("reconciliationVersion", evd_task_id(call->ids.study, call->ids.form), call->command_id, 0);
+    state->version = evd_reconciliation_version_id(&state->read, call->command_id);
     struct evd_outcome outcome = refuse_bases(call, state);
     if (outcome.code != EVD_OK) return outcome;
     if (is_consensus(call, state)) evd_task_want_partners(call, &state->read, &state->partners);
@@ -231,20 +249,10 @@ static void save_keep(struct evd_call *call) {
 }
 
 static void save_derive(struct evd_call *call) {
-    const struct evd_reconcile_request *request = call->request;
     const struct reconciling *state = call->state;
     struct evd_gold_task *task = state->read.task;
-    struct evd_reconciliation_version version = {.base.id = state->version,
-                                                 .study = call->ids.study,
-                                                 .form = call->ids.form,
-                                                 .author = call->caller,
-                                                 .previous = task->saved,
-                                                 .inputs = task->inputs,
-                                                 .resolution = request->resolution,
-                                                 .basis = EVD_CHANGE(call, resolution_basis, &state->based.basis),
-                                                 .saved_at = call->now_ms};
-    EVD_INSERT_RECORD(call, reconciliation_version, &version);
-    task->saved = state->draft->base_version = state->version;
+    evd_reconciliation_version_write(call, &state->read, &state->based);
+    state->draft->base_version = state->version;
     task->settled_for = evd_uuid_nil();
     state->draft->resolution = NULL;
     state->draft->basis = NULL;

@@ -20,6 +20,7 @@ struct evd_gold_publication {
     struct evd_lineage lineage;
     const struct evd_gold_snapshot *previous;
     const struct evd_gold_head *head;
+    evd_uuid settles; /* the task's next `settled_for` */
     const struct evd_gold_query *queries[EVD_LIMIT_OPEN_QUERIES];
     const struct evd_annotation_revision *targets[EVD_LIMIT_OPEN_QUERIES];
 };
@@ -54,6 +55,14 @@ static void read_lineage(struct evd_call *call, struct evd_gold_publication *pub
     publication->snapshot.has_instances = true;
 }
 
+/* A correction settles no additions that are under way. The form's id is the fingerprint of no sessions. */
+static evd_uuid read_settled(struct evd_call *call, const struct evd_task_reads *read) {
+    const struct evd_gold_task *task = read->task;
+    if (!evd_additions_under_way_read(call, read->study, task->form))
+        return evd_task_fingerprint(read->study, task->form);
+    return evd_uuid_is_nil(task->settled_for) ? task->form : task->settled_for;
+}
+
 struct evd_gold_publication *evd_gold_read(struct evd_call *call, const struct evd_task_reads *read,
                                            struct evd_comparison *comparison, struct evd_gold_answers gold,
                                            struct evd_gold_snapshot snapshot) {
@@ -81,6 +90,7 @@ struct evd_gold_publication *evd_gold_read(struct evd_call *call, const struct e
         if (publication->queries[i] != NULL)
             EVD_WANT(call, ANNOTATION_REVISION, publication->queries[i]->revision, &publication->targets[i]);
     evd_reader_fetch(call);
+    publication->settles = read_settled(call, read);
     if (comparison != NULL) read_lineage(call, publication, read->task->form, comparison);
     return publication;
 }
@@ -181,7 +191,7 @@ void evd_gold_write(struct evd_call *call, const struct evd_task_reads *read,
     for (size_t i = 0; i < EVD_LIMIT_OPEN_QUERIES; i++)
         if (publication->targets[i] != NULL && !keeps_value(publication, publication->targets[i]))
             evd_query_close(call, task, EVD_CHANGE(call, gold_query, publication->queries[i]), EVD_QUERY_ADDRESSED);
-    task->settled_for = evd_task_fingerprint(read->study, task->form);
+    task->settled_for = publication->settles;
     task->retraction = evd_uuid_nil();
     if (snapshot->retraction.size_bytes > 0) {
         task->retraction = task->gold;

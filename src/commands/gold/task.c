@@ -92,6 +92,7 @@ void evd_task_write(struct evd_call *call, const struct evd_task_reads *read, in
 struct tasking {
     struct evd_task_reads read;
     struct evd_uuids inputs;
+    bool would_show_additions;               /* to somebody who owes them, since there is no earlier gold to correct */
     evd_uuid person;                         /* the assignee or the requested reviewer */
     const struct evd_membership *membership; /* theirs */
     const struct evd_form *form;             /* of Next */
@@ -108,14 +109,20 @@ static int64_t renewed_generation(const struct evd_call *call) {
 static void start_read(struct evd_call *call) {
     struct tasking *state = EVD_CALL_STATE(call, tasking);
     state->read = evd_task_read(call);
-    if (state->read.study != NULL) state->inputs = evd_task_inputs_read(call, state->read.study, call->ids.form);
+    if (state->read.study == NULL) return;
+    state->inputs = evd_task_inputs_read(call, state->read.study, call->ids.form);
+    state->would_show_additions = evd_uuid_is_nil(state->read.task->gold) &&
+                                  evd_additions_under_way_read(call, state->read.study, call->ids.form);
 }
 
 static struct evd_outcome start_refuse(struct evd_call *call) {
-    const struct evd_task_reads *read = &((const struct tasking *)call->state)->read;
+    const struct tasking *state = call->state;
+    const struct evd_task_reads *read = &state->read;
     if (read->outcome.code != EVD_OK || renewed_generation(call) != 0)
         return evd_task_refuse_unclaimed(call, read, renewed_generation(call));
-    return evd_task_refuse_editor(read->study, read->form, call->caller, call->now_ms);
+    const struct evd_outcome editor = evd_task_refuse_editor(read->study, read->form, call->caller, call->now_ms);
+    if (editor.code != EVD_OK || !state->would_show_additions) return editor;
+    return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("A reviewer has yet to answer what was added to the form."));
 }
 
 static void start_derive(struct evd_call *call) {

@@ -39,6 +39,7 @@ types:
       complete: No step is partial, and the to-do list is whole.
       steps: In the order of the work.
       todo: What the caller can do now, in the same order. Nothing is listed twice.
+      findingsOfWork: The kinds of findings that the to-do list does not count as `findings` now, because it or a step lists their work.
   todo_item:
     description: Work of one kind that the caller can do now.
     members:
@@ -72,3 +73,4 @@ types:
       kind: What it is.
       forYou: What the caller could do, including studies that are skipped or that a colleague has open.
       forOthers: The rest.
+      forNobody: At least so many of the rest can be done by no member. Invite somebody, give a role, or change the team size.

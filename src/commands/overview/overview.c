@@ -11,10 +11,11 @@
 #include "evidenced/synthesis/reports/reader/open_findings.h"
 #include "evidenced/synthesis/reports/stored/analysis_plan.h"
 #include "evidenced/workflow/duplicate_search.h"
+#include "evidenced/workflow/independence.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/study_update.h"
 
-enum { PAIR_PAGE = 50, NEWEST_SEARCHES = 8 };
+enum { PAIR_PAGE = 50, NEWEST_SEARCHES = 8, MOST_MEMBERS = 200 };
 
 static const struct evd_parameter complete_parameter = {.name = "complete", .kind = EVD_PARAMETER_FLAG};
 
@@ -29,13 +30,22 @@ static bool may_walk(const struct evd_call *call) {
 
 /* The stages. */
 
-static const struct evd_stage_totals *read_totals(struct evd_call *call, const struct evd_overview_stage *stage,
-                                                  struct evd_pending pending) {
-    if (!stage->rules->stage->fold_off && !pending.more) {
-        struct evd_stage_totals *totals = evd_statistics_fold(call, stage->totals, stage->rules, pending);
+static const struct evd_stage_totals *read_totals(struct evd_call *call, const struct evd_stage_rules *rules,
+                                                  const struct evd_stage_totals *stored, struct evd_pending pending) {
+    if (!rules->stage->fold_off && !pending.more) {
+        struct evd_stage_totals *totals = evd_statistics_fold(call, stored, rules, pending);
         if (evd_totals_are_complete(totals)) return totals;
     }
-    return may_walk(call) ? evd_statistics_count(call, stage->rules) : NULL;
+    return may_walk(call) ? evd_statistics_count(call, rules) : NULL;
+}
+
+/* A large team is not read. Somebody in it can do the work. */
+static struct evd_team read_team(struct evd_call *call) {
+    struct evd_team team = {0};
+    evd_reader_scan(call, &(struct evd_scan){.index = EVD_INDEX_memberships, .limit = MOST_MEMBERS + 1}, &team.members,
+                    &team.count);
+    team.is_known = team.count <= MOST_MEMBERS;
+    return team;
 }
 
 static int64_t count_change_requests(struct evd_call *call, const struct evd_stage *stage) {
@@ -51,13 +61,17 @@ static int64_t count_change_requests(struct evd_call *call, const struct evd_sta
 static void read_stages(struct evd_call *call, struct evd_overview_facts *facts) {
     const struct evd_workflow *workflow = evd_workflow_read(call);
     struct evd_overview_stage *stages = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_overview_stage, workflow->count);
-    for (size_t i = 0; i < workflow->count; i++) {
-        stages[i].rules = &workflow->stages[i];
-        EVD_WANT(call, STAGE_TOTALS, stages[i].rules->stage->base.id, &stages[i].totals);
-    }
+    const struct evd_stage_totals **stored =
+        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_stage_totals *, workflow->count);
+    for (size_t i = 0; i < workflow->count; i++)
+        EVD_WANT(call, STAGE_TOTALS, workflow->stages[i].stage->base.id, &stored[i]);
     const struct evd_pending pending = evd_statistics_pending(call, EVD_PENDING_READ);
+    struct evd_totals_viewer viewer = {.member = call->membership, .team = read_team(call)};
     for (size_t i = 0; i < workflow->count; i++) {
-        stages[i].totals = read_totals(call, &stages[i], pending);
+        const struct evd_stage_rules *rules = stages[i].rules = &workflow->stages[i];
+        const struct evd_stage_totals *totals = read_totals(call, rules, stored[i], pending);
+        stages[i].hides_sessions = viewer.hides_sessions = evd_stage_hides_sessions(call, rules);
+        if (totals != NULL) stages[i].totals = evd_totals_visible_to(&viewer, totals, rules, evd_call_arena(call));
         stages[i].change_requests = count_change_requests(call, stages[i].rules->stage);
         facts->has_studies |= stages[i].totals != NULL && stages[i].totals->studies > 0;
     }
@@ -71,8 +85,8 @@ static void read_left_members(struct evd_call *call, struct evd_overview_facts *
     struct evd_uuids holders = {0};
     for (const struct evd_overview_stage *stage = facts->stages; stage < facts->stages + facts->stage_count; stage++)
         for (size_t i = 0; stage->totals != NULL && i < stage->totals->reviewers.count; i++) {
-            const struct evd_reviewer_totals *row = &stage->totals->reviewers.items[i];
-            if (evd_held_form_count(row, stage->rules) > 0 && !evd_uuids_contain(holders, row->reviewer))
+            const struct evd_visible_reviewer *row = &stage->totals->reviewers.items[i];
+            if (row->held_forms > 0 && !evd_uuids_contain(holders, row->reviewer))
                 EVD_LIST_PUT(evd_call_arena(call), holders, NULL, &row->reviewer);
         }
     const struct evd_membership **members =
@@ -232,6 +246,8 @@ static void overview_read(struct evd_call *call) {
     const struct evd_project *project;
     EVD_WANT(call, ANALYSIS_HEAD, call->ids.project, &head);
     EVD_WANT(call, PROJECT, call->ids.project, &project);
+    evd_reader_fetch(call);
+    if (call->membership == NULL) return; /* the runtime refuses that only after this hook */
     read_stages(call, &facts);
     facts.is_as_imported = project != NULL && project->origin != NULL && is_as_imported(call, &facts);
     facts.viewer = call->membership;

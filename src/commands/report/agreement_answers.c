@@ -9,6 +9,7 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/history.h"
+#include "evidenced/workflow/independence.h"
 #include "evidenced/workflow/study_update.h"
 #include "evidenced/workflow/tasks.h"
 
@@ -136,15 +137,29 @@ static int64_t compare_after(struct evd_call *call, evd_uuid study, struct histo
     return oldest_seq;
 }
 
+static struct history visible_part(struct evd_call *call, const struct evd_study *study, struct history history) {
+    size_t kept = 0;
+    for (size_t i = 0; i < history.count; i++) {
+        const struct evd_form_session_version *version = history.items[i].record;
+        if (evd_answers_are_visible_on(call, study, call->ids.form, version->form_version_seq))
+            history.items[kept++] = history.items[i];
+    }
+    history.count = kept;
+    return history;
+}
+
 /* Later form versions contribute only the questions that earlier comparisons of the study did not count. */
 static void count_study(struct evd_call *call, const struct evd_study *study) {
     const struct evd_form_summary *entry = evd_summary_find(study->summary, call->ids.form);
-    if (entry == NULL || entry->members.count < 2 || evd_form_blinds(call->membership, study, call->ids.form)) return;
+    if (entry == NULL || entry->members.count < 2 ||
+        !evd_answers_are_visible(call->membership, study, call->ids.form, EVD_EARLIER_ANSWERS))
+        return;
     struct evd_reader_scope study_scope = evd_reader_scope_begin(call);
     struct history history = {0};
     for (size_t i = 0; i < entry->members.count; i++)
         if (entry->members.items[i].state.value != EVD_SESSION_WITHDRAWN)
             read_session(call, evd_study_session_id(study, call->ids.form, entry->members.items[i].reviewer), &history);
+    history = visible_part(call, study, history);
     int64_t seq = 0;
     do {
         struct evd_reader_scope scope = evd_reader_scope_begin(call);

@@ -19,7 +19,8 @@ evd_uuid evd_session_named(struct evd_call *call) {
 }
 
 /* NotFound where even the session's existence is not for the caller to know. */
-static struct evd_outcome refuse_reader(struct evd_call *call, evd_uuid author, evd_uuid study_id, evd_uuid form) {
+static struct evd_outcome refuse_reader(struct evd_call *call, evd_uuid author, evd_uuid study_id, evd_uuid form,
+                                        int64_t form_version_seq) {
     const struct evd_study *study;
     if (evd_uuid_equal(author, call->caller)) return evd_ok();
     if (!evd_view_sees_others(call)) return evd_outcome_of(EVD_NOT_FOUND);
@@ -29,7 +30,7 @@ static struct evd_outcome refuse_reader(struct evd_call *call, evd_uuid author, 
     study = evd_study_primary_read(call, study);
     if (study == NULL || !evd_view_sees_form_work(call, evd_blinding_read(call, study), study, form))
         return evd_outcome_of(EVD_NOT_FOUND);
-    return evd_answers_are_visible(call->membership, study, form) ? evd_ok() : evd_blinded();
+    return evd_answers_are_visible_on(call, study, form, form_version_seq) ? evd_ok() : evd_blinded();
 }
 
 /* The session the path names; NULL unless *ret_outcome is OK. */
@@ -43,7 +44,8 @@ static const struct evd_form_session *read_session(struct evd_call *call, struct
         evd_reader_fetch(call);
     }
     *ret_outcome = session == NULL ? evd_outcome_of(EVD_NOT_FOUND)
-                                   : refuse_reader(call, session->author, session->study, session->form);
+                                   : refuse_reader(call, session->author, session->study, session->form,
+                                                   session->pinned_form_version);
     return ret_outcome->code == EVD_OK ? session : NULL;
 }
 
@@ -210,7 +212,7 @@ struct evd_outcome evd_session_version_refuse_reader(struct evd_call *call,
     if (version != NULL && !evd_uuid_equal(version->session, evd_session_named(call))) evd_path_study_read(call);
     if (version == NULL || !evd_uuid_equal(version->session, evd_session_named(call)))
         return evd_outcome_of(EVD_NOT_FOUND);
-    return refuse_reader(call, version->author, version->study, version->form);
+    return refuse_reader(call, version->author, version->study, version->form, version->form_version_seq);
 }
 
 static void version_read(struct evd_call *call) {

@@ -34,6 +34,7 @@ types:
     description: A member who leaves.
     members:
       keepRoles: For a member who is no longer a reviewer, but stays in another role. They keep that role and their comparisons.
+      successorId: Another reviewer. A review is requested of them in each study whose additions would otherwise have too few reviewers.
       dryRun: Only count the work.
       base: If given, the request fails with `StaleBase` when the membership has changed since.
   withdrawal_counts:

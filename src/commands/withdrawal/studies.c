@@ -20,6 +20,7 @@ struct item {
     bool is_screened;
     struct evd_uuids requested; /* the forms whose review was requested of the member */
     struct evd_uuids owned;     /* the forms whose comparison the member holds */
+    struct evd_uuids inherited; /* the forms whose review is requested of the successor */
 };
 
 struct batch {
@@ -44,7 +45,8 @@ static void want_sources(struct evd_call *call, const struct evd_study *study, s
 }
 
 static bool has_decisions(const struct item *item) {
-    return item->is_screened || item->change.retracted.count > 0 || item->requested.count > 0 || item->owned.count > 0;
+    return item->is_screened || item->change.retracted.count > 0 || item->requested.count > 0 ||
+           item->owned.count > 0 || item->inherited.count > 0;
 }
 
 /* Lists what to retract, cancel and release, and returns whether the member has any work on the study. */
@@ -198,18 +200,33 @@ static struct evd_outcome read_retractions(struct evd_call *call, struct item *i
     return evd_ok();
 }
 
+static void find_inherited(struct item *item, evd_uuid successor, struct evd_arena *arena) {
+    const struct evd_study *study = item->update->study;
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    for (size_t i = 0; !evd_uuid_is_nil(successor) && i < summary->forms.count; i++) {
+        const evd_uuid form = summary->forms.items[i].form;
+        if (evd_withdrawal_needs_successor(item->change.workflow, study, form, item->change.member, successor, arena))
+            EVD_LIST_PUT(arena, item->inherited, NULL, &form);
+    }
+}
+
 void evd_withdrawal_decisions_read(struct evd_call *call, struct evd_phase_step *step) {
     const struct evd_work_withdrawal *state = step->state;
     if (step->operation->dry_run) return;
     read_batch(call, step, state->keeps_finished);
     struct batch *batch = step->reads;
     for (size_t i = 0; i < batch->count && batch->outcome.code == EVD_OK; i++) {
+        find_inherited(batch->items[i], state->successor, evd_call_arena(call));
         batch->outcome = evd_withdrawal_check(call, step, &batch->items[i]->change);
         if (batch->outcome.code == EVD_OK) batch->outcome = read_retractions(call, batch->items[i], state->reason);
     }
 }
 
-static void write_study(struct evd_call *call, const struct item *item) {
+static void write_study(struct evd_call *call, const struct evd_phase_step *step, const struct item *item) {
+    const struct evd_requested_review review = {
+        .reviewer = ((const struct evd_work_withdrawal *)step->state)->successor,
+        .requested_by = step->operation->requested_by,
+        .message = EVD_TEXT("A reviewer left before answering what was added to the form. Fill it in for this study.")};
     for (size_t i = 0; i < EVD_LIMIT_SUMMARY_FORMS; i++)
         if (item->withdrawals[i] != NULL) EVD_INSERT_RECORD(call, decision, item->withdrawals[i]);
     for (size_t i = 0; i < item->change.retracted.count; i++) {
@@ -218,6 +235,9 @@ static void write_study(struct evd_call *call, const struct item *item) {
     }
     for (size_t i = 0; i < item->requested.count; i++)
         evd_task_change(item->update->study, item->requested.items[i], evd_call_arena(call))->review = NULL;
+    for (size_t i = 0; i < item->inherited.count; i++)
+        evd_task_change(item->update->study, item->inherited.items[i], evd_call_arena(call))->review =
+            EVD_CHANGE(call, requested_review, &review);
     for (size_t i = 0; i < item->owned.count; i++)
         evd_task_release_owner(evd_task_change(item->update->study, item->owned.items[i], evd_call_arena(call)),
                                item->change.member);
@@ -235,7 +255,7 @@ bool evd_withdrawal_decisions_write(struct evd_call *call, struct evd_phase_step
             deferred++;
             continue;
         }
-        write_study(call, item);
+        write_study(call, step, item);
         changed++;
     }
     return evd_withdrawal_advance(call, step, changed, deferred);

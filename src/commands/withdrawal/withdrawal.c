@@ -168,31 +168,52 @@ const struct evd_command evd_command_withdraw_member_work = {
     .derive = begin_derive,
 };
 
+struct release {
+    const struct evd_membership *member, *successor;
+};
+
+static void release_read(struct evd_call *call) {
+    const struct evd_release_member_request *request = call->request;
+    struct release *state = EVD_CALL_STATE(call, release);
+    EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, call->ids.investigator), &state->member);
+    if (!evd_uuid_is_nil(request->successor))
+        EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, request->successor), &state->successor);
+}
+
 static struct evd_outcome release_refuse(struct evd_call *call) {
     const struct evd_release_member_request *request = call->request;
-    const struct evd_membership *membership = call->state;
+    const struct release *state = call->state;
+    const struct evd_membership *membership = state->member;
+    const bool has_successor = !evd_uuid_is_nil(request->successor);
     if (membership == NULL) return evd_outcome_of(EVD_NOT_FOUND);
     if (request->keeps_roles && is_back(membership, true))
         return evd_refused(EVD_REASON_ADMISSION,
                            EVD_TEXT("This member is still a reviewer. Take that role away first."));
     if (!request->keeps_roles && evd_uuid_equal(membership->investigator, call->caller))
         return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("Only another administrator can do this for you."));
+    if (has_successor && (!evd_authority_has(state->successor, EVD_CAN_EXTRACT) ||
+                          evd_uuid_equal(request->successor, membership->investigator)))
+        return evd_invalid(call, "/successorId", EVD_ERROR_NOT_A_REVIEWER);
     struct evd_outcome stale = evd_member_refuse_stale(call, membership, request->base);
-    return stale.code != EVD_OK ? stale : evd_call_require_level(call, EVD_LEVEL_LEAVING);
+    if (stale.code != EVD_OK) return stale;
+    /* An older daemon would finish the operation without asking the successor. */
+    return evd_call_require_level(call, has_successor ? EVD_LEVEL_IDS : EVD_LEVEL_LEAVING);
 }
 
 static void release_derive(struct evd_call *call) {
     const struct evd_release_member_request *request = call->request;
-    const struct evd_work_withdrawal state = {
-        .member = call->ids.investigator, .keeps_finished = true, .keeps_roles = request->keeps_roles};
+    const struct evd_work_withdrawal state = {.member = call->ids.investigator,
+                                              .keeps_finished = true,
+                                              .keeps_roles = request->keeps_roles,
+                                              .successor = request->successor};
     begin(call, state, request->dry_run);
 }
 
 const struct evd_command evd_command_release_member = {
     EVD_DEFINITION_COMMAND("ReleaseMember", "/members/{investigator}/release", release_member_request, operation_view),
     .commit = EVD_COMMIT_OPERATION,
-    .outcomes = EVD_OUTCOMES(EVD_STALE_BASE),
-    .read = begin_read,
+    .outcomes = EVD_OUTCOMES(EVD_STALE_BASE, EVD_VALIDATION_FAILED),
+    .read = release_read,
     .refuse = release_refuse,
     .derive = release_derive,
 };

@@ -2,9 +2,7 @@
 
 #include "evidenced/domain/overview/todo.h"
 #include "evidenced/domain/people/authority.h"
-#include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/stages/position.h"
-#include "evidenced/domain/stages/progress.h"
 #include "evidenced/records/list.h"
 
 #include <assert.h>
@@ -33,15 +31,25 @@ static struct evd_overview_step *add_step(struct builder *builder, enum evd_over
     return step;
 }
 
-/* `own` of the `count` are the viewer's. */
-static void add_work(const struct builder *builder, struct evd_overview_step *step, enum evd_waiting_kind kind,
-                     int64_t count, int64_t own) {
+/* `own` of the `count` are the viewer's. Her colleagues could do at most `theirs` of them. */
+static void add_team_work(const struct builder *builder, struct evd_overview_step *step, enum evd_waiting_kind kind,
+                          int64_t count, int64_t own, int64_t theirs) {
     if (count <= 0) return;
     /* The file's awaiting and ongoing studies are undecided, but its authors left them so. */
     if (step->is_as_imported && (kind == EVD_WAITING_VOTES || kind == EVD_WAITING_FULL_TEXTS)) return;
-    if (builder->facts->viewer->archived) own = 0;
-    const struct evd_waiting_work work = {.kind = evd_name_of(kind), .for_you = own, .for_others = count - own};
+    if (builder->facts->viewer->archived) {
+        own = 0;
+        theirs = count;
+    }
+    const int64_t rest = count - own;
+    const struct evd_waiting_work work = {
+        .kind = evd_name_of(kind), .for_you = own, .for_others = rest, .for_nobody = rest > theirs ? rest - theirs : 0};
     EVD_LIST_PUT(builder->arena, step->waiting, NULL, &work);
+}
+
+static void add_work(const struct builder *builder, struct evd_overview_step *step, enum evd_waiting_kind kind,
+                     int64_t count, int64_t own) {
+    add_team_work(builder, step, kind, count, own, count);
 }
 
 static void add_role_work(const struct builder *builder, struct evd_overview_step *step, enum evd_waiting_kind kind,
@@ -83,7 +91,7 @@ static void add_import(struct builder *builder) {
     const struct evd_overview_facts *facts = builder->facts;
     struct evd_overview_step *step = add_step(builder, EVD_OVERVIEW_IMPORT);
     for (size_t i = 0; i < facts->stage_count; i++) {
-        const struct evd_stage_totals *totals = facts->stages[i].totals;
+        const struct evd_visible_totals *totals = facts->stages[i].totals;
         if (totals != NULL && facts->stages[i].rules->required == NULL &&
             totals->studies + totals->set_aside > step->total)
             step->done = step->total = totals->studies + totals->set_aside;
@@ -115,9 +123,11 @@ static bool is_completed(const struct evd_overview_stage *stage) {
     return stage->rules->stage->status.value == EVD_STAGE_STATUS_COMPLETED;
 }
 
-/* As in a stage's progress: its totals depend on how the others voted. */
-static bool is_blinded(const struct builder *builder, const struct evd_overview_stage *stage) {
-    return stage->rules->profile != NULL && !may(builder, EVD_CAN_SEE_OTHERS);
+/* An unknown team may be able to do anything. */
+static struct evd_own_totals colleagues_in(const struct evd_overview_stage *stage) {
+    const int64_t all = stage->totals->studies;
+    if (stage->totals->colleagues != NULL) return *stage->totals->colleagues;
+    return (struct evd_own_totals){.votes = all, .conflicts = all, .forms = all, .additions = all, .comparisons = all};
 }
 
 /* May the earlier step still bring work to this one? */
@@ -177,71 +187,59 @@ static void add_totals(const struct builder *builder, const struct evd_overview_
 
 static void count_screening(const struct builder *builder, const struct evd_overview_stage *stage,
                             struct evd_overview_step *step) {
-    const struct evd_own_totals own = evd_totals_for(stage->totals, stage->rules, builder->facts->viewer);
+    const struct evd_own_totals own = stage->totals->own, theirs = colleagues_in(stage);
     const struct evd_step_totals *totals = stage->totals->votes;
     if (add_obstacle(builder, (struct evd_slot){stage->rules, EVD_SLOT_PROFILE}, step)) return;
-    step->is_blinded = is_blinded(builder, stage);
+    step->is_blinded = totals == NULL;
     if (step->is_blinded) {
         bool is_reviewer = may(builder, EVD_CAN_EXTRACT);
         if (!is_reviewer && evd_stage_is_batched(stage->rules)) return; /* `studies` has the unopened ones */
-        step->done = is_reviewer ? own.screened : stage->totals->studies - stage->totals->screening->untouched;
+        step->done = is_reviewer ? own.screened : stage->totals->studies - stage->totals->unvoted;
         step->total = is_reviewer ? own.screened + own.votes : stage->totals->studies;
         add_work(builder, step, EVD_WAITING_VOTES, own.votes, own.votes);
         return;
     }
     if (!is_completed(stage)) {
-        add_work(builder, step, EVD_WAITING_VOTES, totals->open, own.votes);
-        add_work(builder, step, EVD_WAITING_CONFLICTS, totals->unsettled, own.conflicts);
+        add_team_work(builder, step, EVD_WAITING_VOTES, totals->open, own.votes, theirs.votes);
+        add_team_work(builder, step, EVD_WAITING_CONFLICTS, totals->unsettled, own.conflicts, theirs.conflicts);
     }
     add_role_work(builder, step, EVD_WAITING_CHANGE_REQUESTS, stage->change_requests, EVD_CAN_ADMINISTER);
     add_totals(builder, stage, totals, step);
 }
 
-/* Would counts of this stage's sessions reveal votes that are hidden in another stage? */
-static bool hides_sessions(const struct builder *builder, const struct evd_overview_stage *stage) {
-    const struct evd_overview_facts *facts = builder->facts;
-    for (const struct evd_overview_stage *other = facts->stages; other < facts->stages + facts->stage_count; other++) {
-        if (evd_totals_are_visible(facts->viewer, EVD_SLOT_PROFILE, other->rules->settings->profile) ||
-            !evd_totals_reveal_votes(stage->rules, other->rules, builder->arena))
-            continue;
-        if (other->totals == NULL || evd_totals_have_pending_votes(other->totals, facts->viewer->investigator))
-            return true;
-    }
-    return false;
-}
-
 /* A study that was decided without a file was read elsewhere. Blinded members must not learn which those are. */
 static void count_full_texts(const struct builder *builder, const struct evd_overview_stage *stage,
                              struct evd_overview_step *step) {
-    const struct evd_stage_totals *totals = stage->totals;
+    const struct evd_visible_totals *totals = stage->totals;
     bool may_upload = may(builder, EVD_CAN_EXTRACT) || may(builder, EVD_CAN_ADMINISTER);
     step->done = totals->retrieved;
     step->total = totals->studies;
     step->not_retrieved = totals->not_retrieved;
-    int64_t missing = totals->need_text;
-    if (is_blinded(builder, stage) || hides_sessions(builder, stage)) {
-        bool has_votes = evd_totals_for(totals, stage->rules, builder->facts->viewer).votes > 0;
-        step->is_blinded = step->done < step->total;
-        missing = has_votes ? step->total - step->done : 0;
-    }
+    step->is_blinded = totals->need_text == NULL && step->done < step->total;
+    int64_t missing = totals->own.votes > 0 ? step->total - step->done : 0;
+    if (totals->need_text != NULL) missing = *totals->need_text;
     add_work(builder, step, EVD_WAITING_FULL_TEXTS, missing, may_upload ? missing : 0);
 }
 
 static void count_extraction(const struct builder *builder, const struct evd_overview_stage *stage,
                              struct evd_overview_step *step) {
-    const struct evd_own_totals own = evd_totals_for(stage->totals, stage->rules, builder->facts->viewer);
+    const struct evd_own_totals own = stage->totals->own, theirs = colleagues_in(stage);
     const struct evd_step_totals *totals = stage->totals->forms;
     if (add_obstacle(builder, (struct evd_slot){stage->rules, EVD_SLOT_FORM}, step)) return;
-    step->is_blinded = is_blinded(builder, stage) || hides_sessions(builder, stage);
+    step->is_blinded = totals == NULL;
     if (step->is_blinded) return;
     if (!is_completed(stage)) {
         add_work(builder, step, EVD_WAITING_UNFINISHED, own.unfinished, own.unfinished);
-        add_work(builder, step, EVD_WAITING_ADDITIONS, totals->additions, own.additions);
-        add_work(builder, step, EVD_WAITING_FORMS, totals->open + totals->unsettled - own.unfinished, own.forms);
+        add_team_work(builder, step, EVD_WAITING_ADDITIONS, totals->additions, own.additions,
+                      theirs.additions + theirs.unfinished);
+        add_team_work(builder, step, EVD_WAITING_FORMS, totals->open + totals->unsettled - own.unfinished, own.forms,
+                      theirs.forms + theirs.unfinished);
     }
     if (stage->rules->profile == NULL)
         add_role_work(builder, step, EVD_WAITING_CHANGE_REQUESTS, stage->change_requests, EVD_CAN_ADMINISTER);
     add_totals(builder, stage, totals, step);
+    /* A study that only awaits additions stays extracted. */
+    step->done = totals->total - totals->open - totals->unsettled - totals->frozen;
 }
 
 static void add_corrections(const struct builder *builder, evd_uuid form, struct evd_overview_step *step) {
@@ -259,14 +257,13 @@ static void add_corrections(const struct builder *builder, evd_uuid form, struct
 
 static void count_comparison(const struct builder *builder, const struct evd_overview_stage *stage,
                              struct evd_overview_step *step) {
-    const struct evd_own_totals own = evd_totals_for(stage->totals, stage->rules, builder->facts->viewer);
+    const struct evd_own_totals own = stage->totals->own, theirs = colleagues_in(stage);
     const struct evd_step_totals *totals = stage->totals->tasks;
     const evd_uuid form = stage->rules->settings->form;
-    bool is_hidden = hides_sessions(builder, stage);
-    step->is_blinded = is_hidden || !may(builder, EVD_CAN_EXPORT); /* only the checks find corrections */
-    if (is_hidden || is_blinded(builder, stage)) return;
+    step->is_blinded = totals == NULL || !may(builder, EVD_CAN_EXPORT); /* only the checks find corrections */
+    if (totals == NULL) return;
     if (!is_completed(stage)) {
-        add_work(builder, step, EVD_WAITING_COMPARISONS, totals->open, own.comparisons);
+        add_team_work(builder, step, EVD_WAITING_COMPARISONS, totals->open, own.comparisons, theirs.comparisons);
         add_role_work(builder, step, EVD_WAITING_QUERIES, totals->unsettled, EVD_CAN_RESOLVE_QUERIES);
     }
     add_totals(builder, stage, totals, step);

@@ -109,8 +109,7 @@ static void add_once(const struct list *list, const struct evd_overview_step *st
 /* Forms. */
 
 static bool takes_form(const struct evd_stage_rules *rules, evd_uuid form) {
-    return evd_uuid_equal(rules->settings->form, form) && rules->stage->status.value != EVD_STAGE_STATUS_COMPLETED &&
-           evd_stage_refuse_external(rules->stage).code == EVD_OK;
+    return evd_uuid_equal(rules->settings->form, form) && evd_stage_takes_forms(rules);
 }
 
 /* Its own stage, or else the first that takes it. Nil: it cannot be worked on. */
@@ -152,28 +151,16 @@ static int64_t count_drafts(const struct list *list, const struct evd_overview_s
     return count;
 }
 
-int64_t evd_held_form_count(const struct evd_reviewer_totals *reviewer, const struct evd_stage_rules *rules) {
-    if (!takes_form(rules, rules->settings->form) || rules->form == NULL) return 0;
-    int64_t additions = reviewer->difference == NULL ? 0 : reviewer->difference->additions;
-    /* In a stage with both, outdated votes are counted with the outdated forms. */
-    return reviewer->incomplete + additions + (rules->profile == NULL ? reviewer->needs_updating : 0);
-}
-
-static int64_t count_held_forms(const struct evd_stage_totals *totals, const struct evd_stage_rules *rules,
-                                evd_uuid member) {
-    for (size_t i = 0; i < totals->reviewers.count; i++) {
-        const struct evd_reviewer_totals *row = &totals->reviewers.items[i];
-        if (evd_uuid_equal(row->reviewer, member)) return evd_held_form_count(row, rules);
-    }
+static int64_t count_held_forms(const struct evd_visible_totals *totals, evd_uuid member) {
+    for (size_t i = 0; totals != NULL && i < totals->reviewers.count; i++)
+        if (evd_uuid_equal(totals->reviewers.items[i].reviewer, member)) return totals->reviewers.items[i].held_forms;
     return 0;
 }
 
 static int64_t count_left_forms(const struct list *list, const struct evd_overview_step *step,
                                 enum evd_waiting_kind kind, evd_uuid member) {
-    const struct evd_overview_stage *stage = stage_of(list, step->stage);
     assert(kind == EVD_WAITING_LEFT_FORMS);
-    if (step->is_blinded || stage->totals == NULL) return 0;
-    return count_held_forms(stage->totals, stage->rules, member);
+    return count_held_forms(stage_of(list, step->stage)->totals, member);
 }
 
 int64_t evd_frozen_count(const struct evd_step_totals *totals, const struct evd_stage_rules *rules) {
@@ -192,8 +179,19 @@ static uint32_t listed_work(const struct evd_overview *view) {
     return kinds;
 }
 
+bool evd_finding_is_of_work(struct evd_text kind) {
+    for (size_t i = 0; i < EVD_CHECKLIST_KINDS; i++)
+        if (evd_text_equal(kind, evd_text_from(evd_checklist_kinds[i].name))) return settled_by[i] != 0;
+    return false;
+}
+
 static void add_findings(const struct list *list, const struct evd_overview_step *step) {
     const uint32_t listed = listed_work(list->view);
+    for (size_t kind = 0; kind < EVD_CHECKLIST_KINDS; kind++) {
+        const struct evd_text name = evd_text_from(evd_checklist_kinds[kind].name);
+        if (kind == EVD_CHECKLIST_OUTDATED_RATING || (settled_by[kind] & listed) != 0)
+            EVD_LIST_PUT(list->arena, list->view->findings_of_work, NULL, &name);
+    }
     struct evd_todo_item findings = {0}, ratings = {0};
     for (size_t i = 0; i < list->facts->findings.count; i++) {
         enum evd_checklist_kind kind = list->facts->findings.items[i].kind;
@@ -246,6 +244,7 @@ void evd_todo_list(struct evd_overview *view, const struct evd_overview_facts *f
 struct shared_item {
     struct evd_todo_item *item;
     const struct evd_stage_rules *rules;
+    bool hides_sessions;
     size_t group; /* the index of the first item with the same work */
     int64_t count;
     bool overlaps; /* set in the first item of a group */
@@ -271,7 +270,9 @@ struct evd_todo_recount *evd_todo_recount_begin(struct evd_overview *view, const
         struct shared_item *own = &recount.items[i];
         *own = (struct shared_item){.item = &view->todo.items[i], .group = i};
         if ((UINT32_C(1) << own->item->kind.value & OF_STUDIES) == 0) continue;
-        own->rules = stage_of(&recount.list, own->item->stage)->rules;
+        const struct evd_overview_stage *stage = stage_of(&recount.list, own->item->stage);
+        own->rules = stage->rules;
+        own->hides_sessions = stage->hides_sessions;
         const bool is_screening = own->item->step.value == EVD_OVERVIEW_SCREENING;
         for (const struct shared_item *earlier = recount.items; earlier < own; earlier++) {
             if (earlier->rules == NULL || !is_same_work(earlier, own)) continue;
@@ -290,7 +291,7 @@ static bool has_draft(const struct evd_own_forms *forms, evd_uuid form, evd_uuid
     return false;
 }
 
-static bool is_frozen(const struct shared_item *shared, const struct evd_stage_totals *totals) {
+static bool is_frozen(const struct shared_item *shared, const struct evd_visible_totals *totals) {
     const struct evd_step_totals *step = totals->tasks;
     if (shared->item->step.value == EVD_OVERVIEW_SCREENING) step = totals->votes;
     if (shared->item->step.value == EVD_OVERVIEW_EXTRACTION) step = totals->forms;
@@ -302,10 +303,12 @@ static bool has_work(const struct evd_overview_facts *facts, const struct shared
                      const struct evd_study *study, struct evd_arena *arena) {
     const struct evd_stage_rules *rules = shared->rules;
     const struct evd_progress_entry entry = evd_progress_entry_of(study, arena);
-    struct evd_stage_totals *totals = evd_totals_resume(NULL, rules, arena);
-    totals->counted_to = INT64_MAX;
-    evd_totals_apply(totals, rules, &entry, arena);
-    const struct evd_own_totals own = evd_totals_for(totals, rules, facts->viewer);
+    struct evd_stage_totals *alone = evd_totals_resume(NULL, rules, arena);
+    alone->counted_to = INT64_MAX;
+    evd_totals_apply(alone, rules, &entry, arena);
+    const struct evd_totals_viewer viewer = {.member = facts->viewer, .hides_sessions = shared->hides_sessions};
+    const struct evd_visible_totals *totals = evd_totals_visible_to(&viewer, alone, rules, arena);
+    const struct evd_own_totals own = totals->own;
     const int kind = shared->item->kind.value;
     if (kind == EVD_WAITING_VOTES) return own.votes > 0;
     if (kind == EVD_WAITING_CONFLICTS) return own.conflicts > 0;
@@ -313,7 +316,7 @@ static bool has_work(const struct evd_overview_facts *facts, const struct shared
     if (kind == EVD_WAITING_COMPARISONS) return own.comparisons > 0;
     if (kind == EVD_WAITING_QUERIES) return totals->tasks->unsettled > 0;
     if (kind == EVD_WAITING_FROZEN) return is_frozen(shared, totals);
-    if (kind == EVD_WAITING_LEFT_FORMS) return count_held_forms(totals, rules, shared->item->member) > 0;
+    if (kind == EVD_WAITING_LEFT_FORMS) return count_held_forms(totals, shared->item->member) > 0;
     assert(kind == EVD_WAITING_FORMS);
     return own.forms > 0 && !has_draft(&facts->own_forms, rules->settings->form, study->base.id);
 }

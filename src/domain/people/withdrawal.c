@@ -4,7 +4,6 @@
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/screening/screening.h"
-#include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/sessions/standing.h"
 #include "evidenced/domain/stages/move.h"
 #include "evidenced/domain/stages/position.h"
@@ -68,6 +67,39 @@ void evd_withdrawal_apply(struct evd_study *study, const struct evd_profile *pro
     evd_screening_apply(study, profile, withdrawal, arena);
 }
 
+/* To an administrator who is also a reviewer. */
+static bool reveals_vote(const struct evd_workflow *workflow, const struct evd_study *study, evd_uuid form) {
+    struct evd_text roles[] = {EVD_TEXT_INIT("admin"), EVD_TEXT_INIT("reviewer")};
+    const struct evd_membership blinded = {.roles = {roles, EVD_COUNT_OF(roles)}};
+    return !evd_form_work_is_visible(&blinded, workflow, study, form);
+}
+
+/* The form's target; 0 if no stage takes work on the study's form. */
+static int64_t open_target(const struct evd_workflow *workflow, const struct evd_study *study, evd_uuid form,
+                           struct evd_arena *arena) {
+    if (!evd_position_counts(evd_study_form_position(workflow, form, study, arena))) return 0;
+    for (const struct evd_stage_rules *rules = workflow->stages; rules < workflow->stages + workflow->count; rules++)
+        if (evd_uuid_equal(rules->settings->form, form) &&
+            evd_slot_open((struct evd_slot){rules, EVD_SLOT_FORM}, workflow, study, arena).code != EVD_STAGE_COMPLETED)
+            return rules->form->capacity->target;
+    return 0;
+}
+
+bool evd_withdrawal_needs_successor(const struct evd_workflow *workflow, const struct evd_study *study, evd_uuid form,
+                                    evd_uuid member, evd_uuid successor, struct evd_arena *arena) {
+    const struct evd_requested_review *review = evd_task_find(study, form)->review;
+    if (evd_task_reviewer(study, form, member)->lacks_seq == 0 ||
+        evd_task_reviewer(study, form, successor)->version_seq > 0 ||
+        (review != NULL && !evd_uuid_equal(review->reviewer, member)) || reveals_vote(workflow, study, form))
+        return false;
+    const struct evd_form_summary *entry = evd_summary_find(study->summary, form);
+    int64_t others = 0;
+    for (const struct evd_summary_member *at = entry->members.items; at < entry->members.items + entry->members.count;
+         at++)
+        others += !evd_uuid_equal(at->reviewer, member) && !at->is_excused && at->state.value != EVD_SESSION_WITHDRAWN;
+    return others < open_target(workflow, study, form, arena);
+}
+
 static void count_screening(const struct evd_study_withdrawal *change, const struct evd_profile_summary *entry,
                             struct evd_withdrawal_counts *counts) {
     if (change->keeps_finished) {
@@ -82,17 +114,14 @@ static void count_screening(const struct evd_study_withdrawal *change, const str
 }
 
 static void count_form(const struct evd_study_withdrawal *change, evd_uuid form, struct evd_withdrawal_counts *counts) {
-    struct evd_text roles[] = {EVD_TEXT_INIT("admin"), EVD_TEXT_INIT("reviewer")};
-    const struct evd_membership blinded = {.roles = {roles, EVD_COUNT_OF(roles)}};
     const struct evd_study *study = change->before;
-    if (!evd_form_work_is_visible(&blinded, change->workflow, study, form)) return;
+    if (reveals_vote(change->workflow, study, form)) return;
     bool is_freed = frees_session(change, form);
     int standing = evd_task_reviewer(study, form, change->member)->standing.value;
     bool is_candidate = is_freed && evd_standing_qualifies((enum evd_standing)standing);
     counts->forms += is_freed;
     counts->kept_forms += !is_freed && evd_withdrawal_has_session(study, form, change->member);
-    counts->additions +=
-        change->keeps_finished && evd_member_owes_additions(evd_task_reviewer(study, form, change->member));
+    counts->additions += change->keeps_finished && evd_task_reviewer(study, form, change->member)->lacks_seq > 0;
     counts->gold += evd_uuids_contain(change->retracted, form) ||
                     (is_candidate && evd_task_state_of(study, form) == EVD_TASK_RECONCILED);
 }

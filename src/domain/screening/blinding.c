@@ -125,11 +125,12 @@ bool evd_all_form_work_is_visible(const struct evd_membership *viewer, const str
     return true;
 }
 
-bool evd_answers_are_visible(const struct evd_membership *viewer, const struct evd_study *study, evd_uuid form) {
+bool evd_answers_are_visible(const struct evd_membership *viewer, const struct evd_study *study, evd_uuid form,
+                             enum evd_held_answers held) {
     if (viewer == NULL) return false;
     const struct evd_form_summary *entry = evd_summary_find(evd_summary_of(study), form);
     const struct evd_summary_member *own = evd_task_reviewer(study, form, viewer->investigator);
-    bool owes = evd_member_owes_additions(own);
+    bool owes = held == EVD_ANY_ANSWERS && evd_member_owes_additions(own);
     bool awaits_viewer =
         owes || own->state.value == EVD_SESSION_SAVED_INCOMPLETE || evd_task_admits(study, form, viewer->investigator);
     bool counts =
@@ -145,8 +146,15 @@ bool evd_answers_are_visible(const struct evd_membership *viewer, const struct e
 bool evd_form_blinds(const struct evd_membership *viewer, const struct evd_study *study, evd_uuid form) {
     const struct evd_form_summary *entry = evd_summary_find(evd_summary_of(study), form);
     if (!evd_blinding_is_strict(viewer) || entry == NULL) return false;
-    size_t own = evd_task_reviewer(study, form, viewer->investigator)->version_seq > 0;
-    return entry->members.count > own && !evd_answers_are_visible(viewer, study, form);
+    bool has_colleague = false;
+    enum evd_held_answers held = EVD_EARLIER_ANSWERS;
+    for (size_t i = 0; i < entry->members.count; i++) {
+        const struct evd_summary_member *member = &entry->members.items[i];
+        if (evd_uuid_equal(member->reviewer, viewer->investigator)) continue;
+        has_colleague = true;
+        if (member->lacks_seq == 0) held = EVD_ANY_ANSWERS;
+    }
+    return has_colleague && !evd_answers_are_visible(viewer, study, form, held);
 }
 
 bool evd_any_form_blinds(const struct evd_membership *viewer, const struct evd_study *study) {

@@ -5,14 +5,16 @@
 
 struct evd_lacked_additions evd_additions_lacked(const struct evd_version_policy *policies, size_t count,
                                                  int64_t pinned_seq, evd_uuid author) {
-    const struct evd_version_policy *asking = NULL;
+    struct evd_lacked_additions lacked = {0};
     for (size_t i = 0; i < count; i++) {
         if (policies[i].seq <= pinned_seq) continue;
-        if (policies[i].overrides_earlier) asking = NULL;
-        if (policies[i].asks_additions) asking = &policies[i];
+        if (policies[i].overrides_earlier) lacked = (struct evd_lacked_additions){0};
+        if (!policies[i].asks_additions) continue;
+        if (lacked.first_seq == 0) lacked.first_seq = policies[i].seq;
+        lacked.seq = policies[i].seq;
+        lacked.is_excused = evd_uuids_contain(policies[i].excused, author);
     }
-    if (asking == NULL) return (struct evd_lacked_additions){0};
-    return (struct evd_lacked_additions){.seq = asking->seq, .is_excused = evd_uuids_contain(asking->excused, author)};
+    return lacked;
 }
 
 struct evd_lacked_additions evd_session_lacked_additions(const struct evd_form *form,
@@ -25,6 +27,20 @@ struct evd_lacked_additions evd_session_lacked_additions(const struct evd_form *
 
 bool evd_additions_are_owed(struct evd_lacked_additions lacked) {
     return lacked.seq > 0 && !lacked.is_excused;
+}
+
+bool evd_additions_are_answered_on(struct evd_lacked_additions lacked, int64_t form_version_seq) {
+    return evd_additions_are_owed(lacked) && form_version_seq >= lacked.first_seq;
+}
+
+bool evd_additions_are_under_way(const struct evd_form *form, const struct evd_form_session *const *sessions,
+                                 size_t count) {
+    int64_t newest_seq = 0;
+    for (size_t i = 0; i < count; i++)
+        if (sessions[i]->pinned_form_version > newest_seq) newest_seq = sessions[i]->pinned_form_version;
+    for (size_t i = 0; i < count; i++)
+        if (evd_additions_are_answered_on(evd_session_lacked_additions(form, sessions[i]), newest_seq)) return true;
+    return false;
 }
 
 bool evd_member_owes_additions(const struct evd_summary_member *member) {
@@ -44,10 +60,6 @@ static bool has_updated_session(const struct evd_form_summary *entry) {
         if (member->lacks_seq == 0 && evd_standing_qualifies((enum evd_standing)member->standing.value)) return true;
     }
     return false;
-}
-
-bool evd_additions_are_under_way(const struct evd_form_summary *entry) {
-    return evd_summary_owes_additions(entry) && has_updated_session(entry);
 }
 
 int64_t evd_additions_left_to_reconciler(const struct evd_form_summary *entry) {

@@ -33,15 +33,17 @@ static bool votes_hide_form(struct evd_call *call, const struct evd_workflow *wo
 }
 
 static struct evd_review_step step_at_cut(struct evd_call *call, const struct evd_export_page *page,
-                                          const struct evd_study *study, evd_uuid form) {
+                                          const struct evd_export_entry *entry) {
+    const struct evd_study *study = entry->study;
+    const evd_uuid form = entry->version->form;
     const struct evd_form_session *head;
     evd_stamp cut = call->cut.stamp;
     EVD_WANT(call, FORM_SESSION, evd_study_session_id(study, form, call->caller), &head);
     evd_reader_fetch(call);
     const struct evd_session_at own = head == NULL ? ((struct evd_session_at){0}) : evd_session_at(call, head, cut);
-    const bool owes =
-        own.is_completed && evd_additions_are_owed(evd_form_history_lacked(*page->history, cut, own.form_version_seq,
-                                                                           call->caller, evd_call_arena(call)));
+    const struct evd_lacked_additions lacked =
+        evd_form_history_lacked(*page->history, cut, own.form_version_seq, call->caller, evd_call_arena(call));
+    const bool owes = own.is_completed && evd_additions_are_answered_on(lacked, entry->version->form_version_seq);
     /* A request for an extra review hides nothing: the step was readable before, so that review is `unknown`. */
     return (struct evd_review_step){
         .kind = EVD_SLOT_FORM,
@@ -60,6 +62,6 @@ bool evd_export_is_hidden(struct evd_call *call, struct evd_export_page *page, s
         return !evd_view_sees_form_work(call, page->blinding, entry->study, form);
     }
     if (votes_hide_form(call, page->blinding, entry->study, form)) return true;
-    entry->is_withheld = !evd_step_is_visible(call->membership, step_at_cut(call, page, entry->study, form));
+    entry->is_withheld = !evd_step_is_visible(call->membership, step_at_cut(call, page, entry));
     return entry->is_withheld;
 }

@@ -6,7 +6,7 @@
 struct viewer {
     unsigned who;
     bool reviews, reconciles, administers;
-    const json_t *steps;
+    const json_t *steps, *todo, *findings_of_work;
 };
 
 static const json_t *find(const json_t *items, const char *kind, evd_uuid stage) {
@@ -39,6 +39,25 @@ static void expect_numbers(struct chain *chain, const struct viewer *viewer, con
 static void expect_work(struct chain *chain, const struct viewer *viewer, const json_t *step, const char *kind,
                         study_set all, study_set own) {
     expect_numbers(chain, viewer, step, kind, __builtin_popcount(all), __builtin_popcount(all & own));
+}
+
+/* Totals name no studies, so the number for nobody is exact only if no colleague has any of this work. */
+static void expect_nobody(struct chain *chain, const json_t *step, const char *kind, study_set others,
+                          study_set theirs) {
+    const json_int_t found = waiting(step, kind, "forNobody"),
+                     stuck = chain->is_archived ? 0 : __builtin_popcount(others & ~theirs);
+    const bool is_team_read = chain->step < 190; /* each step leaves a former member, and the overview reads 200 */
+    CHAIN_EXPECT(chain, found <= stuck && (theirs != 0 || !is_team_read || found == stuck),
+                 "%lld %s should wait for nobody in %s", stuck, kind, json_dumps(step, 0));
+}
+
+static json_int_t todo_count(const struct viewer *viewer, const char *kind) {
+    json_int_t count = 0;
+    for (size_t i = 0; i < json_array_size(viewer->todo); i++) {
+        const json_t *item = json_array_get(viewer->todo, i);
+        if (strcmp(string_in(item, "kind"), kind) == 0) count += json_integer_value(json_object_get(item, "count"));
+    }
+    return count;
 }
 
 static study_set all_if(bool condition) {
@@ -75,6 +94,10 @@ static void check_screening(struct chain *chain, const struct expected *expected
     if (at == ABSTRACTS && !evd_uuid_is_nil(chain->external_stage)) conflicts &= stage->open;
     const study_set visible = all_if(viewer->reconciles) | (own & active);
     expect_work(chain, viewer, step, "votes", votes & active & visible, own);
+    study_set theirs = 0;
+    for (unsigned who = 0; who < MEMBERS; who++)
+        if (who != viewer->who && chain_reviews(chain, who)) theirs |= ~closed_to(chain, expected, at, who) & votes;
+    expect_nobody(chain, step, "votes", votes & active & visible & ~own, theirs);
     const json_t *definition =
         json_object_get(chain_must(chain, &evd_command_get_profile, OBSERVER, NULL), "definition");
     study_set may_settle = all_if(json_is_true(json_object_get(json_object_get(definition, "agreement"), "consensus")));
@@ -133,6 +156,18 @@ static void check_form(struct chain *chain, const struct expected *expected, con
     expect_work(chain, viewer, step, "additions", active & by_anybody(expected->owed),
                 viewer->reviews ? expected->owed[viewer->who] : 0);
     expect_work(chain, viewer, step, "forms", active & (below | incomplete) & ~unfinished, may_begin);
+    study_set could_extract = 0, owed = 0;
+    for (unsigned who = 0; who < MEMBERS; who++) {
+        if (who == viewer->who || !chain_reviews(chain, who)) continue;
+        const study_set begun = expected->incomplete[who] | (expected->discounted[who] & below);
+        could_extract |= active & (begun | (below & ~closed_to(chain, expected, EXTRACTION, who)));
+        owed |= active & (begun | expected->owed[who]);
+    }
+    expect_nobody(chain, step, "forms", active & (below | incomplete) & ~unfinished & ~may_begin, could_extract);
+    expect_nobody(chain, step, "additions",
+                  active & by_anybody(expected->owed) & ~(viewer->reviews ? expected->owed[viewer->who] : 0), owed);
+    expect_count(chain, step, "done",
+                 own_studies & expected->ready & ~incomplete & (stage->open | by_anybody(expected->owed)));
     step = find(viewer->steps, "comparison", id);
     CHAIN_EXPECT(chain, (step != NULL) == viewer->reconciles, "person %u and the comparison", viewer->who);
     if (step == NULL) return;
@@ -164,8 +199,31 @@ static void check_project(struct chain *chain, const struct viewer *viewer) {
     json_t *findings = json_loadb(file.bytes, file.size_bytes, 0, NULL);
     json_int_t open = json_integer_value(json_object_get(findings, "open"));
     expect_numbers(chain, viewer, checks, "findings", open, open);
+    json_int_t problems = 0;
+    for (size_t i = 0; i < json_array_size(json_object_get(findings, "findings")); i++) {
+        const json_t *finding = json_array_get(json_object_get(findings, "findings"), i);
+        bool is_problem = json_object_get(finding, "accepted") == NULL;
+        for (size_t at = 0; at < json_array_size(viewer->findings_of_work); at++)
+            is_problem &= !json_equal(json_array_get(viewer->findings_of_work, at), json_object_get(finding, "kind"));
+        problems += is_problem;
+    }
+    CHAIN_EXPECT(chain, chain->is_archived || todo_count(viewer, "findings") == problems,
+                 "the checks have %lld problems, and the to-do list has not", problems);
     json_decref(findings);
     streamed_done(&file);
+}
+
+/* The steps agree with the oracle. Without a stage that shares their work, the list and its badges have the same. */
+static void check_todo(struct chain *chain, const struct viewer *viewer) {
+    static const char *const kinds[] = {"votes", "conflicts", "fullTexts", "additions", "comparisons", "queries", NULL};
+    if (!evd_uuid_is_nil(chain->spare_stage) || !evd_uuid_is_nil(chain->external_stage)) return;
+    for (const char *const *kind = kinds; *kind != NULL; kind++) {
+        json_int_t own = 0;
+        for (size_t i = 0; i < json_array_size(viewer->steps); i++)
+            own += waiting(json_array_get(viewer->steps, i), *kind, "forYou");
+        CHAIN_EXPECT(chain, todo_count(viewer, *kind) == own, "the to-do list of person %u lacks her %lld %s",
+                     viewer->who, own, *kind);
+    }
 }
 
 void chain_check_overview(struct chain *chain, const struct expected *expected) {
@@ -180,12 +238,15 @@ void chain_check_overview(struct chain *chain, const struct expected *expected) 
                                   .reviews = who != OBSERVER && chain_reviews(chain, who),
                                   .reconciles = who <= RECONCILER || who == OBSERVER,
                                   .administers = who == ADMIN || who == OBSERVER,
-                                  .steps = json_object_get(overview, "steps")};
+                                  .steps = json_object_get(overview, "steps"),
+                                  .todo = json_object_get(overview, "todo"),
+                                  .findings_of_work = json_object_get(overview, "findingsOfWork")};
     ck_assert(json_is_true(json_object_get(overview, "complete")));
     for (unsigned at = 0; at < PROFILES; at++)
         check_screening(chain, expected, &viewer, at);
     check_full_texts(chain, expected, &viewer);
     check_form(chain, expected, &viewer);
     check_project(chain, &viewer);
+    check_todo(chain, &viewer);
     json_decref(overview);
 }

@@ -166,6 +166,9 @@ static void check_stages(struct chain *chain, const struct expected *expected) {
             expect_set(chain, "the conflict list", listed(chain, &evd_command_list_conflicts, OBSERVER, "studyId"),
                        stage->counted & stage->results[CONFLICT]);
     }
+    /* Otherwise there would always be somebody who can do the work. */
+    chain_must(chain, &evd_command_set_member, OBSERVER,
+               json_of("{'investigatorId':%s,'roles':[]}", chain_json_id(chain, person(probe))));
 }
 
 /* A reviewer sees no outcome. One who also reconciles or administers sees those that are not pending. */

@@ -62,6 +62,11 @@ async function refresh(matches: (key: readonly unknown[]) => boolean): Promise<v
 /** Fetches the visible reads again: those of `project`, or else all. Never rejects. */
 export const refreshReads = (project?: string) => refresh(([owner]) => !project || owner === project);
 
+/** The key of the to-do list behind the menu's badges. */
+export const TODO = 'to-do list';
+
+const AFTER_VOTE: unknown[] = ['/stages/{stage}/progress', TODO];
+
 /** Votes come quickly, so they refresh little. With outdated criteria, all that follow would be refused. */
 export const refreshAfterVote = (withCriteria: boolean) =>
-  refresh(([, path]) => path === '/stages/{stage}/progress' || (withCriteria && path === '/profiles/{profile}'));
+  refresh(([, path]) => AFTER_VOTE.includes(path) || (withCriteria && path === '/profiles/{profile}'));

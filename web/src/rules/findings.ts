@@ -1,5 +1,6 @@
 // Findings by kind, where each is settled, and the list as text. Pure.
 import type { Schemas } from '@evidenced/client';
+import { count } from './format';
 import { groupBy } from './tree';
 
 export type Finding = Schemas['ReviewFinding'];
@@ -7,6 +8,24 @@ type Remedy = { label: string; path: string[]; needsAdmin?: boolean };
 
 export const byKind = (findings: Finding[]): Finding[][] =>
   [...new Set(findings.map(({ kind }) => kind))].map((kind) => findings.filter((each) => each.kind === kind));
+
+export type Backlog = { problems: Finding[]; ofWork: Finding[] };
+
+/** The open findings, split as the overview splits them for its to-do list. */
+export function backlogOf(findings: Finding[], { findingsOfWork = [] }: Schemas['Overview']): Backlog {
+  const open = findings.filter(({ accepted }) => !accepted);
+  return {
+    problems: open.filter(({ kind }) => !findingsOfWork.includes(kind)),
+    ofWork: open.filter(({ kind }) => findingsOfWork.includes(kind)),
+  };
+}
+
+export function backlogText({ problems, ofWork }: Backlog): string {
+  if (problems.length === 0)
+    return ofWork.length > 0 ? 'No problem to fix so far, but work is unfinished.' : 'The checks found no problems.';
+  const rest = ofWork.length > 0 ? ' Other work is unfinished too.' : '';
+  return `${count(problems.length, 'problem')} to fix before you submit your paper.${rest}`;
+}
 
 /** Sorting these names once settles the finding in every analysis. */
 const UNSORTED = /: ((?:Waits until its arms are sorted|May report this outcome under another name).*)$/s;

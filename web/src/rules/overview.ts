@@ -34,13 +34,19 @@ export const WORK: Record<Kind, (n: number, step: Pick<Step, 'kind' | 'partial'>
   ratings: (n) => `${count(n, 'rating is', 'ratings are')} outdated`,
 };
 
+type Work = Step['waiting'][number];
+
+const SHARES = {
+  all: ({ forYou, forOthers }: Work) => forYou + forOthers,
+  others: ({ forOthers, forNobody = 0 }: Work) => forOthers - forNobody,
+  nobody: ({ forNobody = 0 }: Work) => forNobody,
+};
+
 /** Empty if nothing waits for them. */
-export function waitingText(step: Step, ...whom: ('forYou' | 'forOthers')[]): string {
+export function waitingText(step: Step, whom: keyof typeof SHARES): string {
   return step.waiting
-    .flatMap((work) => {
-      const n = whom.reduce((sum, each) => sum + work[each], 0);
-      return n > 0 ? [WORK[work.kind](n, step)] : [];
-    })
+    .filter((work) => SHARES[whom](work) > 0)
+    .map((work) => WORK[work.kind](SHARES[whom](work), step))
     .join(', ');
 }
 

@@ -3,7 +3,7 @@
 #define EVIDENCED_DOMAIN_OVERVIEW_H
 
 #include "evidenced/domain/overview/checklist.h"
-#include "evidenced/domain/stages/admission.h"
+#include "evidenced/domain/stages/visible_totals.h"
 
 #define EVD_SCHEMA_FILE "domain/overview/views.def"
 #include "evidenced/records/schema_declare.h"
@@ -24,8 +24,9 @@ struct evd_open_findings {
 
 struct evd_overview_stage {
     const struct evd_stage_rules *rules;
-    const struct evd_stage_totals *totals; /* NULL: not counted */
-    int64_t change_requests;               /* open ones; only for administrators */
+    const struct evd_visible_totals *totals; /* NULL: not counted */
+    bool hides_sessions;                     /* as its totals were told */
+    int64_t change_requests;                 /* open ones; only for administrators */
 };
 
 /* A study whose form the viewer has begun, must update, or was asked to fill in. */

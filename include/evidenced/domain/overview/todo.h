@@ -4,19 +4,19 @@
 
 #include "evidenced/domain/overview/overview.h"
 
-/** How many of the reviewer's forms in the stage hold a slot without counting, or owe additions. */
-int64_t evd_held_form_count(const struct evd_reviewer_totals *reviewer, const struct evd_stage_rules *rules);
-
 /** How many of a step's studies wait for a completed stage to be reopened. */
 int64_t evd_frozen_count(const struct evd_step_totals *totals, const struct evd_stage_rules *rules);
 
 /**
  * Fill in `view->todo`: what the viewer can do now, in the order of the view's steps, and nothing twice.
  *
- * Beyond her own forms it shows only what the steps show, so it is blinded as they are. A finding is left out while a
- * step lists the work that settles it.
+ * A finding is left out while a step lists the work that settles it. `view->findings_of_work` names those kinds, so
+ * that other pages can count alike.
  */
 void evd_todo_list(struct evd_overview *view, const struct evd_overview_facts *facts, struct evd_arena *arena);
+
+/** Do findings of this kind stand for studies that await work, and not for a problem in finished work? */
+bool evd_finding_is_of_work(struct evd_text kind);
 
 /*
  * Totals name no studies, so they cannot show which work two overlapping stages share. A recount takes every study of

@@ -26,6 +26,13 @@ bool evd_withdrawal_retracts(const struct evd_gold_snapshot *gold, evd_uuid memb
 void evd_withdrawal_apply(struct evd_study *study, const struct evd_profile *profile, evd_uuid member,
                           const struct evd_decision *withdrawal, struct evd_arena *arena);
 
+/**
+ * Does the member's session lack additions that too few others have or owe, and is the successor free to review the
+ * study's form? Never where asking would reveal a blinded vote.
+ */
+bool evd_withdrawal_needs_successor(const struct evd_workflow *workflow, const struct evd_study *study, evd_uuid form,
+                                    evd_uuid member, evd_uuid successor, struct evd_arena *arena);
+
 struct evd_study_withdrawal {
     evd_uuid member;
     bool keeps_finished; /* the member only leaves */

@@ -1,9 +1,9 @@
 /*
  * Blinding: what a member may see of colleagues' work. Pure.
  *
- * A step is one profile or one form on one study. evd_step_is_visible is the rule, and the other functions apply it to
- * records. Whatever depends on a verdict is blinded like the vote itself: the outcome, totals by result, and the work
- * on a form that reviewers fill in when they include a study. A NULL viewer has no role.
+ * A step is one profile, one form or a form's additions, on one study. evd_step_is_visible is the rule, and the other
+ * functions apply it to records. Whatever depends on a verdict is blinded like the vote itself: the outcome, totals by
+ * result, and the work on a form that reviewers fill in when they include a study. A NULL viewer has no role.
  */
 #ifndef EVIDENCED_DOMAIN_BLINDING_H
 #define EVIDENCED_DOMAIN_BLINDING_H
@@ -69,10 +69,20 @@ bool evd_form_work_is_visible(const struct evd_membership *viewer, const struct 
 bool evd_all_form_work_is_visible(const struct evd_membership *viewer, const struct evd_workflow *workflow,
                                   const struct evd_study *study);
 
-/** Apart from that, may the viewer read colleagues' answers to this form? */
-bool evd_answers_are_visible(const struct evd_membership *viewer, const struct evd_study *study, evd_uuid form);
+/* What a colleague's work on a form holds, for the viewer. */
+enum evd_held_answers {
+    EVD_EARLIER_ANSWERS, /* nothing that the viewer still owes */
+    EVD_ANY_ANSWERS      /* perhaps additions that she owes too */
+};
 
-/** Is there a colleague's session on this form that strict blinding hides from the viewer? */
+/** Apart from that, may the viewer read such answers of colleagues to this form? */
+bool evd_answers_are_visible(const struct evd_membership *viewer, const struct evd_study *study, evd_uuid form,
+                             enum evd_held_answers held);
+
+/**
+ * Is there a colleague's session on this form that strict blinding hides from the viewer? One that lacks additions
+ * itself is taken to hold only earlier answers. That suffices for counts; for values, ask by its form version too.
+ */
 bool evd_form_blinds(const struct evd_membership *viewer, const struct evd_study *study, evd_uuid form);
 
 /** The same for any form. */

@@ -1,8 +1,9 @@
 /*
  * Additions: what a form gained after a session was completed, where the publication asks for it. Pure.
  *
- * Such a session still counts, so its study's gold stays in use. Its reviewer owes the additions until she completes it
- * on that version or a later one, unless she is excused. The study is compared again once nobody owes them.
+ * They are a step of their own. The session still counts, so its study's gold stays in use and can be corrected. Its
+ * reviewer owes the additions until she completes it on that version or a later one, unless she is excused. They are
+ * compared once nobody owes them.
  */
 #ifndef EVIDENCED_DOMAIN_ADDITIONS_H
 #define EVIDENCED_DOMAIN_ADDITIONS_H
@@ -10,8 +11,9 @@
 #include "evidenced/records/dictionary.h"
 
 struct evd_lacked_additions {
-    int64_t seq;     /* the newest form version that asks for additions; 0: none is lacked */
-    bool is_excused; /* by that version's policy */
+    int64_t seq;       /* the newest form version that asks for additions; 0: none is lacked */
+    int64_t first_seq; /* the oldest such version */
+    bool is_excused;   /* by the newest version's policy */
 };
 
 /** What `author`'s completed session on `pinned_seq` lacks. policies: the published ones, ascending by seq. */
@@ -24,13 +26,17 @@ struct evd_lacked_additions evd_session_lacked_additions(const struct evd_form *
 
 bool evd_additions_are_owed(struct evd_lacked_additions lacked);
 
+/** Could work on this version of the form answer additions that are owed? */
+bool evd_additions_are_answered_on(struct evd_lacked_additions lacked, int64_t form_version_seq);
+
+/** Has one of a study's sessions answered additions that another still owes? Gold would show them to the other. */
+bool evd_additions_are_under_way(const struct evd_form *form, const struct evd_form_session *const *sessions,
+                                 size_t count);
+
 bool evd_member_owes_additions(const struct evd_summary_member *member);
 
 /** Does any reviewer of the study owe additions? entry: may be NULL, here and below. */
 bool evd_summary_owes_additions(const struct evd_form_summary *entry);
-
-/** Has one reviewer answered additions that another still owes? Gold would then show them to the other. */
-bool evd_additions_are_under_way(const struct evd_form_summary *entry);
 
 /** If all reviewers whose sessions count are excused, the version whose additions fall to a reconciler. Else 0. */
 int64_t evd_additions_left_to_reconciler(const struct evd_form_summary *entry);

@@ -15,7 +15,9 @@ void evd_open_findings_write(const struct evd_open_finding_kind *kinds, size_t k
         assert(kinds[i].count > 0);
         evd_builder_list_item(builder);
         evd_builder_gap(builder, EVD_PLACE_CHECKS, EVD_TEXT_FMT " (%s). " EVD_TEXT_FMT, EVD_TEXT_ARG(kinds[i].title),
-                        evd_prose_count(builder, kinds[i].count, "open problem", "open problems"),
+                        kinds[i].waiting_studies > 0
+                            ? evd_prose_count(builder, kinds[i].waiting_studies, "study", "studies")
+                            : evd_prose_count(builder, kinds[i].count, "open problem", "open problems"),
                         EVD_TEXT_ARG(kinds[i].effect));
     }
 }

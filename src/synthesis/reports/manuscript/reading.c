@@ -2,6 +2,7 @@
 #include "synthesis/reports/manuscript/reading.h"
 
 #include "evidenced/base/printable.h"
+#include "evidenced/domain/overview/todo.h"
 #include "evidenced/domain/references/retraction_status.h"
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/manuscript/analyses.h"
@@ -235,14 +236,18 @@ static void write_open_findings(const struct evd_manuscript_reading *reading) {
     struct evd_open_finding_kind *kinds =
         EVD_NEW_ARRAY(evd_call_arena(reading->call), struct evd_open_finding_kind, finding_count);
     size_t kind_count = 0;
-    int64_t count = 0;
+    int64_t count = 0, studies = 0;
     for (size_t i = 0; i < finding_count; i++) {
         const struct evd_review_finding *finding = &checks->findings.items[i];
         count += finding->accepted == NULL;
+        studies += finding->accepted == NULL ? finding->study_count : 0;
         if (count == 0 || (i + 1 < finding_count && evd_text_equal(finding[1].kind, finding->kind))) continue;
         kinds[kind_count++] =
-            (struct evd_open_finding_kind){.title = finding->title, .effect = finding->effect, .count = count};
-        count = 0;
+            (struct evd_open_finding_kind){.title = finding->title,
+                                           .effect = finding->effect,
+                                           .count = count,
+                                           .waiting_studies = evd_finding_is_of_work(finding->kind) ? studies : 0};
+        count = studies = 0;
     }
     evd_open_findings_write(kinds, kind_count, reading->call->cut.is_sealed, reading->builder);
 }

@@ -9,7 +9,8 @@ static const struct row {
     /* Initials of the states of import, duplicates, full texts, extraction, comparison, checks and analyses. */
     const char *states;
     bool is_unchecked, is_uncounted, is_open, is_completed, is_archived, is_importing, has_more_pairs, has_finding;
-    bool is_as_imported;
+    bool is_as_imported, is_colleague_unlinked;
+    size_t team_size; /* 0: not known */
     enum evd_checklist_kind finding;
 } rows[] = {
     {.states = "ddddddd"},
@@ -45,9 +46,14 @@ static struct evd_overview overview_of(const struct row *row, struct evd_arena *
     totals->counted_to = INT64_MAX;
     evd_totals_apply(totals, &rules, &study, arena);
 
-    struct evd_text role = EVD_TEXT("admin");
+    struct evd_text role = EVD_TEXT("admin"), reviewer = EVD_TEXT("reviewer");
     const struct evd_membership viewer = {.roles = {&role, 1}, .archived = row->is_archived};
-    const struct evd_overview_stage counted = {.rules = &rules, .totals = row->is_uncounted ? NULL : totals};
+    const struct evd_membership colleague = {
+        .investigator = {{9}}, .roles = {&reviewer, 1}, .is_unlinked = row->is_colleague_unlinked};
+    const struct evd_membership *members[] = {&viewer, &colleague};
+    const struct evd_totals_viewer reader = {.member = &viewer, .team = {members, row->team_size, row->team_size > 0}};
+    const struct evd_overview_stage counted = {
+        .rules = &rules, .totals = row->is_uncounted ? NULL : evd_totals_visible_to(&reader, totals, &rules, arena)};
     const struct evd_open_finding finding = {.kind = row->finding, .form = form.base.id};
     const struct evd_overview_facts facts = {
         .viewer = &viewer,
@@ -106,5 +112,26 @@ START_TEST(the_todo_list_has_the_viewers_own_work_and_nothing_twice) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: overview", a_step_is_done_only_if_nothing_in_or_before_it_is_open_or_unknown,
+START_TEST(work_waits_for_nobody_only_if_the_team_is_known_and_no_member_can_do_it) {
+    static const struct {
+        struct row review;
+        int64_t for_nobody;
+    } teams[] = {{{.is_open = true}, 0},
+                 {{.is_open = true, .team_size = 1}, 1},
+                 {{.is_open = true, .team_size = 2}, 0},
+                 {{.is_open = true, .team_size = 2, .is_colleague_unlinked = true}, 1},
+                 {{.is_open = true, .team_size = 1, .is_archived = true}, 0}};
+    struct evd_arena arena;
+    evd_arena_init(&arena, 1 << 20);
+    for (size_t i = 0; i < EVD_COUNT_OF(teams); i++) {
+        const struct evd_overview_step extraction = overview_of(&teams[i].review, &arena).steps.items[3];
+        ck_assert_int_eq(extraction.waiting.items[0].for_others, 1);
+        ck_assert_msg(extraction.waiting.items[0].for_nobody == teams[i].for_nobody, "row %zu", i);
+    }
+    evd_arena_done(&arena);
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: overview", work_waits_for_nobody_only_if_the_team_is_known_and_no_member_can_do_it,
+              a_step_is_done_only_if_nothing_in_or_before_it_is_open_or_unknown,
               the_todo_list_has_the_viewers_own_work_and_nothing_twice)

@@ -28,21 +28,43 @@ START_TEST(additions_fall_to_the_reconciler_only_if_every_reviewer_is_excused) {
                                     answered = {.standing = older};
     struct {
         struct evd_summary_member members[2];
-        bool is_owed, is_under_way;
+        bool is_owed;
         int64_t left_to_reconciler;
     } table[] = {
-        {{owes, owes}, true, false, 0},        {{owes, answered}, true, true, 0},
-        {{owes, excused}, true, false, 0},     {{excused, answered}, false, false, 0},
-        {{excused, excused}, false, false, 2}, {{answered, answered}, false, false, 0},
+        {{owes, owes}, true, 0},         {{owes, answered}, true, 0},    {{owes, excused}, true, 0},
+        {{excused, answered}, false, 0}, {{excused, excused}, false, 2}, {{answered, answered}, false, 0},
     };
     for (size_t i = 0; i < EVD_COUNT_OF(table); i++) {
         const struct evd_form_summary entry = {.members = {table[i].members, 2}};
         ck_assert_msg(evd_summary_owes_additions(&entry) == table[i].is_owed, "row %zu", i);
-        ck_assert_msg(evd_additions_are_under_way(&entry) == table[i].is_under_way, "row %zu", i);
         ck_assert_msg(evd_additions_left_to_reconciler(&entry) == table[i].left_to_reconciler, "row %zu", i);
     }
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: additions", a_session_lacks_the_newest_later_version_that_asks_unless_that_is_overridden,
+START_TEST(additions_are_under_way_once_a_session_has_reached_a_version_that_another_owes) {
+    evd_uuid gone = {{3}};
+    struct evd_version_policy policies[] = {{.seq = 2},
+                                            {.seq = 3, .asks_additions = true, .excused = {&gone, 1}},
+                                            {.seq = 4, .asks_additions = true, .excused = {&gone, 1}}};
+    const struct evd_form form = {.published_seq = 4, .policies = {policies, EVD_COUNT_OF(policies)}};
+    const struct {
+        int64_t behind, ahead;
+        bool is_excused, is_under_way;
+    } table[] = {{1, 1, false, false}, {1, 2, false, false}, {1, 3, false, true}, {3, 3, false, false},
+                 {3, 4, false, true},  {4, 4, false, false}, {1, 4, true, false}};
+    for (size_t i = 0; i < EVD_COUNT_OF(table); i++) {
+        const struct evd_form_session ahead = {
+            .author = {{1}}, .state = evd_name_of(EVD_SESSION_COMPLETED), .pinned_form_version = table[i].ahead};
+        const struct evd_form_session behind = {.author = table[i].is_excused ? gone : (evd_uuid){{2}},
+                                                .state = ahead.state,
+                                                .pinned_form_version = table[i].behind};
+        const struct evd_form_session *sessions[] = {&behind, &ahead};
+        ck_assert_msg(evd_additions_are_under_way(&form, sessions, 2) == table[i].is_under_way, "row %zu", i);
+    }
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: additions", additions_are_under_way_once_a_session_has_reached_a_version_that_another_owes,
+              a_session_lacks_the_newest_later_version_that_asks_unless_that_is_overridden,
               additions_fall_to_the_reconciler_only_if_every_reviewer_is_excused)

@@ -21,7 +21,11 @@ function runsOf({ runs = [], table, figure }: Block): Run[] {
   return [...runs, ...((table ?? figure)?.caption ?? []), ...parts.flatMap((part) => part.runs)];
 }
 
-export const gapsOf = (section: Section): Run[] => section.blocks.flatMap(runsOf).filter(({ kind }) => kind === 'gap');
+/** This section repeats the checks, which count for themselves. */
+export const listsFindings = ({ id }: Section): boolean => id === 'open-findings';
+
+export const gapsOf = (section: Section): Run[] =>
+  listsFindings(section) ? [] : section.blocks.flatMap(runsOf).filter(({ kind }) => kind === 'gap');
 
 /** A row of one cell across a table's columns. */
 export const isSubheading = (row: Row, table: Table): boolean => row.cells.length === 1 && table.columnCount > 1;

@@ -22,7 +22,7 @@ export function OpenWork({ stage, children }: Props) {
                 <ul>
                   {open.map((step) => (
                     <li>
-                      {stepTitle(step, steps)}: {waitingText(step, 'forYou', 'forOthers') || 'not checked yet'}
+                      {stepTitle(step, steps)}: {waitingText(step, 'all') || 'not checked yet'}
                     </li>
                   ))}
                 </ul>

@@ -2,12 +2,10 @@ import type { Schemas } from '@evidenced/client';
 import { useEffect } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import type { ProjectApi } from '../../api/project-api';
-import { queryClient, useGet, useRead, type Loading } from '../../api/query';
+import { queryClient, TODO, useGet, useRead, type Loading } from '../../api/query';
 
 /** A busy project is checked again each time. */
 const REFRESH_MS = 60_000;
-
-const TODO = 'to-do list';
 
 /**
  * For the badges. It never starts the long read, or every change on any page would run the checks again. It has a key

@@ -28,8 +28,8 @@ function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
           <Button
             confirm={
               solo
-                ? 'Make every completed form its study’s final answers? A study that you finalised before is skipped: choose Compare for it.'
-                : 'Finalise the answers of every study whose reviewers agree completely, unless it was compared before?'
+                ? 'Make every completed form its study’s final answers? A study whose final answers you edited is skipped, unless it has additions: choose Compare for it.'
+                : 'Finalise the answers of every study whose reviewers agree completely? In a study that was compared before, this finalises only additions, and keeps the earlier choices.'
             }
             onClick={approve}
           >
@@ -44,7 +44,7 @@ function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
           Finalised {count(approval.approved, 'study', 'studies')}; {approval.differing} with differences,{' '}
           {approval.skipped} skipped.
           {approval.skipped > 0 &&
-            ' A study is skipped if it was compared before, is reserved or queried, or is in a completed stage.'}
+            ' A study is skipped if it was compared before and has no additions, if it is reserved or queried, or if it is in a completed stage.'}
         </Note>
       )}
       <PagedList

@@ -18,6 +18,7 @@ import { InvitePartner } from './invite-partner';
 import { PlainRow } from './plain-row';
 import { RestoreNote } from './restore-note';
 import { StepRow } from './step-row';
+import { StuckWork } from './stuck-work';
 import { TeamNotes } from './team-notes';
 import { TodoList } from './todo-list';
 import { useHasEffects } from './use-has-effects';
@@ -51,6 +52,7 @@ function Steps({ overview, facts: { statements, origin, tables, synthesisCount }
   return (
     <>
       {!archived && !isFinished && <TodoList items={todo} overview={overview} />}
+      {mayEdit && <StuckWork steps={steps} />}
       {isFinished && (
         <Note tone="good">
           <span class="grow">Nothing is waiting, and the checks are clean.</span>

@@ -18,7 +18,8 @@ export function StepRow({ step, number, title, todo, skippedRecords }: Props) {
   // A draft is in the to-do list, but in no step's totals.
   const state = isYours ? 'yours' : step.state === 'yours' ? 'later' : step.state;
   const { missingFiles = [] } = step;
-  const others = waitingText(step, 'forOthers');
+  const others = waitingText(step, 'others');
+  const nobody = waitingText(step, 'nobody');
   return (
     <section class={`step is-${state}`}>
       <span class="step-mark" aria-hidden="true">
@@ -58,7 +59,8 @@ export function StepRow({ step, number, title, todo, skippedRecords }: Props) {
             {stage ? 'For others' : 'Waiting'}: {others}
           </p>
         )}
-        {!isYours && !others && (
+        {nobody && <p>No member can do this yet: {nobody}</p>}
+        {!isYours && !others && !nobody && (
           <p class="muted">
             {step.state === 'yours' ? 'After the work in your to-do list' : idleText(step, skippedRecords)}
           </p>

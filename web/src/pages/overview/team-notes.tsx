@@ -4,10 +4,9 @@ import { unlinkedNames } from '../../components/members/unlinked';
 import { useTeamSizes } from '../../components/members/use-team-sizes';
 import { useWaitingMembers } from '../../components/members/waiting';
 import type { Step } from '../../rules/overview';
-import { maySettle } from '../../rules/team-size';
 import { Note } from '../../ui/layout';
 
-/** For an administrator: why work may wait for nobody. */
+/** For an administrator: who is missing from the team. */
 export function TeamNotes({ steps }: { steps: Step[] }) {
   const { link, hasRole } = useProject();
   const members = useMembers();
@@ -15,12 +14,8 @@ export function TeamNotes({ steps }: { steps: Step[] }) {
   // InvitePartner covers the lead of a pair.
   const isAlone = useTeamSizes().value?.includes('pair') === false && members.length === 1;
   const reviewers = members.filter(({ roles }) => roles.includes('reviewer')).length;
-  const awaitsSettling = steps.some(({ waiting }) =>
-    waiting.some(({ kind, forOthers }) => (kind === 'conflicts' || kind === 'comparisons') && forOthers > 0),
-  );
-  // PartnerNote covers two reviewers.
-  const lacksReconciler = awaitsSettling && reviewers > 2 && members.filter(maySettle).length === 1;
   const needsOthers = steps.some(({ stageId, waiting }) => stageId && waiting.some(({ forOthers }) => forOthers > 0));
+  const isStuck = steps.some(({ waiting }) => waiting.some(({ forNobody }) => forNobody));
   const isNew = steps.every(({ stageId, done }) => !stageId || done === 0);
   // A member without roles may have left for good, and is not missed once the team can work.
   const missesMembers = members.some(({ unlinked, roles }) => unlinked && (roles.length > 0 || reviewers < 2));
@@ -34,19 +29,10 @@ export function TeamNotes({ steps }: { steps: Step[] }) {
           </p>
         </Note>
       )}
-      {isAlone && (needsOthers || isNew) && (
-        <Note tone={needsOthers ? 'warn' : 'info'}>
+      {isAlone && isNew && !isStuck && (
+        <Note>
           <p>
-            You are the only member{needsOthers && ', and some work needs another person'}. You can{' '}
-            <a href={link('team')}>invite your team</a>.
-          </p>
-        </Note>
-      )}
-      {lacksReconciler && (
-        <Note tone="warn">
-          <p>
-            Nobody can decide the studies that you reviewed.{' '}
-            <a href={link('team')}>Give your colleagues the Reconciler role</a>.
+            You are the only member. You can <a href={link('team')}>invite your team</a>.
           </p>
         </Note>
       )}

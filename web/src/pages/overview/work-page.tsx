@@ -9,6 +9,7 @@ import { onlyQueue } from '../../rules/todo';
 import { Card, Empty, Loaded, Note, Page } from '../../ui/layout';
 import { OwnForms } from './own-forms';
 import { StepRow } from './step-row';
+import { StuckWork } from './stuck-work';
 import { TodoList } from './todo-list';
 import { useOwnForms, type OwnForm } from './use-own-forms';
 
@@ -59,6 +60,7 @@ function Work({ kind, overview, ownForms }: { kind: Kind; overview: Overview; ow
         </Note>
       )}
       {todo.length > 0 && <TodoList items={todo} overview={overview} />}
+      {isAdmin && <StuckWork steps={steps.filter((step) => SHOWN[kind].includes(step.kind))} />}
       <ol class="card steps">
         {steps
           .filter((step) => SHOWN[kind].includes(step.kind))

@@ -2,8 +2,9 @@
 import type { OperationView, Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
+import { nameOf, useMembers } from '../../components/members/members';
 import { count } from '../../rules/format';
-import { Button, Choice, Form } from '../../ui/controls';
+import { Button, Choice, Field, Form, textOf } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
 import { useLoad } from '../../ui/hooks';
 import { Loaded, Note } from '../../ui/layout';
@@ -24,6 +25,10 @@ export function LeavingDialog({ member, name, suggestsStaying, onClose, onDone }
   const [keepRoles, setKeepRoles] = useState(mayStay && suggestsStaying);
   const removes = roles.length > 0 && !keepRoles;
   const { api, stages, link } = useProject();
+  const members = useMembers();
+  const successors = members.filter(
+    (each) => each.investigatorId !== investigatorId && each.roles.includes('reviewer'),
+  );
   const [operation, setOperation] = useState<OperationView>();
   async function run(request: Schemas['ReleaseMemberRequest']): Promise<Schemas['WithdrawalCounts']> {
     const { id } = await api.post('/members/{investigator}/release', { investigator: investigatorId }, request);
@@ -47,8 +52,9 @@ export function LeavingDialog({ member, name, suggestsStaying, onClose, onDone }
             </p>
             {additions > 0 && (
               <p>
-                <b>No longer asked of them:</b> what was added to {count(additions, 'completed form')}. The other
-                reviewer’s answers are used alone, or whoever compares the study enters them. The methods say so.
+                <b>No longer asked of them:</b> what was added to {count(additions, 'completed form')}. Without a
+                successor, the other reviewer’s answers are used alone, or whoever compares the study enters them. The
+                methods say so.
               </p>
             )}
             {completedStages.length > 0 ? (
@@ -59,8 +65,27 @@ export function LeavingDialog({ member, name, suggestsStaying, onClose, onDone }
             ) : (
               <Form
                 submit={removes ? 'Remove and free the rest' : 'Free the forms'}
-                onSubmit={() => run({ base: { version }, keepRoles }).then(onDone)}
+                onSubmit={(data) =>
+                  run({ base: { version }, keepRoles, successorId: textOf(data, 'successor') || undefined }).then(
+                    onDone,
+                  )
+                }
               >
+                {additions > 0 && (
+                  <Field
+                    label="Successor"
+                    hint="They fill in the whole form for those studies, unless they have reviewed them. For somebody who joins later, choose “Pass on their work” on this page then."
+                  >
+                    <select name="successor">
+                      <option value="">Nobody</option>
+                      {successors.map(({ investigatorId: id }) => (
+                        <option key={id} value={id}>
+                          {nameOf(id, members)}
+                        </option>
+                      ))}
+                    </select>
+                  </Field>
+                )}
                 {mayStay && (
                   <Choice checked={keepRoles} onChange={() => setKeepRoles(!keepRoles)}>
                     They stay in their other roles

@@ -99,9 +99,9 @@ function Member({ member, waits, onLeave, onWithdraw }: MemberProps) {
           <Button kind="quiet" onClick={edit}>
             Change roles
           </Button>
-          {investigatorId !== me && member.roles.length > 0 && (
+          {investigatorId !== me && (
             <Button kind="quiet" onClick={onLeave}>
-              Leaves the review
+              {member.roles.length > 0 ? 'Leaves the review' : 'Pass on their work'}
             </Button>
           )}
           {investigatorId !== me && (

@@ -8,6 +8,7 @@
 struct evd_open_finding_kind {
     struct evd_text title, effect;
     int64_t count;
+    int64_t waiting_studies; /* of a kind that stands for open work, which every page counts in studies */
 };
 
 /** Nothing if no finding is open and the cut is sealed, which means that no work was still being saved. */

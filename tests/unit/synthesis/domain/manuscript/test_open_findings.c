@@ -19,6 +19,9 @@ START_TEST(the_section_exists_only_while_something_is_open) {
     const struct evd_open_finding_kind kind = {.title = EVD_TEXT("Conflicts"), .effect = EVD_TEXT("Why."), .count = 2};
     ck_assert_str_eq(text_of(NULL, 0, true), "no section");
     ck_assert_str_eq(text_of(&kind, 1, true), "- [Conflicts (2 open problems). Why.]\n");
+    const struct evd_open_finding_kind work = {
+        .title = EVD_TEXT("Undecided"), .effect = EVD_TEXT("Why."), .count = 1, .waiting_studies = 106};
+    ck_assert_str_eq(text_of(&work, 1, true), "- [Undecided (106 studies). Why.]\n");
     ck_assert_ptr_nonnull(strstr(text_of(NULL, 0, false), "still being saved"));
 }
 END_TEST

@@ -1,0 +1,144 @@
+// A seeded history runs twice, with other hidden work. No route tells a blinded member which of the two she is in.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { until } from './locks/cluster.js';
+import { blindedReview } from './support/blinded_review.js';
+import { newKey, type Caller, type Schemas } from './support/caller.js';
+import { Daemon } from './support/daemon.js';
+import { choose, reconcile, taskPath } from './support/gold.js';
+import { operate } from './support/merging.js';
+import { read, republish } from './support/publishing.js';
+import { generator } from './support/random.js';
+import { ranked } from './support/ranking.js';
+import { seeds } from './support/renaming.js';
+import { questions } from './support/review.js';
+import { differences, walk } from './support/route_walk.js';
+import { body, type Screening } from './support/screening.js';
+
+const TITLES = ['Aspirin', 'Heparin', 'Warfarin', 'Clopidogrel', 'Apixaban'];
+const COUNTRY: Schemas['QuestionInput'] = { id: 'country', label: 'Country', kind: 'text' };
+const STEPS = 30;
+
+/** Both twins draw the same numbers. `hidden` gives them opposite answers. */
+async function twin(daemon: Daemon, seed: number, isFirst: boolean) {
+  const { review, screening, combined, combinedForm } = await blindedReview(daemon, TITLES);
+  const { admin, path } = review;
+  await body(admin.post(`${path}/disclosures`, { wholeProject: true }));
+  const [ben, cy] = [await review.member('reviewer'), await review.member('reviewer')];
+  const viewer = await review.member('reviewer');
+  const random = generator(seed);
+  const pick = <T>(items: T[]): T => items[random(items.length)]!;
+  const chance = () => random(2) === 0;
+  const hidden = () => chance() === isFirst;
+
+  const taken = new Set<string>();
+  const isNew = (...step: string[]) => !taken.has(step.join()) && Boolean(taken.add(step.join()));
+  const finished: string[] = [];
+  const visited = [review.studies[0]!, review.studies[1]!].map((study) => ({ study, saved: {} as any }));
+  let formVersion = 1;
+  const complete = (person: Caller, study: string, answers: Parameters<typeof review.body>[0], baseVersion = null) =>
+    body(person.post(`${review.session(study)}/complete`, review.body(answers, { formVersion, baseVersion })));
+
+  async function vote(stage: Screening, person: Caller, study: string, includes: boolean, how: string) {
+    await body(stage.decide(person, study, includes ? 'include' : 'exclude'));
+    if (stage !== combined || !includes || how === 'claim') return;
+    const request = review.body({ design: 'Crossover' }, { stage: combined.stage });
+    const saved = await body(person.post(`${review.session(study, combinedForm)}/${how}`, request));
+    if (study === visited[1]!.study) visited[1]!.saved = saved;
+  }
+
+  async function voteAlone(study: string) {
+    const [stage, person] = [pick([screening, combined, combined]), pick([ben, ben, cy])];
+    if (isNew(stage.stage, study))
+      await vote(stage, person, study, hidden(), pick(['save', 'save', 'complete', 'claim']));
+  }
+
+  async function settle(study: string) {
+    const [stage, includes] = [pick([screening, combined]), chance()];
+    if (!isNew(stage.stage, study)) return;
+    await vote(stage, ben, study, includes, pick(['save', 'complete']));
+    await vote(stage, cy, study, includes, 'claim');
+  }
+
+  async function extractAlone(study: string) {
+    if (!isNew('form', study)) return;
+    const saved = await complete(
+      pick([ben, cy]),
+      study,
+      hidden() ? { randomised: true, participants: 40 } : { randomised: false },
+    );
+    if (study === visited[0]!.study) visited[0]!.saved = saved;
+  }
+
+  async function finish(study: string) {
+    if (!isNew('form', study)) return;
+    for (const person of [ben, viewer]) await complete(person, study, { randomised: true });
+    await reconcile(admin, taskPath(review, study), choose({}));
+    if (formVersion === 1) finished.push(study);
+  }
+
+  async function askForAdditions() {
+    if (finished.length === 0 || formVersion > 1) return;
+    await republish(review, [...questions, COUNTRY], { policy: { completed: 'keepCounted', askAdditions: true } });
+    formVersion++;
+  }
+
+  async function add() {
+    const study = pick([...finished, '']);
+    if (formVersion === 1 || !study || !isNew('additions', study)) return;
+    const { versionId } = await body(ben.get(review.session(study)));
+    visited[0] = { study, saved: await complete(ben, study, hidden() ? { country: 'Peru' } : {}, versionId) };
+  }
+
+  async function correct() {
+    const study = pick([...finished, '']);
+    if (study && isNew('correction', study))
+      await reconcile(admin, taskPath(review, study), choose({ participants: 7 }));
+  }
+
+  const steps = [voteAlone, voteAlone, voteAlone, settle, extractAlone, finish, finish, askForAdditions, add, correct];
+  for (let step = 0; step < STEPS; step++) await pick(steps)(pick(review.studies));
+  await body(admin.post(`${path}/members`, { investigatorId: ben.id, roles: [] }));
+  if (seed % 2 === 0) await operate(review, `members/${ben.id}/release`, {});
+
+  await ranked(screening);
+  await until('the search index', async () => !(await read(review, '/search?q=aspirin')).indexing);
+  await until('the stored totals', async () => (await body(cy.get(`${path}/overview`))).complete);
+  const ids = visited.map(({ study, saved }, at) => ({
+    project: review.project,
+    stage: [screening, combined][at]!.stage,
+    profile: [screening, combined][at]!.profile,
+    form: [review.form, combinedForm][at]!,
+    study,
+    session: saved.sessionId ?? newKey(),
+    version: saved.versionId ?? newKey(),
+  }));
+  return async (roles: Schemas['Role'][]) => {
+    await body(admin.post(`${path}/members`, { investigatorId: viewer.id, roles }));
+    return walk(daemon, viewer, ids);
+  };
+}
+
+let daemons: Daemon[] = [];
+before(async () => {
+  daemons = await Promise.all([Daemon.start(), Daemon.start()]);
+});
+after(() => Promise.all(daemons.map((daemon) => daemon.done())));
+
+const BLINDED: Schemas['Role'][][] = [
+  ['observer'],
+  ['reviewer', 'queryReviewer'],
+  ['reviewer', 'reconciler'],
+  ['admin'],
+];
+
+for (const seed of seeds(2))
+  test(`seed ${seed}: every response is equal for each blinded role`, async () => {
+    const twins = await Promise.all(daemons.map((daemon, at) => twin(daemon, seed, at === 0)));
+    const told = async (roles: Schemas['Role'][]) => {
+      const [first, second] = await Promise.all(twins.map((walkAs) => walkAs(roles)));
+      return differences(first!, second!);
+    };
+    for (const roles of BLINDED) assert.deepEqual(await told(roles), [], roles.join(', '));
+    assert.notDeepEqual(await told(['reconciler']), [], 'a reconciler, who cannot review, sees the work');
+  });

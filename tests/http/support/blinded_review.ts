@@ -1,0 +1,27 @@
+// A strict review with every kind of stage in which work can be hidden.
+import type { Daemon } from './daemon.js';
+import { settled } from './publishing.js';
+import { Review, questions } from './review.js';
+import { Screening, body } from './screening.js';
+
+/** A priority screening stage, a stage with a form, a stage with both, and one that shares the latter's form. */
+export async function blindedReview(daemon: Daemon, titles: string[]) {
+  const review = await Review.create(daemon);
+  const { admin, path } = review;
+  await body(admin.post(`${path}/blinding`, { blinding: 'strict' }));
+  await review.addForm({ target: 2 }, questions);
+  const exclusionReasons = [{ id: 'animals', label: 'Animals' }];
+  const screening = await Screening.add(
+    review,
+    { agreement: { mode: 'dual' }, exclusionReasons },
+    { order: 'priority' },
+  );
+  const design = [{ id: 'design', label: 'Design', kind: 'text' }];
+  const form = await body(admin.post(`${path}/forms`, { name: 'Data', capacity: { target: 1 }, questions: design }));
+  const combined = await Screening.add(review, { agreement: { mode: 'dual' } }, { formId: form.id, name: 'Both' });
+  const sharing = await body(admin.post(`${path}/stages`, { name: 'Same form', formId: form.id }));
+  await body(admin.post(`${path}/forms/${form.id}/publications`, { baseVersion: 3 }));
+  await review.addStudies(titles.map((title) => ({ title })));
+  await settled(review);
+  return { review, screening, combined, combinedForm: form.id as string, sharing: sharing.id as string };
+}
