@@ -103,14 +103,16 @@ enum { EVD_RUN_STRUCK_BIT = 1 }; /* of every kind but EVD_RUN_INHERITED */
 #define EVD_RAISED_START "\x04"
 #define EVD_RAISED_END   "\x02"
 
-/** Append such a text without struck-out parts, and enclose its raised parts. `is_struck` is its cell's format. */
-struct evd_cell_formatting evd_text_runs_join(struct evd_text runs, bool is_struck, struct evd_buffer *out);
-
 /**
- * Append all of such a text, for a reader that reports no formatting. Raised digits after a digit become superscripts,
- * so that 10⁵ is not 105. Other raised text is plain, so that `kg/m2` still matches a form's label or option.
+ * Append such a text. Struck-out parts are left out, unless the cell has nothing else. Raised and lowered digits that
+ * would change a number become superscripts and subscripts, so that 10⁵ is not 105 and ¹200 is not 1200. Other such
+ * text is plain, so that `kg/m2` still matches a form's label or option.
+ *
+ * font              that of the cell: any kind but EVD_RUN_INHERITED
+ * encloses_raised   enclose every raised part instead, for a caller that decides what each is
  */
-void evd_text_runs_flatten(struct evd_text runs, struct evd_buffer *out);
+struct evd_cell_formatting evd_text_runs_join(struct evd_text runs, enum evd_text_run font, bool encloses_raised,
+                                              struct evd_buffer *out);
 
 /** Note a merged range such as `B2:B4`, before any data row is read. */
 void evd_merged_cells_add(struct evd_table *table, struct evd_text reference);

@@ -33,7 +33,7 @@ struct evd_workbook {
     struct evd_buffer strings, offsets; /* NUL-terminated strings; a uint32_t for each */
     struct evd_buffer value;
     struct evd_number_format formats[MAX_STYLES], styles[MAX_STYLES]; /* by number format id; by cell style */
-    bool is_font_struck[MAX_STYLES], is_style_struck[MAX_STYLES];
+    uint8_t fonts[MAX_STYLES], style_fonts[MAX_STYLES];               /* enum evd_text_run, by font id; by cell style */
     bool is_1904, reads_formatting;
     bool has_formula, has_value; /* the cell that was read last */
 };
@@ -153,15 +153,20 @@ static void read_relationships(struct evd_workbook *book, struct evd_text folder
     }
 }
 
-static bool starts_strike(const struct evd_xml_event *event) {
-    return evd_xml_starts(event, "strike") && !is_listed(evd_xml_attribute(event, "val"), "0|false");
+/* A cell's font and a run's have the same properties. `font` is an enum evd_text_run. */
+static void apply_font_property(uint8_t *font, const struct evd_xml_event *event) {
+    if (!evd_xml_starts(event, "strike|vertAlign")) return;
+    const struct evd_text value = evd_xml_attribute(event, "val");
+    if (evd_xml_starts(event, "strike") && !is_listed(value, "0|false")) *font |= EVD_RUN_STRUCK_BIT;
+    if (equals(value, "superscript")) *font = (*font & EVD_RUN_STRUCK_BIT) | EVD_RUN_RAISED;
+    if (equals(value, "subscript")) *font = (*font & EVD_RUN_STRUCK_BIT) | EVD_RUN_LOWERED;
 }
 
 static void read_fonts(struct evd_workbook *book, size_t depth) {
     struct evd_xml_event event;
     for (size_t count = 0; evd_xml_next_in(book->xml, depth, &event);) {
         count += evd_xml_starts(&event, "font");
-        if (count > 0 && count <= MAX_STYLES && starts_strike(&event)) book->is_font_struck[count - 1] = true;
+        if (count > 0 && count <= MAX_STYLES) apply_font_property(&book->fonts[count - 1], &event);
     }
 }
 
@@ -179,7 +184,7 @@ static void read_styles(struct evd_workbook *book) {
         } else if (evd_xml_starts(&event, "fonts")) {
             read_fonts(book, event.depth);
         } else if (evd_xml_starts(&event, "xf") && count < MAX_STYLES) {
-            book->is_style_struck[count] = book->is_font_struck[index_attribute(&event, "fontId", MAX_STYLES)];
+            book->style_fonts[count] = book->fonts[index_attribute(&event, "fontId", MAX_STYLES)];
             book->styles[count++] = book->formats[id];
         }
     }
@@ -204,11 +209,7 @@ static void mark_run(struct evd_buffer *value, const struct evd_xml_event *event
     if (value->size_bytes == 0 || value->bytes[value->size_bytes - 1] > EVD_RUN_STRUCK_LOWERED) return;
     uint8_t *run = &value->bytes[value->size_bytes - 1];
     if (evd_xml_starts(event, "rPr")) *run = EVD_RUN_PLAIN;
-    if (starts_strike(event)) *run |= EVD_RUN_STRUCK_BIT;
-    if (!evd_xml_starts(event, "vertAlign")) return;
-    const struct evd_text position = evd_xml_attribute(event, "val");
-    if (equals(position, "superscript")) *run = (*run & EVD_RUN_STRUCK_BIT) | EVD_RUN_RAISED;
-    if (equals(position, "subscript")) *run = (*run & EVD_RUN_STRUCK_BIT) | EVD_RUN_LOWERED;
+    apply_font_property(run, event);
 }
 
 /* The text of a cell or shared string, without formulas and phonetic hints. */
@@ -270,6 +271,8 @@ struct evd_workbook *evd_workbook_open(struct evd_source *source, const struct e
     book->xml = evd_xml_new(source, inflate_part, book);
     evd_buffer_init(&book->value, source->arena, 0);
     book->reads_formatting = options->reads_formatting;
+    memset(book->fonts, EVD_RUN_PLAIN, sizeof book->fonts);
+    memset(book->style_fonts, EVD_RUN_PLAIN, sizeof book->style_fonts);
     if (!open_zip(book, limit_or(options->max_inflated_bytes, EVD_TABLE_INFLATED_BYTES))) return book;
     struct evd_text path = find_main_part(book), folder = folder_of(path);
     if (!ends(path, ".bin") && open_part(book, path.bytes)) read_sheet_list(book);
@@ -371,11 +374,10 @@ static void read_cell(struct evd_table *table, const struct evd_xml_event *event
         if (is_boolean) value = evd_text_from(equals(value, "0") ? "FALSE" : "TRUE");
         if (is_number && (uint8_t)value.bytes[0] > EVD_RUN_STRUCK_LOWERED) {
             cell = print_number(book, value, book->styles[style], &table->storage);
-            cell.formatting.is_struck = book->reads_formatting && book->is_style_struck[style];
-        } else if (book->reads_formatting) {
-            cell.formatting = evd_text_runs_join(value, book->is_style_struck[style], &table->storage);
+            cell.formatting.is_struck = (book->style_fonts[style] & EVD_RUN_STRUCK_BIT) != 0;
         } else {
-            evd_text_runs_flatten(value, &table->storage);
+            cell.formatting =
+                evd_text_runs_join(value, book->style_fonts[style], book->reads_formatting, &table->storage);
         }
     }
     cell.text = tail(evd_buffer_text(&table->storage), start);

@@ -24,7 +24,9 @@ static struct evd_text workbook(const char *first, const char *second) {
         {"xl/main/s", "<sst><si><r><t>Rich_x000A_</t></r><r><t>text</t></r><rPh><t>hint</t></rPh></si></sst>"},
         {"xl/main/f", "<s><numFmt numFmtId='164' formatCode='0000'/><numFmt numFmtId='165' "
                       "formatCode='m/d'/><cellStyleXfs><xf/></cellStyleXfs>"
-                      "<cellXfs><xf/><xf numFmtId='14'/><xf numFmtId='164'/><xf numFmtId='165'/></cellXfs></s>"},
+                      "<fonts><font/><font><vertAlign val='superscript'/></font><font><strike/></font></fonts>"
+                      "<cellXfs><xf/><xf numFmtId='14'/><xf numFmtId='164'/><xf numFmtId='165'/>"
+                      "<xf fontId='1'/><xf fontId='2'/></cellXfs></s>"},
         {"xl/a", first},
         {"xl/b", second}};
     zip_source_t *file = zip_source_buffer_create(NULL, 0, 0, NULL);
@@ -65,6 +67,46 @@ START_TEST(raised_and_lowered_digits_never_lengthen_a_number) {
                                         SHIFTED("super", "2")));
     expect_reading(workbook(SHEET(""), sheet), &(struct evd_reference_options){0},
                    "2 title=×10⁹/L\n3 title=2.5×10⁻³ g\n4 title=200^(1,2) or 12₁\n5 title=2nd CO2 per m2\n");
+}
+END_TEST
+
+#define STYLED(properties, text) "<r><rPr>" properties "</rPr><t>" text "</t></r>"
+
+enum { PLAIN_STYLE = 0, RAISED_STYLE = 4, STRUCK_STYLE = 5 };
+
+static void expect_title(int style, const char *runs, const char *title) {
+    char sheet[2 * EVD_KIB], expected[EVD_KIB];
+    (void)snprintf(sheet, sizeof sheet, SHEET(HEADER "<row><c s='%d' t='inlineStr'><is>%s</is></c></row>"), style,
+                   runs);
+    (void)snprintf(expected, sizeof expected, "2 title=%s\n", title);
+    expect_reading(workbook(SHEET(""), sheet), &(struct evd_reference_options){0}, expected);
+}
+
+START_TEST(shifted_digits_join_no_number_on_either_side) {
+    expect_title(PLAIN_STYLE, SHIFTED("super", "1") RUN("200"), "¹200");
+    expect_title(PLAIN_STYLE, RUN("n=") SHIFTED("super", "1") SHIFTED("super", "2") RUN("200"), "n=¹²200");
+    expect_title(PLAIN_STYLE, SHIFTED("sub", "1") RUN("200 mg"), "₁200 mg");
+    expect_title(PLAIN_STYLE, RUN("12") SHIFTED("sub", "1") SHIFTED("sub", "2"), "12₁₂");
+    expect_title(PLAIN_STYLE, SHIFTED("super", "1") RUN(".5 mg"), "¹.5 mg");
+    expect_title(PLAIN_STYLE, RUN("Dose 12.") SHIFTED("super", "3"), "Dose 12.³");
+    expect_title(PLAIN_STYLE, SHIFTED("super", "1") RUN(" 200"), "¹ 200");
+    expect_title(PLAIN_STYLE, RUN("-") SHIFTED("super", "1"), "-¹");
+    expect_title(PLAIN_STYLE, SHIFTED("super", "18") RUN("F in m") SHIFTED("super", "2") RUN(", 5"), "18F in m2, 5");
+    expect_title(PLAIN_STYLE, RUN("χ") SHIFTED("super", "2"), "χ2");
+}
+END_TEST
+
+START_TEST(a_run_without_properties_has_the_font_of_its_cell) {
+    expect_title(RAISED_STYLE, RUN("1") STYLED("", "200"), "¹200");
+    expect_title(RAISED_STYLE, "<t>Trial 2</t>", "Trial 2");
+    expect_title(STRUCK_STYLE, RUN("12") STYLED("", "15"), "15");
+}
+END_TEST
+
+START_TEST(a_struck_part_is_left_out_beside_other_text) {
+    expect_title(PLAIN_STYLE, STYLED("<strike/>", "12") RUN("15"), "15");
+    expect_title(PLAIN_STYLE, RUN("n=10") STYLED("<strike/>", "x") SHIFTED("super", "3"), "n=10³");
+    expect_title(PLAIN_STYLE, STYLED("<strike/>", "12"), "12");
 }
 END_TEST
 
@@ -199,6 +241,8 @@ START_TEST(a_huge_zip_directory_is_refused_before_it_is_loaded) {
 END_TEST
 
 EVD_TEST_MAIN("formats: XLSX", number_formats_are_applied_or_flagged, raised_and_lowered_digits_never_lengthen_a_number,
-              an_escaped_control_character_is_a_space, errors_and_dates_are_not_data,
-              cells_are_read_as_the_spreadsheet_shows_them, one_of_two_tables_must_be_chosen_and_its_cells_are_exact,
+              shifted_digits_join_no_number_on_either_side, a_run_without_properties_has_the_font_of_its_cell,
+              a_struck_part_is_left_out_beside_other_text, an_escaped_control_character_is_a_space,
+              errors_and_dates_are_not_data, cells_are_read_as_the_spreadsheet_shows_them,
+              one_of_two_tables_must_be_chosen_and_its_cells_are_exact,
               a_zip_bomb_is_refused_even_if_it_lies_about_its_size, a_huge_zip_directory_is_refused_before_it_is_loaded)
