@@ -66,3 +66,29 @@ size_t evd_superscript_span_exponent(struct evd_text text) {
     }
     return text.size_bytes - rest.size_bytes;
 }
+
+/* Through the bracket that closes the first one, or 0. */
+static size_t span_brackets(struct evd_text text) {
+    enum { LONGEST_BYTES = 40 };
+    size_t depth = 0;
+    for (size_t at = 0; at < text.size_bytes && at < LONGEST_BYTES; at++) {
+        depth += text.bytes[at] == '(';
+        if (text.bytes[at] == ')' && --depth == 0) return at + 1;
+    }
+    return 0;
+}
+
+static size_t span_number(struct evd_text text) {
+    const size_t sign = begins(text, "−") ? strlen("−") : begins(text, "-");
+    const size_t whole = sign + span_digits(tail(text, sign));
+    if (whole == sign) return 0;
+    const size_t decimals = char_at(text, whole) == '.' ? span_digits(tail(text, whole + 1)) : 0;
+    return decimals > 0 ? whole + 1 + decimals : whole;
+}
+
+size_t evd_superscript_span_caret(struct evd_text text) {
+    if (!consume(&text, "^")) return 0;
+    size_t size = begins(text, "(") ? span_brackets(text) : span_number(text);
+    if (span_letters(text) == 1 && SUPERSCRIPTS[(uint8_t)text.bytes[0]] == NULL) size = 1;
+    return size > 0 ? 1 + size : 0;
+}

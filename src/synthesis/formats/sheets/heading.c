@@ -147,22 +147,37 @@ static const struct term control_events = {"ci", .role = EVD_HOLDS_EVENTS, C};
 
 struct words {
     struct evd_text items[MOST_WORDS];
-    struct evd_text exponents[MOST_WORDS]; /* directly after each item: `²`, `⁻¹`, `^2` or empty */
+    struct evd_text exponents[MOST_WORDS]; /* directly after each item: `²`, `⁻¹`, `^2`, `^(2.7)` or empty */
     size_t count;
-    size_t lone_marks; /* each ¹, ² or ³ that follows no word */
+    size_t lone_marks; /* each possible footnote mark that follows no word */
 };
 
 static bool is_lower(char c) {
     return c >= 'a' && c <= 'z';
 }
 
-static bool begins_square_or_cube(struct evd_text text) {
-    return begins(text, "²") || begins(text, "³") || begins(text, "^2") || begins(text, "^3");
+/* What follows the `^` or `^(` that starts a text. Empty without a caret. */
+static struct evd_text after_caret(struct evd_text text) {
+    return consume(&text, "^(") || consume(&text, "^") ? text : EVD_TEXT("");
+}
+
+static bool begins_unit_power(struct evd_text text) {
+    return begins(text, "²") || begins(text, "³") || begins(text, "^2") || begins(text, "^3") ||
+           (begins(text, "^(") && is_digit(char_at(after_caret(text), 0)));
+}
+
+/* No footnote has a negative or fractional number. */
+static bool is_certain_power(struct evd_text exponent) {
+    if (consume(&exponent, "⁻")) return exponent.size_bytes > 0;
+    struct evd_text number = after_caret(exponent);
+    const bool is_negative = consume(&number, "-") || consume(&number, "−");
+    const size_t digits = span_digits(number);
+    return digits > 0 && (is_negative || (char_at(number, digits) == '.' && is_digit(char_at(number, digits + 1))));
 }
 
 /* The micro sign is a letter only in `µm²`. Forms list the outcome of "Dose µg mean" as "Dose g". */
 static bool begins_micro_power(struct evd_text text) {
-    return consume(&text, "\u00b5") && span_letters(text) == 1 && begins_square_or_cube(tail(text, 1));
+    return consume(&text, "\u00b5") && span_letters(text) == 1 && begins_unit_power(tail(text, 1));
 }
 
 /* Bytes of other scripts count as letters, except in the punctuation and signs that headings have. */
@@ -197,9 +212,7 @@ static size_t word_bytes(struct evd_text text) {
 }
 
 static struct evd_text leading_exponent(struct evd_text text) {
-    if (!begins(text, "^")) return head(text, evd_superscript_span_exponent(text));
-    const size_t prefix = 1 + begins(text, "^-"), digits = span_digits(tail(text, prefix));
-    return head(text, digits > 0 ? prefix + digits : 0);
+    return head(text, begins(text, "^") ? evd_superscript_span_caret(text) : evd_superscript_span_exponent(text));
 }
 
 /* Has it only ¹, ² and ³? People type these as footnote marks. */
@@ -211,9 +224,12 @@ static bool may_be_mark(struct evd_text exponent) {
 static struct words split(struct evd_text text) {
     struct words words = {.count = 0};
     while (text.size_bytes > 0) {
-        const struct evd_text raised = head(text, evd_superscript_span_exponent(text));
+        const struct evd_text raised = leading_exponent(text);
         size_t size = separator_bytes(text);
-        if (size == 0 || !may_be_mark(raised)) {
+        if (begins(raised, "^") && !is_certain_power(raised)) {
+            words.lone_marks++;
+            size = raised.size_bytes;
+        } else if (size == 0 || !may_be_mark(raised)) {
             if (words.count == MOST_WORDS) return (struct words){.count = 0};
             size = raised.size_bytes > 0 ? raised.size_bytes : word_bytes(text);
             words.items[words.count] = spelled_out(head(text, size), tail(text, size));
@@ -343,10 +359,14 @@ static bool is_in_lettered_name(const struct words *words, size_t at, struct evd
     return is_arm_letter(words, at) && (context.has_arm_b || (at > 0 && is_listed(words->items[at - 1], lettered)));
 }
 
-/* In "Area m² mean" and "Area in² SD", another word names the number, so `m` and `in` are units. */
+/*
+ * `min⁻¹` and `m^(2.7)` are always units. In "Area m² mean" and "Area in² SD", another word names the number, so `m`
+ * and `in` are units too.
+ */
 static bool is_unit_with_power(const struct words *words, size_t at) {
     const struct evd_text word = words->items[at];
-    if (!begins_square_or_cube(words->exponents[at]) ||
+    if (is_certain_power(words->exponents[at])) return true;
+    if (!begins_unit_power(words->exponents[at]) ||
         !(evd_text_equal(word, EVD_TEXT("m")) || evd_text_equal(word, EVD_TEXT("in"))))
         return false;
     for (size_t next = 0; next < words->count;) {
@@ -414,7 +434,8 @@ static size_t find_squares(struct evd_text text, struct evd_heading *heading) {
         const struct evd_text exponent = leading_exponent(tail(text, at));
         if (exponent.size_bytes == 0) continue;
         const struct evd_text before = tail(head(text, at), at > CONTEXT_BYTES ? at - CONTEXT_BYTES : 0);
-        const enum evd_column_role role = is_listed(exponent, "²|^2") ? evd_heading_squared_role(strip(before)) : 0;
+        const enum evd_column_role role =
+            is_listed(exponent, "²|^2|^(2)") ? evd_heading_squared_role(strip(before)) : 0;
         if (role != 0) heading->squares |= EVD_COLUMN_BIT(role);
         count += role != 0;
         at += exponent.size_bytes - 1;
@@ -428,8 +449,8 @@ static size_t find_squares(struct evd_text text, struct evd_heading *heading) {
  */
 static bool is_power(struct evd_text word, struct evd_text exponent, bool is_known, const char *rest_end) {
     if (exponent.size_bytes == 0) return false;
-    const bool is_of_symbol =
-        evd_text_length(word) <= SYMBOL_LETTERS && !is_digit(word.bytes[0]) && is_listed(exponent, "²|³|^2|^3");
+    const bool is_of_symbol = evd_text_length(word) <= SYMBOL_LETTERS && !is_digit(word.bytes[0]) &&
+                              is_listed(exponent, "²|³|^2|^3|^(2)|^(3)");
     if (!is_known) return is_of_symbol || equals(word, "10") || !may_be_mark(exponent);
     return begins(exponent, "⁻") ||
            (is_of_symbol && rest_end != NULL && rest_end + 1 == word.bytes && *rest_end == '/');

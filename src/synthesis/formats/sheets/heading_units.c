@@ -4,11 +4,16 @@
 #include "evidenced/synthesis/domain/imported/spelling.h"
 #include "formats/input/superscript.h"
 
-/* The brackets that end the heading, or an empty text at its end. */
+/* The brackets that end the heading, or an empty text at its end. Those of `m^(2.7)` do not count. */
 static struct evd_text last_brackets(struct evd_text name) {
-    for (size_t at = name.size_bytes; ends(name, ")") && at-- > 0;)
-        if (name.bytes[at] == '(') return tail(name, at);
-    return tail(name, name.size_bytes);
+    size_t start = name.size_bytes;
+    for (size_t at = 0; ends(name, ")") && at < name.size_bytes; at++) {
+        const size_t raised = evd_superscript_span_caret(tail(name, at));
+        if (name.bytes[at] == '(') start = at;
+        if (at + raised == name.size_bytes) start = name.size_bytes;
+        if (raised > 0) at += raised - 1;
+    }
+    return tail(name, start);
 }
 
 static struct evd_text before_brackets(struct evd_text name) {

@@ -117,6 +117,6 @@ static void write_text(struct evd_text text, mark_test *is_mark, struct evd_buff
 void evd_raised_text_read(struct evd_text text, struct evd_buffer *whole, struct evd_buffer *bare) {
     write_text(text, NULL, whole);
     write_text(text, is_mark_of_number, bare);
-    if (evd_sheet_cell_parse(strip(evd_buffer_text(bare))).shape <= EVD_SHAPE_TEXT)
+    if (evd_sheet_cell_parse(strip(evd_buffer_text(bare))).shape == EVD_SHAPE_TEXT)
         write_text(text, is_mark_of_word, bare);
 }

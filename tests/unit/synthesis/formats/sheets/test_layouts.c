@@ -357,14 +357,15 @@ END_TEST
                                                                                                         "</w>"
 #define MOE(cells) SHEET("<row>" TEXT("Moe 2020") cells "</row>")
 
-/* Style 1 is struck out. */
+/* Style 1 is struck out, and style 2 is raised. */
 static void expect_workbook(const char *sheet, const char *answers, const char *parts) {
     static char archive[16 * EVD_KIB];
     const char *const entries[][2] = {
         {"xl/workbook.xml", "<workbook><sheet name='Falls' r:id='a'/></workbook>"},
         {"xl/_rels/workbook.xml.rels", "<R><R Id='a' Type='/worksheet' Target='a'/><R Type='/styles' Target='f'/></R>"},
-        {"xl/f", "<s><fonts><font><strike val='0'/></font><font><strike/></font></fonts>"
-                 "<cellXfs><xf fontId='0'/><xf fontId='1'/></cellXfs></s>"},
+        {"xl/f", "<s><fonts><font><strike val='0'/></font><font><strike/></font>"
+                 "<font><vertAlign val='superscript'/></font></fonts>"
+                 "<cellXfs><xf fontId='0'/><xf fontId='1'/><xf fontId='2'/></cellXfs></s>"},
         {"xl/a", sheet}};
     zip_source_t *file = zip_source_buffer_create(NULL, 0, 0, NULL);
     zip_t *zip = zip_open_from_source(file, ZIP_TRUNCATE, NULL);
@@ -419,6 +420,16 @@ START_TEST(a_mark_after_words_is_listed_and_can_be_kept) {
     expect_workbook(papers, "raised:Falls:1=keep", "Moe 2020ᵃ:\nMoe 2020ᵇ:\nn=30 3;\n!Column 1\n“30ᶜ” as “30”\n!? ");
     expect_workbook(MOE(NUMBER(2) MARKED("NR", "a")), "", "“NRᵃ” as “NR”\n!doubt raised\n!? ");
     expect_workbook(MEANS(MARKED("inch", "2"), NUMBER(5)), "", "!raised");
+}
+END_TEST
+
+#define LOWERED(text) STYLED("<vertAlign val='subscript'/>", text)
+
+START_TEST(shifted_digits_before_a_number_are_no_part_of_it) {
+    expect_workbook(MEANS(TEXT("g"), RUNS(2, RUN("1") STYLED("", "200"))), "", "“¹200” is not a number\n!1200");
+    expect_workbook(MEANS(TEXT("g"), RUNS(0, LOWERED("1") RUN("200"))), "", "“₁200” is not a number\n!1200");
+    expect_workbook(MEANS(TEXT("g"), RUNS(0, RUN("200") RAISED("a") LOWERED("1"))), "", "is not a number\n!2001");
+    expect_workbook(MEANS(TEXT("g"), RUNS(2, "<t>200</t>")), "", "n=20 200 1;\n!raised");
 }
 END_TEST
 
@@ -568,6 +579,29 @@ START_TEST(a_unit_in_a_heading_keeps_its_power_whatever_its_letters) {
 }
 END_TEST
 
+START_TEST(a_power_in_a_heading_names_no_number_and_no_arm) {
+    static const char *const units[][2] = {{"g/m^(2.7)", "g m^(2.7)"},
+                                           {"g/m^(1.7)", "g m^(1.7)"},
+                                           {"g/m^2.7", "g m^2.7"},
+                                           {"g/m^(2)", "g m^(2)"},
+                                           {"g·m⁻²", "g m⁻²"},
+                                           {"L·min^-1", "L min^-1"},
+                                           {"L·s^(-1)", "L s^(-1)"},
+                                           {"(g/cm)^(2.7)", "g cm ^(2.7)"},
+                                           {"Hb^S", "Hb^S"}};
+    char file[EVD_KIB], parts[EVD_KIB];
+    for (size_t i = 0; i < EVD_COUNT_OF(units); i++) {
+        (void)snprintf(file, sizeof file, "Study,N,LVMI (%s) mean,LVMI (%s) SD\nEk 2019,20,4,1", units[i][0],
+                       units[i][0]);
+        (void)snprintf(parts, sizeof parts, "LVMI %s meanSd All participants n=20 4 1;\n!raised", units[i][1]);
+        expect(file, "", parts);
+    }
+    expect("Study,N,Mean,\"SD^(1,2)\"\nEk 2019,20,4,1", "", "All participants n=20 4 1;\nwithout its raised mark");
+    expect("Study,N,\"Mean (SD)^(1,2)\"\nEk 2019,20,4 (1)", "", "All participants n=20 4 1;\nwithout its raised mark");
+    expect("Study,MD,SE^(2)\nEk 2019,4,0.04", "squared=square", "estimate MD 0.2 4;");
+}
+END_TEST
+
 START_TEST(a_mark_after_a_unit_that_is_no_power_is_asked_about) {
     expect_workbook(MEANS(MARKED("g", "a"), NUMBER(5)), "", "“gᵃ” as “g”\ndoubt raised:Falls:2 proposes marks");
     expect_workbook(MEANS(MARKED("g", "*"), NUMBER(5)), "", "“g*” as “g”\ndoubt raised:Falls:2");
@@ -607,6 +641,9 @@ START_TEST(arms_with_different_powers_in_their_headings_are_not_compared_unasked
     expect(WITH_UNITS("10⁹ CFU", "placebo"), "", "meanSd 10⁹ CFU n=40 21.4 6.2;\n!? powers");
     expect(WITH_UNITS("kg/m²", "kg/m2"), "",
            "kg m² meanSd Intervention n=40 21.4 6.2; kg m² meanSd Control* n=41 25 6.8;\n!? powers");
+    expect(WITH_UNITS("g/m^(2.7)", "g/m^(1.7)"), "", "? powers");
+    expect(WITH_UNITS("g/m^(2.7)", "g/m2.7"), "",
+           "g m^(2.7) meanSd Intervention n=40 21.4 6.2; g m^(2.7) meanSd Control* n=41 25 6.8;\n!? powers");
     expect(WITH_UNITS("kg/m2", "kg/m²"), "",
            "kg m² meanSd Intervention n=40 21.4 6.2; kg m² meanSd Control* n=41 25 6.8;\n!? powers");
 }
@@ -634,6 +671,7 @@ EVD_TEST_MAIN("formats: layouts of sheets", an_estimate_that_the_arms_cannot_giv
               a_joined_spelling_holds_for_experiments_and_judgements, only_a_risk_of_bias_becomes_a_judgement,
               na_and_nan_are_authors, hidden_and_struck_rows_are_in_doubt, raised_marks_and_struck_parts_are_no_digits,
               a_mark_after_words_is_listed_and_can_be_kept, every_row_that_lost_a_mark_is_listed,
+              shifted_digits_before_a_number_are_no_part_of_it, a_power_in_a_heading_names_no_number_and_no_arm,
               a_power_of_ten_is_a_number_or_is_asked_about, powers_of_ten_in_headings_name_different_outcomes,
               an_outcome_in_a_heading_keeps_its_powers, a_squared_spread_is_asked_about,
               a_chosen_column_of_units_keeps_its_raised_text, an_exponent_after_a_letter_is_one_unit_in_both_spellings,

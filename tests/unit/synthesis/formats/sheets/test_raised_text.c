@@ -67,6 +67,8 @@ START_TEST(a_footnote_mark_is_told_apart) {
         {.text = "21.4" UP("a") " (6.2)" UP("†"), .whole = "21.4ᵃ (6.2)†", .bare = "21.4 (6.2)"},
         {.text = "2×10" UP("5") " (1×10" UP("4") ")" UP("b"), .whole = "2×10⁵ (1×10⁴)ᵇ", .bare = "2×10⁵ (1×10⁴)"},
         {.text = "Mean" UP("a,b") " (kg/m" UP("2") ")", .whole = "Mean^(a,b) (kg/m²)", .bare = "Mean (kg/m²)"},
+        {.text = "NR" UP("2"), .whole = "NR²", .bare = "NR"},
+        {.text = "–" UP("3"), .whole = "–³", .bare = "–"},
         {.text = "Low" UP("**"), .whole = "Low**", .bare = "Low"},
         {.text = "Lund et al" UP("2"), .whole = "Lund et al²", .bare = "Lund et al"},
         {.text = "Lund 2010" UP("[3–5]"), .whole = "Lund 2010^([3–5])", .bare = "Lund 2010"}};
