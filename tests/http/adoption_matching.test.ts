@@ -470,9 +470,12 @@ test("a workbook's cells are stored as they show, or refused by name", async () 
   );
 });
 
-/** A workbook whose numbers show two decimal places. */
+/** A workbook whose numbers show two decimal places. A text that starts with `<r>` is a list of runs. */
 function workbookOf(rows: (string | number)[][]): Buffer {
-  const cell = (value: string | number) => `<c ${typeof value === 'string' ? 't="str"' : ''}><v>${value}</v></c>`;
+  const cell = (value: string | number) =>
+    String(value).startsWith('<r>')
+      ? `<c t="inlineStr"><is>${value}</is></c>`
+      : `<c ${typeof value === 'string' ? 't="str"' : ''}><v>${value}</v></c>`;
   return Buffer.from(
     zipSync({
       'xl/workbook.xml': strToU8('<workbook><sheet name="One" id="a"/></workbook>'),
@@ -486,6 +489,29 @@ function workbookOf(rows: (string | number)[][]): Buffer {
     }),
   );
 }
+
+test('raised and struck-out digits do not join a number, and struck-out text is reported', async () => {
+  const { review, external, ada, rowsOf } = await setUp();
+  const run = (text: string, font = '') => `<r><rPr>${font}</rPr><t>${text}</t></r>`;
+  const corrected = run('12', '<strike/>') + run('15');
+  const send = async (path: string, ...rows: string[][]) => {
+    const { id, refusals, omissions = [] } = await summaryOf(review.admin.finish(path, fileOf(workbookOf(rows))));
+    const value = refusals?.[0]?.column ?? (await rowsOf(id))[0]!.changes![0]!.new;
+    return [value, ...omissions.map(({ what, count, firstRow }) => `${count} from ${firstRow}: ${what}`)];
+  };
+  const load = (cell: string) =>
+    send(external.loadPath(`reviewer=${ada.id}`, 'dryRun=true'), ['Title', 'participants'], ['Study 0', cell]);
+  const update = (cell: string) =>
+    send(`${review.path}/bulk-updates?dryRun=true`, ['studyId', 'volume'], [review.studies[0]!, cell]);
+
+  assert.deepEqual(await load(run('1', '<vertAlign val="superscript"/>') + run('200')), ['participants']);
+  assert.deepEqual(await load(corrected), ['15', '1 from 2: Struck-out parts of cells left out']);
+  assert.deepEqual(await update(corrected), ['15', '1 from 2: Struck-out parts of cells left out']);
+  assert.deepEqual(await load(run('12', '<strike/>')), [
+    '12',
+    '1 from 2: Cells that are struck out, but were read like the others',
+  ]);
+});
 
 test("a workbook's decimal places are kept in decimals and text, and do not change a count or code", async () => {
   const { review, external, ada, rowsOf } = await setUp();

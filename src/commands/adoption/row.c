@@ -181,6 +181,7 @@ static void check_cell(const struct parser *parser, size_t at) {
     const struct evd_load_column *column = &parser->load->columns.items[at];
     enum evd_cell_display display = parser->source->cells[at].display;
     if (evd_spreadsheet_is_error(cell_at(parser, at))) (void)reject(parser, at, EVD_ERROR_SPREADSHEET_ERROR);
+    evd_bulk_file_report_struck(parser->call, &parser->load->file, parser->source, at);
     if (display == EVD_DISPLAY_SAME) return;
     if (display == EVD_DISPLAY_SAME_NUMBER && column->target == EVD_LOAD_QUESTION) {
         int kind = evd_definition_question(parser->load->form, column->question)->kind.value;

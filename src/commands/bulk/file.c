@@ -183,6 +183,16 @@ static void parse_row(struct parser *parser) {
     if (trimmed(parser, DECISION).size_bytes > 0) parse_decision(parser);
 }
 
+void evd_bulk_file_report_struck(struct evd_call *call, struct evd_bulk_file *file, const struct evd_table_row *row,
+                                 size_t column) {
+    const struct evd_cell_formatting formatting = row->cells[column].formatting;
+    if (formatting.had_struck_part)
+        evd_bulk_report_omission(&file->report, "Struck-out parts of cells left out", row->number, call->arena);
+    if (formatting.is_struck)
+        evd_bulk_report_omission(&file->report, "Cells that are struck out, but were read like the others", row->number,
+                                 call->arena);
+}
+
 static bool read_row(struct evd_call *call, const struct evd_table_row *source, struct evd_bulk_row *row) {
     struct evd_bulk_file *file = call->parts.state;
     struct parser parser = {.arena = &call->parts.arenas[EVD_BULK_CHUNK_ARENA], .row = row};
@@ -190,6 +200,7 @@ static bool read_row(struct evd_call *call, const struct evd_table_row *source, 
         parser.cells[column] = file->columns[column] == 0 ? ((struct evd_table_cell){.text = EVD_TEXT("")})
                                                           : source->cells[file->columns[column] - 1];
         file->staged_bytes += parser.cells[column].text.size_bytes;
+        if (file->columns[column] > 0) evd_bulk_file_report_struck(call, file, source, file->columns[column] - 1);
     }
     parse_row(&parser);
     return true;

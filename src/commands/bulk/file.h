@@ -47,6 +47,10 @@ struct evd_bulk_file {
  * empty. */
 void evd_bulk_file_advance(struct evd_call *call, struct evd_bulk_file *file);
 
+/** Warn in the file's report if a cell that is read has struck-out text. */
+void evd_bulk_file_report_struck(struct evd_call *call, struct evd_bulk_file *file, const struct evd_table_row *row,
+                                 size_t column);
+
 /* The hooks of an upload, which runs in parts, one per chunk. Its parse sets call->parts.state to a file with a layout.
  */
 void evd_bulk_upload_read(struct evd_call *call);
