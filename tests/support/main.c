@@ -7,6 +7,11 @@
 static const struct evd_test_file *files;
 
 void evd_test_register(struct evd_test_file *file) {
+    for (const struct evd_test_file *other = files; other != NULL; other = other->next) {
+        if (strcmp(other->source, file->source) != 0) continue;
+        (void)fprintf(stderr, "%s has more than one EVD_TEST_MAIN. Put its tests in one list.\n", file->source);
+        abort();
+    }
     file->next = files;
     files = file;
 }
