@@ -1,4 +1,4 @@
-// files.mjs TOTALS FILE...   runs test files in one process for each core, and prints a line for each test
+// files.mjs TOTALS FILE...   runs test files in JOBS processes (default: one for each core), and prints a line for each test
 //
 // The largest files start first. A process whose file failed is replaced, so that what it left behind fails no other file.
 // A file that does not end, because a failed test left something open, fails by its name when its time is up; the others
@@ -9,6 +9,7 @@ import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 
 const seconds = Number(process.env.EVIDENCED_FILE_TIMEOUT ?? 1500); // only hangs reach it, on a busy machine too
+const jobs = Number(process.env.JOBS || availableParallelism());
 const beside = (name) => fileURLToPath(new URL(name, import.meta.url));
 const [totalsPath, ...queue] = process.argv.slice(2);
 const size = (file) => statSync(file, { throwIfNoEntry: false })?.size ?? 0;
@@ -65,5 +66,5 @@ async function workUntilDone() {
   while (queue.length > 0) await work();
 }
 
-await Promise.all(Array.from({ length: Math.min(availableParallelism(), queue.length) }, workUntilDone));
+await Promise.all(Array.from({ length: Math.min(jobs, queue.length) }, workUntilDone));
 writeFileSync(totalsPath, `${totals.passed} ${totals.failed} ${totals.skipped}\n`);

@@ -12,7 +12,7 @@ function messageOf(type, { name, skip, todo, details: { type: kind, error, durat
     const detail = inspect(error.cause ?? error).slice(0, 20_000);
     return { result: 'failed', name: isSuite ? 'outside its tests' : name, durationMs, detail };
   }
-  if (isSuite) return undefined;
+  if (isSuite && !skip) return undefined; // the tests of a skipped suite are never declared, so it counts as one
   if (skip || todo) return { result: 'skipped', name, detail: typeof skip === 'string' ? skip : undefined };
   return { result: 'passed', name, durationMs };
 }
