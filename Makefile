@@ -64,10 +64,13 @@ profile-or = $(if $(filter file,$(origin PROFILE)),$1,$(PROFILE))
 # What a build depends on outside the clone, as a command that prints it.
 TOOLCHAIN = $(CC) -v 2>&1; $(PKG_CONFIG) --modversion $$(sh mk/libraries)
 
+shell-quote = '$(subst ','\'',$1)'
+
 # $(call if-changed,PATTERN,VERSIONS) COMMAND runs a check, unless it has passed with the same contents of all files whose
 # paths match PATTERN, and the same output of the command VERSIONS.
-if-changed = { $2; find . -regextype posix-extended -regex '.*/(node_modules|dist|\.git)|\./build[^/]*' -prune -o \
-               -type f -regex '\./($1)' -print0 | LC_ALL=C sort -z | xargs -0 sha256sum; } | tools/cached '$(CACHE)/lint'
+if-changed = tools/cached '$(CACHE)/lint' $(call shell-quote,$2; $(call hash-files,$1))
+hash-files = find . -regextype posix-extended -regex '.*/(node_modules|dist|\.git)|\./build[^/]*' -prune -o \
+             -type f -regex '\./($1)' -print0 | LC_ALL=C sort -z | xargs -0 sha256sum
 if-web-changed = $(call if-changed,.*\.([cm]?[jt]sx?|json|yaml)|(web|examples/review|tools/lint|mk)/.*|\.[^/]*,$(NODE) --version)
 
 # A newer compiler's warning must not stop a user's build. The checks set WERROR for every profile.

@@ -28,8 +28,8 @@ define build-release
 	    echo 'skipped: release $* needs commit $(COMMIT_$*) (git fetch --unshallow) or RELEASES_DIR'; \
 	else \
 	    echo '  BUILD release $*' && mkdir -p $(@D) && \
-	    { $(TOOLCHAIN); cat tools/build-release tools/units.awk; } | \
-	    tools/cached '$(CACHE)/releases' -o $@ tools/build-release $3 $(COMMIT_$*) $@ CC='$(CC)' CFLAGS='$1 -g0 -w' LDFLAGS='$2'; \
+	    tools/cached '$(CACHE)/releases' -o $@ $(call shell-quote,$(TOOLCHAIN); cat tools/build-release tools/units.awk) \
+	        tools/build-release $3 $(COMMIT_$*) $@ CC='$(CC)' CFLAGS='$1 -g0 -w' LDFLAGS='$2'; \
 	fi
 endef
 
