@@ -14767,6 +14767,82 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+  /v1/projects/{project}/forms/{form}/validation:
+    post:
+      operationId: validateAnswers
+      tags:
+        - Sessions
+      summary: Validate answers without saving them
+      description: |-
+        Applies the validation of Complete to the answers in the request, and responds with the same `ValidationFailed`. Use it to
+        show what is missing while a form is filled in. It stores nothing and reads no session, so send every answer, saved or not.
+        An unpublished `formVersion` is `NotFound`.
+
+        Complete can still be refused for a reason outside the answers, such as `StaleBase` or `AtCapacity`.
+
+        Any role in the project may do this. The body has at most 8 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Form"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ValidationRequest"
+            example:
+              formVersion: 1
+              answers:
+                - question: randomised
+                  value: true
+                  baseRevision: null
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ValidationView"
+              example:
+                answerCount: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/ValidateAnswersConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ValidateAnswers
+      x-capability: read
+      x-max-bytes: 8388608
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - FormVersionNotRenderable
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
   /v1/projects/{project}/studies/{study}/forms/{form}/session/fix:
     post:
       operationId: fix
@@ -61306,6 +61382,36 @@ components:
               rule: required
               expected: boolean
               found: null
+    ValidationRequest:
+      type: object
+      description: All the answers of one form.
+      required:
+        - formVersion
+        - answers
+      properties:
+        formVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: The published version to validate against.
+        answers:
+          type: array
+          maxItems: 10000
+          items:
+            $ref: "#/components/schemas/AnswerChangeInput"
+          description: Each answer at most once. `baseRevision` is ignored.
+      additionalProperties: false
+    ValidationView:
+      type: object
+      description: The answers are valid and complete.
+      required:
+        - answerCount
+      properties:
+        answerCount:
+          type: integer
+          format: int64
+          minimum: 0
+          description: How many answers were validated.
     Verdict:
       type: string
       description: A screening decision.
@@ -65599,6 +65705,32 @@ components:
                 CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
                 ValidationFailed: "#/components/schemas/ValidationFailed"
                 LockNotHeld: "#/components/schemas/LockNotHeld"
+    ValidateAnswersConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Refused`: Not allowed.
+        - `FormVersionNotRenderable`: This form version cannot be shown.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/FormVersionNotRenderable"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Refused: "#/components/schemas/Refused"
+                FormVersionNotRenderable: "#/components/schemas/FormVersionNotRenderable"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
     WithdrawConflict:
       description: |-
         - `StaleBase`: The base version has changed.

@@ -340,6 +340,11 @@ static void pin_sessions(void) {
                                         "insert headPage 1\n"
                                         "insert pendingProgress 1\n"
                                         "replace study 1\n");
+    struct reply validated =
+        pin(&evd_command_validate_answers, (struct evd_ids){.project = house.project, .form = house.form}, person(1),
+            "{\"formVersion\":1,\"answers\":[{\"question\":\"q1\",\"value\":\"a\",\"baseRevision\":null}]}",
+            "get membership 1\n");
+    reply_done(&validated);
     struct reply completed =
         pin_on_session(&evd_command_complete, save_body(&house, text_of(&saved, "versionId"), 1, 0, ""),
                        "get membership 1\n"

@@ -215,6 +215,10 @@ static void extract(void) {
     (void)snprintf(version, sizeof version, "%s", shared.f_version);
     next_version(&evd_command_upgrade, 102, version, "'formVersion':2");
     next_version(&evd_command_complete, 103, version, "'formVersion':2,'answers':[]");
+    char *whole = json_of("{'formVersion':2,'answers':[{'question':'q1','value':'a','baseRevision':null}]}");
+    ask_for(&evd_command_validate_answers, (struct evd_ids){.project = house.project, .form = house.form}, house.admin,
+            910103, whole);
+    free(whole);
     tell_exposures(version);
     look_at_sessions(version);
     next_version(&evd_command_withdraw, 104, version, "");

@@ -111,7 +111,7 @@ const rights: [Role[], string[]][] = [
   [['admin'], ['setHighlights']],
   [['admin'], ['acceptFinding', 'reopenFinding', 'reportMissingFiles', 'dismissMissingFiles']],
   [['admin', 'reconciler'], ['getChecks', 'getRetractions', 'exportCodebookXlsx', 'exportEffectsXlsx', 'exportLeftOutXlsx', 'exportBiasTableXlsx']],
-  [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getFormChanges', 'requestChange', 'listChangeRequests', 'getChangeRequest', 'rejectChange']],
+  [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['getFormChanges', 'validateAnswers', 'requestChange', 'listChangeRequests', 'getChangeRequest', 'rejectChange']],
   [['admin'], [
     'editForm', 'previewForm', 'previewProfile', 'reviseFormPolicy', 'reviseProfilePolicy', 'renameProject', 'renameForm', 'renameStage', 'listFences', 'releaseFence',
     'listDefinitionEvents', 'publishStageSettings', 'completeStage', 'reopenStage', 'approveChange', 'cancelOperation',

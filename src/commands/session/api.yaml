@@ -73,6 +73,19 @@ operations:
       draftEtag: 2
       answerCount: 2
       answers: [{question: blinding, revision: e5f60718-293a-8b4c-95e6-f708192a3b4c}]
+  ValidateAnswers:
+    tag: Sessions
+    summary: Validate answers without saving them
+    description: |
+      Applies the validation of Complete to the answers in the request, and responds with the same `ValidationFailed`. Use it to
+      show what is missing while a form is filled in. It stores nothing and reads no session, so send every answer, saved or not.
+      An unpublished `formVersion` is `NotFound`.
+
+      Complete can still be refused for a reason outside the answers, such as `StaleBase` or `AtCapacity`.
+    request:
+      formVersion: 1
+      answers: [{question: randomised, value: true, baseRevision: null}]
+    response: {answerCount: 1}
   Fix:
     tag: Sessions
     summary: Accept answers changed in another form
@@ -366,6 +379,14 @@ types:
     members:
       draft: The session's draft. Null if nothing was autosaved.
       formVersion: The published version, as the person was shown it.
+  validation_request:
+    description: All the answers of one form.
+    members:
+      answers: "Each answer at most once. `baseRevision` is ignored."
+      formVersion: The published version to validate against.
+  validation_view:
+    description: The answers are valid and complete.
+    members: {answerCount: How many answers were validated.}
   release_place_request:
     description: The reviewer slot to free.
   withdraw_request:

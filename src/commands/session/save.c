@@ -121,18 +121,9 @@ static bool touches_elements(const struct evd_call *call, const struct save *sta
     return false;
 }
 
-static struct evd_answer answer_of(const struct evd_answer_change *asked) {
-    return (struct evd_answer){.question = asked->question,
-                               .path = asked->path.items,
-                               .path_count = asked->path.count,
-                               .value = &asked->value,
-                               .notes = asked->notes,
-                               .quotes = EVD_QUOTES_INIT(asked->quotes)};
-}
-
 static bool has_long_answer(const struct save *state) {
     for (size_t i = 0; i < state->changed_count; i++) {
-        struct evd_answer answer = answer_of(state->changed[i].asked);
+        struct evd_answer answer = evd_answer_of_change(state->changed[i].asked);
         if (evd_answer_size_bytes(&answer) > EVD_LONG_ANSWER_BYTES) return true;
     }
     return false;
@@ -238,7 +229,7 @@ static void collect_changes(struct evd_call *call, struct save *state) {
 }
 
 static struct evd_answer answer_of_change(struct evd_call *call, const struct save *state, size_t at) {
-    struct evd_answer answer = answer_of(state->changed[at].asked);
+    struct evd_answer answer = evd_answer_of_change(state->changed[at].asked);
     answer.pointer = evd_text_print(evd_call_arena(call), "/answers/%zu", at);
     return answer;
 }

@@ -113,6 +113,16 @@ static inline struct evd_answer evd_session_answer_of(const struct evd_annotatio
                                .quotes = EVD_QUOTES_INIT(revision->quotes)};
 }
 
+/** An answer of a request, to be checked; the caller sets its pointer. Borrows. */
+static inline struct evd_answer evd_answer_of_change(const struct evd_answer_change *asked) {
+    return (struct evd_answer){.question = asked->question,
+                               .path = asked->path.items,
+                               .path_count = asked->path.count,
+                               .value = &asked->value,
+                               .notes = asked->notes,
+                               .quotes = EVD_QUOTES_INIT(asked->quotes)};
+}
+
 /* What derivation leaves to be written. */
 struct evd_session_outcome {
     enum evd_version_kind kind;
