@@ -55,6 +55,7 @@ story('a doubt stays until it is settled, and Complete asks about an open one', 
   await page.locator('.doubt').scrollIntoViewIfNeeded();
   await audit(page, 'fill-doubt');
   await page.setViewportSize(LAPTOP);
+  await question(page, 'Study design').getByRole('radio').first().check();
   await page.getByRole('button', { name: 'Complete' }).click();
   await sees(page, '1 doubt is still open.');
   await page.keyboard.press('Escape');
@@ -63,7 +64,6 @@ story('a doubt stays until it is settled, and Complete asks about an open one', 
   await sees(page, 'Pain, Baseline, Aspirin: SD.');
   await page.getByRole('button', { name: 'Checked' }).press('Enter');
   await page.locator('.doubt').waitFor({ state: 'detached' });
-  await question(page, 'Study design').getByRole('radio').first().check();
   await submit(page, 'Complete');
 });
 

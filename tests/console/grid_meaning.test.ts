@@ -389,7 +389,7 @@ test('a result of only the men does not take the whole arm’s n without a doubt
 
 test('the outline counts the results that lack n', () => {
   const { tree } = confirmed(sheet('Mean (SD)|Drug (n = 40)|Placebo', 'Pain|5.1 (1.1)|5.0 (1.3)'), FORM);
-  const entries = outlineOf(tree).flatMap((section) => section.entries);
+  const entries = outlineOf(tree, []).flatMap((section) => section.entries);
   assert.equal(entries.find(({ outcome }) => outcome === 'Pain')!.lacks, '1 row without n');
 });
 
@@ -406,6 +406,6 @@ test('the outline does not ask for all participants where their subgroups have r
   const subgroup = FORM.find(({ measures }) => measures === 'subgroup')!.id;
   const events = tree.answers.filter(({ question }) => tree.questions.get(question)!.measures === 'events');
   const men = tree.withAnswers(events.map(({ path }) => ({ question: subgroup, path, value: 'Men' })));
-  const entries = outlineOf(men).flatMap((section) => section.entries);
+  const entries = outlineOf(men, []).flatMap((section) => section.entries);
   assert.equal(entries.find(({ outcome }) => outcome === 'Death')!.lacks, undefined);
 });

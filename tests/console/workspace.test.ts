@@ -100,9 +100,9 @@ story('the outline names what is missing, and goes there', async () => {
   await cell(page, 'Pain, 6 weeks, Drug: Mean').fill('12');
 
   await unfold();
-  await sees(outline, '1 empty row');
+  await sees(outline, '3 empty cells');
   await audit(page, 'workspace-outline');
-  await press(outline, 'Pain 1 empty row, 1 row without n');
+  await press(outline, 'Pain 3 empty cells, 1 row without n');
   await page
     .getByRole('group', { name: /^Pain, 6 weeks, Placebo/ })
     .locator('input:focus')

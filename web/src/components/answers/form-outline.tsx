@@ -1,34 +1,17 @@
 // The outline of a form in a workspace: a row of sections that unfolds, or a column where there is room.
-import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { useWindowEvent } from '../../ui/hooks';
 import { Icon } from '../../ui/icon';
-import type { Comparison } from './editor';
-import { countToDo, outlineOf, type OutlineEntry } from './outline';
+import type { OutlineEntry } from './outline';
+import { OutlineBadges } from './outline-badges';
 import { jumpTo } from './outline-jump';
 import { OutlineList } from './outline-list';
-import type { LiveForm } from './use-form';
+import { useOutline, type OutlineSource } from './use-outline';
 
-/** The outline reads the whole form, so it waits for a pause in typing. */
-const PAUSE_MS = 400;
 const COLUMN_FROM_PX = 900;
 
-type Props = { form: LiveForm; comparison?: Comparison };
-
-function useSections({ form, comparison }: Props) {
-  const read = () => outlineOf(form.tree, comparison);
-  const [sections, setSections] = useState(read);
-  useEffect(() => {
-    const timer = setTimeout(() => {
-      const next = read();
-      if (JSON.stringify(next) !== JSON.stringify(sections)) setSections(next);
-    }, PAUSE_MS);
-    return () => clearTimeout(timer);
-  });
-  return sections;
-}
-
-export function FormOutline(props: Props) {
-  const sections = useSections(props);
+export function FormOutline(source: OutlineSource) {
+  const outline = useOutline(source);
   const root = useRef<HTMLDivElement>(null);
   const toggle = useRef<HTMLButtonElement>(null);
   const [isColumn, setIsColumn] = useState(false);
@@ -56,13 +39,9 @@ export function FormOutline(props: Props) {
 
   // The same element is not rendered again on a key press.
   return useMemo(() => {
-    const lacking = countToDo(sections.flatMap(({ entries }) => entries));
     const summary = (
       <>
-        Outline{' '}
-        <span class={`badge ${lacking > 0 ? 'warn' : 'good'}`}>
-          {lacking > 0 ? `${lacking} to do` : 'Nothing missing'}
-        </span>
+        Outline <OutlineBadges outline={outline} />
       </>
     );
     return (
@@ -87,8 +66,8 @@ export function FormOutline(props: Props) {
             <Icon name={isOpen ? 'up' : 'down'} />
           </button>
         )}
-        <OutlineList sections={sections} withEntries={isColumn || isOpen} onJump={jump} />
+        <OutlineList sections={outline.sections} withEntries={isColumn || isOpen} onJump={jump} />
       </div>
     );
-  }, [sections, isColumn, isOpen]);
+  }, [outline, isColumn, isOpen]);
 }

@@ -1,5 +1,5 @@
 import { Icon } from '../../ui/icon';
-import { countToDo, type OutlineEntry, type OutlineSection } from './outline';
+import { countsOf, type OutlineEntry, type OutlineSection } from './outline';
 
 /** A longer section lists only what it lacks, and no more than this. */
 const MAX_ENTRIES = 40;
@@ -11,13 +11,13 @@ export function OutlineList({ sections, withEntries, onJump }: Props) {
     <li key={entry.key + entry.outcome}>
       <button
         type="button"
-        class={entry.lacks ? 'lacking' : entry.isAnswered ? 'answered' : undefined}
+        class={entry.lacks ? `lacking ${entry.toDo > 0 ? '' : 'accepted'}` : entry.isAnswered ? 'answered' : undefined}
         onClick={() => onJump(entry)}
       >
         <i>{entry.isAnswered && !entry.lacks && <Icon name="check" />}</i>
         <span>{entry.label}</span>{' '}
         <small class={entry.lacks ? undefined : 'visually-hidden'}>
-          {entry.lacks ?? (entry.isAnswered ? 'answered' : 'optional, empty')}
+          {entry.lacks ?? (entry.isAnswered ? 'answered' : 'empty')}
         </small>
       </button>
     </li>
@@ -26,15 +26,22 @@ export function OutlineList({ sections, withEntries, onJump }: Props) {
     <ol class="outline-sections">
       {sections.map(({ title, entries }) => {
         const lacking = entries.filter(({ lacks }) => lacks);
+        const { toDo, toCheck } = countsOf(entries);
         const listed = entries.length > MAX_ENTRIES ? lacking.slice(0, MAX_ENTRIES) : entries;
         return (
           <li key={entries[0]!.key}>
             <button type="button" title={title} onClick={() => onJump(entries[0]!)}>
               <span>{title}</span>{' '}
-              {lacking.length > 0 && (
-                <b>
-                  {countToDo(lacking)}
+              {toDo > 0 && (
+                <b title={`${toDo} to do`}>
+                  {toDo}
                   <span class="visually-hidden"> to do</span>
+                </b>
+              )}{' '}
+              {toCheck > 0 && (
+                <b class="to-check" title={`${toCheck} to check`}>
+                  {toCheck}
+                  <span class="visually-hidden"> to check</span>
                 </b>
               )}
             </button>

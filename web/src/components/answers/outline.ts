@@ -1,110 +1,116 @@
-// A form's sections with their questions and outcome tables, and what each still lacks. Pure.
-import { doubtsIn } from '../../rules/doubts';
+// A form's sections with their questions and outcome tables, and the gaps in each. Pure.
+import type { AnswerError } from '../../api/validation';
 import { count } from '../../rules/format';
-import { keyOf, placeOf, type FormTree, type Node } from '../../rules/tree';
+import { groupBy, keyOf, nodeKeyOf, placeOf, type FormTree, type Node } from '../../rules/tree';
 import type { Comparison } from './editor';
+import { gapsOf, isError, withDescendants, type Gap } from './gaps';
 import { nestsByOutcome, outcomesOf } from './outcomes/by-outcome';
-import type { Outcome } from './outcomes/outcome';
-import { isNumeric, readCell, type Row } from './table/cells';
 
-export type OutlineEntry = {
+/** Numbers of answers. Complete and Finalise refuse those `toDo`, and accept those `toCheck`. */
+export type Counts = { toDo: number; toCheck: number };
+
+type Status = Counts & {
+  /** What it lacks, such as "2 answers required". */
+  lacks?: string;
+  /** The key of the first node in it that needs an answer or a choice. */
+  firstOpen?: string;
+};
+
+export type OutlineEntry = Status & {
   label: string;
   /** The key of its question at the top level. */
   key: string;
   /** Set for one of that question's outcome tables. */
   outcome?: string;
   isAnswered: boolean;
-  /** What it lacks, such as "2 empty rows". An optional question lacks nothing. */
-  lacks?: string;
-  /** How many differences it has left. */
-  differences?: number;
-  /** The key of the first node in it that needs an answer or a choice. */
-  firstOpen?: string;
 };
 
 export type OutlineSection = { title: string; entries: OutlineEntry[] };
+
+/** The key of the note that lists the answers to questions that are no longer asked. */
+export const LEFTOVERS_KEY = '[leftovers]';
 
 /** Where the reviewers differ, and nobody has chosen yet. */
 type Undecided = Pick<Comparison, 'isOpen' | 'countOpen'>;
 const NOTHING_UNDECIDED: Undecided = { isOpen: () => false, countOpen: () => 0 };
 
+/** In the order in which an entry names them. */
+const DESCRIPTIONS: Record<Gap['kind'], (answers: number) => string> = {
+  invalid: (answers) => `${count(answers, 'answer')} to correct`,
+  leftover: (answers) => `${answers} to remove`,
+  doubt: (answers) => count(answers, 'doubt'),
+  invalidSize: (answers) => `${count(answers, 'arm')} with an invalid n`,
+  noArms: () => 'none entered',
+  noResults: () => 'no results',
+  noNumbers: () => 'no numbers',
+  emptyCell: (answers) => count(answers, 'empty cell'),
+  noSize: (answers) => `${count(answers, 'row')} without n`,
+  required: (answers) => `${count(answers, 'answer')} required`,
+};
+
 const hasAnswer = ({ answer, elements }: Node): boolean => answer !== undefined || elements.length > 0;
 
-const withDescendants = (nodes: Node[]): Node[] =>
-  nodes.flatMap((node) => [node, ...withDescendants(node.elements.flatMap(({ children }) => children))]);
-
-/** Differences hide the rest, since a choice may fill what is empty. The outline leads to the first gap that is named. */
-function gapsOf(
-  nodes: Node[],
-  undecided: Undecided,
-  rows?: string,
-): Pick<OutlineEntry, 'lacks' | 'differences' | 'firstOpen'> {
-  const open = nodes.find(undecided.isOpen);
-  if (open) {
-    const differences = undecided.countOpen(nodes);
-    return {
-      lacks: differences > 1 ? `${differences} to decide` : 'to decide',
-      differences,
-      firstOpen: keyOf(placeOf(open)),
-    };
-  }
-  const doubted = nodes.find(({ answer }) => doubtsIn(answer?.notes).length > 0);
-  const unanswered = nodes.filter((node) => node.question.required && !hasAnswer(node));
-  const required = nodes.length === 1 ? 'required' : `${count(unanswered.length, 'answer')} required`;
-  const first = doubted ?? (rows ? undefined : unanswered[0]);
+/** The outline leads to the first gap that it names. */
+function statusOf(gaps: Gap[]): Status {
+  const byKind = groupBy(gaps, ({ kind }) => kind);
+  const named = Object.entries(DESCRIPTIONS).filter(([kind]) => byKind.has(kind));
+  const first = named[0] && byKind.get(named[0][0])![0]!;
+  const isAtTable = first?.kind === 'noNumbers' || first?.kind === 'emptyCell';
+  const toDo = gaps.filter(isError).length;
   return {
-    lacks: [doubted && 'to check', rows, unanswered[0] && required].filter(Boolean).join(', ') || undefined,
-    firstOpen: first && keyOf(placeOf(first)),
+    toDo,
+    toCheck: gaps.length - toDo,
+    lacks: named.map(([kind, describe]) => describe(byKind.get(kind)!.length)).join(', ') || undefined,
+    firstOpen: first && !isAtTable ? nodeKeyOf(first.place) : undefined,
   };
 }
 
-/** A row can have its arm's n without a result. */
-const isResult = ({ question }: Node): boolean => isNumeric(question) && question.measures !== 'participants';
-
-/** Events, and an arm's mean or median, cannot be analysed without it. */
-const NEEDS_SIZE: (string | undefined)[] = ['events', 'cases', 'mean', 'median', 'correlation'];
-
-function gapsInRows(tree: FormTree, { times }: Outcome): string | undefined {
-  const isFilled = (row: Row) => (node: Node) => readCell(tree, row, node).value !== undefined;
-  const hasResult = (row: Row) => row.nodes.filter(isResult).some(isFilled(row));
-  // A paper that gives its subgroups need not give all participants too.
-  const rows = times.flatMap(({ rows: own }) =>
-    own.some((row) => row.subgroup && hasResult(row)) ? own.filter((row) => row.subgroup || hasResult(row)) : own,
-  );
-  const empty = rows.filter((row) => !hasResult(row));
-  if (empty.length === rows.length) return 'no numbers';
-  const unsized = rows.filter(
-    (row) =>
-      row.nodes.some(({ question, answer }) => answer && NEEDS_SIZE.includes(question.measures)) &&
-      row.nodes.some((node) => node.question.measures === 'participants' && !isFilled(row)(node)),
-  );
-  const gaps = [
-    empty[0] && count(empty.length, 'empty row'),
-    unsized[0] && `${count(unsized.length, 'row')} without n`,
-  ];
-  return gaps.filter(Boolean).join(', ') || undefined;
+/** Differences hide an entry's gaps, since a choice may fill what is empty. */
+function differencesIn(nodes: Node[], undecided: Undecided): Status | undefined {
+  const open = nodes.find(undecided.isOpen);
+  if (!open) return undefined;
+  const toDo = undecided.countOpen(nodes) || 1;
+  return { toDo, toCheck: 0, lacks: toDo > 1 ? `${toDo} to decide` : 'to decide', firstOpen: keyOf(placeOf(open)) };
 }
 
-function entriesOf(tree: FormTree, node: Node, undecided: Undecided): OutlineEntry[] {
+function entriesOf(tree: FormTree, node: Node, gaps: Gap[], undecided: Undecided): OutlineEntry[] {
   const own = { label: node.question.label, key: keyOf(placeOf(node)), isAnswered: hasAnswer(node) };
-  if (!nestsByOutcome(tree, node.question)) return [{ ...own, ...gapsOf(withDescendants([node]), undecided) }];
+  if (!nestsByOutcome(tree, node.question)) {
+    const status = statusOf(gaps);
+    if (!own.isAnswered && gaps[0]?.kind === 'required') status.lacks = 'required';
+    return [{ ...own, ...(differencesIn(withDescendants([node]), undecided) ?? status) }];
+  }
+  const byTable = groupBy(gaps, ({ place }) => keyOf({ question: node.question.id, path: place.path?.slice(0, 1) }));
+  const statusAt = (key: string, nodes: Node[]) => differencesIn(nodes, undecided) ?? statusOf(byTable.get(key) ?? []);
   const tables = outcomesOf(tree, node, { needsAttention: undecided.isOpen, addedSubgroups: {} }).map((outcome) => {
     const { children } = node.elements.find(({ answer }) => keyOf(answer) === outcome.key)!;
-    const gaps = gapsOf(withDescendants(children), undecided, gapsInRows(tree, outcome));
-    return { ...own, label: outcome.name, outcome: outcome.name, ...gaps };
+    return { ...own, label: outcome.name, outcome: outcome.name, ...statusAt(outcome.key, withDescendants(children)) };
   });
-  return [{ ...own, ...gapsOf([node], undecided) }, ...tables];
+  return [{ ...own, ...statusAt(own.key, [node]) }, ...tables];
 }
 
-export function outlineOf(tree: FormTree, undecided = NOTHING_UNDECIDED): OutlineSection[] {
+/** `errors` are the daemon's for the tree's answers. */
+export function outlineOf(tree: FormTree, errors: AnswerError[], undecided = NOTHING_UNDECIDED): OutlineSection[] {
+  // A reference to an arm that is still to decide is settled with that arm.
+  const isDeciding = undecided.countOpen(withDescendants(tree.roots)) > 0;
+  const gaps = gapsOf(tree, isDeciding ? errors.filter(({ code }) => code !== 'brokenReference') : errors);
+  const roots = new Set(tree.roots.map(({ question }) => question.id));
+  const byRoot = groupBy(gaps, ({ kind, place }) => {
+    const root = (place.path?.[0] ?? place).question;
+    return kind !== 'leftover' && roots.has(root) ? root : LEFTOVERS_KEY;
+  });
   const sections: OutlineSection[] = [];
   for (const node of tree.roots) {
     if (node.heading || sections.length === 0) sections.push({ title: node.heading ?? 'Questions', entries: [] });
-    sections.at(-1)!.entries.push(...entriesOf(tree, node, undecided));
+    sections.at(-1)!.entries.push(...entriesOf(tree, node, byRoot.get(node.question.id) ?? [], undecided));
   }
-  return sections;
+  const leftovers = byRoot.get(LEFTOVERS_KEY);
+  if (!leftovers) return sections;
+  const entry = { label: 'Answers', key: LEFTOVERS_KEY, isAnswered: true, ...statusOf(leftovers) };
+  return [...sections, { title: 'No longer asked', entries: [entry] }];
 }
 
-/** Each difference counts, as it does beside Finalise. Any other entry that lacks something counts once. */
-export const countToDo = (entries: OutlineEntry[]): number =>
-  entries.reduce((sum, { lacks, differences }) => sum + (differences || (lacks ? 1 : 0)), 0);
+export const countsOf = (entries: Counts[]): Counts => ({
+  toDo: entries.reduce((sum, { toDo }) => sum + toDo, 0),
+  toCheck: entries.reduce((sum, { toCheck }) => sum + toCheck, 0),
+});

@@ -2,10 +2,11 @@
 import { Reconciliation, type Schemas } from '@evidenced/client';
 import { isBlinded, nullIfMissing, problemOf, type ProjectApi } from '../../api/project-api';
 import { useProject } from '../../api/context';
+import { AnswerValidator } from '../../api/validation';
 import { HiddenNote } from '../../components/blinding/hidden-note';
 import { DiscardButton } from '../../components/answers/discard-button';
 import { FormOutline } from '../../components/answers/form-outline';
-import { confirmDoubts } from '../../components/answers/fill/confirm-doubts';
+import { confirmGaps } from '../../components/answers/confirm-gaps';
 import { FormToolbar } from '../../components/answers/form-toolbar';
 import { draftsClosed, holdDraft } from '../../components/answers/hold-draft';
 import { answerErrors, Questions, SubmitError } from '../../components/answers/questions';
@@ -87,6 +88,7 @@ async function open(api: ProjectApi, me: string, ids: { study: string; form: str
     ids,
     record,
     isOwnImported,
+    validator: new AnswerValidator(api, ids.form, current.comparison.formVersion),
     ...(await readForm(api, ids, current.comparison)),
     ...current,
   };
@@ -114,6 +116,8 @@ function Editor({ stage, opened, reopen }: EditorProps) {
     realign: (change) => replace(change(autosave.resolution)),
   });
   const { tree } = form;
+  // Finalise withdraws the answers that are no longer asked.
+  const validate = () => opened.validator.validate(form.tree.inOrder());
   const [{ analysis, finding }] = useQueryState();
   const { only, note } = useAdditions(
     tree,
@@ -146,7 +150,7 @@ function Editor({ stage, opened, reopen }: EditorProps) {
   }
 
   async function publish() {
-    if (!(await confirmDoubts(form.tree, 'Finalise'))) return;
+    if (!(await confirmGaps(form.tree, 'Finalise'))) return;
     await reasons.explain(withoutHidden(rows, autosave.resolution, tree), send);
   }
 
@@ -176,7 +180,7 @@ function Editor({ stage, opened, reopen }: EditorProps) {
 
   return (
     <>
-      {!only && <FormOutline form={form} comparison={comparison} />}
+      {!only && <FormOutline form={form} validate={validate} comparison={comparison} />}
       <Pane label="Form">
         <AcceptedQueries {...opened.ids} />
         {note}

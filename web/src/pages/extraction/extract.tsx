@@ -3,13 +3,13 @@ import type { Draft, Schemas } from '@evidenced/client';
 import { useLayoutEffect } from 'preact/hooks';
 import { nullIfMissing, ok, type ProjectApi } from '../../api/project-api';
 import { projectLink, useProject } from '../../api/context';
+import { AnswerValidator } from '../../api/validation';
 import { DiscardButton } from '../../components/answers/discard-button';
 import { FormOutline } from '../../components/answers/form-outline';
-import { confirmDoubts } from '../../components/answers/fill/confirm-doubts';
+import { confirmGaps } from '../../components/answers/confirm-gaps';
 import { FormToolbar } from '../../components/answers/form-toolbar';
 import { draftsClosed, holdDraft } from '../../components/answers/hold-draft';
 import { answerErrors, Questions, SubmitError } from '../../components/answers/questions';
-import { emptyTables } from './empty-tables';
 import { removedQuestions } from './removed-questions';
 import { SaveStatus } from '../../components/answers/save-status';
 import { CellTools } from '../../components/answers/table/cell-tools';
@@ -17,7 +17,6 @@ import { useAdditions } from '../../components/answers/use-additions';
 import { useForm } from '../../components/answers/use-form';
 import { StudyLink } from '../../components/study/study-link';
 import { Button } from '../../ui/controls';
-import { askToConfirm } from '../../ui/dialog';
 import { useAction, useLoad, useNavigate, useRedraw } from '../../ui/hooks';
 import { Badge, ErrorNote, Loaded, Note } from '../../ui/layout';
 import { TableReader } from '../../components/answers/grid/table-reader';
@@ -78,7 +77,8 @@ async function open(api: ProjectApi, { stage, study }: Props, signal: AbortSigna
   const mainReport = reports.items.find(({ id }) => id === study)?.mainReportId;
   const drafted = additions ? changedPlaces(session!.answers, draft.allShown()) : [];
   const form = { questions, removed, formVersion, publishedVersion, additions, drafted };
-  return { ...form, record, mainReport, draft, endClaim, claimError };
+  const validator = new AnswerValidator(api, ids.form, formVersion);
+  return { ...form, validator, record, mainReport, draft, endClaim, claimError };
 }
 
 function Editor({
@@ -107,6 +107,7 @@ function Editor({
     [...opened.drafted, ...answerErrors(action.error)],
     'Enter what this study reports of that, and complete the form. Your other answers stay.',
   );
+  const validate = () => opened.validator.validate(form.tree.answers);
   const shared = { draft, tree, action };
   useLayoutEffect(() => draft.subscribe(redraw), [draft]);
 
@@ -124,17 +125,15 @@ function Editor({
   }
 
   async function complete() {
-    const empty = emptyTables(form.tree).map((name) => `“${name}”`);
-    const question = `You entered no numbers for ${new Intl.ListFormat('en-GB').format(empty)}. Complete the form without them?`;
-    if (empty.length > 0 && !(await askToConfirm(question, 'Complete anyway'))) return;
-    if (!(await confirmDoubts(form.tree, 'Complete'))) return;
+    // A form that will be refused gets its errors marked first.
+    if (!opened.validator.hasRefused(form.tree.answers) && !(await confirmGaps(form.tree, 'Complete'))) return;
     await submit('complete');
     advance();
   }
 
   return (
     <>
-      {!only && <FormOutline form={form} />}
+      {!only && <FormOutline form={form} validate={validate} />}
       <Pane label="Form">
         {mainReport && (
           <Note tone="warn">

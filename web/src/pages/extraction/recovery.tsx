@@ -6,6 +6,7 @@ import { isWorkAtRisk, KEEP_TAB_OPEN } from '../../api/storage';
 import { DiscardButton } from '../../components/answers/discard-button';
 import { RemovalText } from '../../components/answers/removal-text';
 import { contentOf, FormTree, type Answer, type Question } from '../../rules/tree';
+import { LEFTOVERS_KEY } from '../../components/answers/outline';
 import { Button } from '../../ui/controls';
 import { dateTime } from '../../rules/format';
 import { useLoad, type Action } from '../../ui/hooks';
@@ -120,7 +121,7 @@ export function LeftoverAnswers({ draft, tree, action, removed }: Props & { remo
   );
   return leftover.length === 0 ? null : (
     <Note tone="warn">
-      <div class="grow">
+      <div class="grow" data-answer={LEFTOVERS_KEY} tabIndex={-1}>
         These answers no longer apply. Remove them before you complete the form.
         <AnswerList tree={named} answers={leftover} />
       </div>

@@ -1,0 +1,48 @@
+// The questions before a form is handed in with gaps that the daemon accepts.
+import type { FormTree } from '../../rules/tree';
+import { askToConfirm } from '../../ui/dialog';
+import { warningsOf, type Gap } from './gaps';
+
+const MAX_LISTED = 5;
+
+type Verb = 'Complete' | 'Finalise';
+type Confirmation = { question: string; details?: string[] };
+
+const listed = (items: string[]) => new Intl.ListFormat('en-GB').format(items);
+
+const namesOf = (gaps: Gap[], kind: Gap['kind']) =>
+  listed([...new Set(gaps.filter((gap) => gap.kind === kind).map(({ subject }) => `“${subject}”`))]);
+
+function aboutOmissions(gaps: Gap[]): Confirmation[] {
+  const has = (kind: Gap['kind']) => gaps.some((gap) => gap.kind === kind);
+  const omitted = [
+    has('noArms') && 'no arms',
+    has('noResults') && 'no results',
+    has('invalidSize') && `no valid n for ${namesOf(gaps, 'invalidSize')}`,
+    has('noNumbers') && `no numbers for ${namesOf(gaps, 'noNumbers')}`,
+  ].flatMap((text) => text || []);
+  return omitted.length > 0 ? [{ question: `You entered ${listed(omitted)}. Complete the form without them?` }] : [];
+}
+
+function aboutDoubts(tree: FormTree, gaps: Gap[], verb: Verb): Confirmation[] {
+  const doubts = gaps.filter(({ kind }) => kind === 'doubt');
+  if (doubts.length === 0) return [];
+  const count = doubts.length === 1 ? '1 doubt is' : `${doubts.length} doubts are`;
+  const details = doubts.slice(0, MAX_LISTED).map(({ place, subject }) => `${tree.fullLabel(place)}: ${subject}`);
+  return [
+    {
+      question: `${count} still open. ${verb} without checking?`,
+      details: [...details, 'An open doubt stays in the note of its answer.'],
+    },
+  ];
+}
+
+/** Resolves to whether to go on. */
+export async function confirmGaps(tree: FormTree, verb: Verb): Promise<boolean> {
+  const gaps = warningsOf(tree);
+  // The reviewers have confirmed what they omitted, so Finalise does not ask again at each correction.
+  const confirmations = [...(verb === 'Complete' ? aboutOmissions(gaps) : []), ...aboutDoubts(tree, gaps, verb)];
+  for (const { question, details } of confirmations)
+    if (!(await askToConfirm(question, `${verb} anyway`, details))) return false;
+  return true;
+}
