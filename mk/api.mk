@@ -12,6 +12,7 @@ NPM_CI       = $(NPM) ci --prefer-offline --no-progress --loglevel=error $(if $(
 # Twice, in case the registry was away for a moment.
 $(NPM_PACKAGES): package.json package-lock.json
 	@echo '  NPM'
+	@echo 'Installing packages from npm. This can take some minutes.'
 	@$(NPM_CI) || $(NPM_CI)
 	@touch $@ node_modules/.installed-console
 

@@ -17,12 +17,14 @@ queue.sort((a, b) => size(b) - size(a));
 // A process keeps the MongoDB databases that it has leased, and mongod cannot hold those of a whole suite open.
 const sharesProcess = process.env.EVIDENCED_TEST_STORE !== 'mongodb';
 const totals = { passed: 0, failed: 0, skipped: 0 };
+const failures = [];
 
 function report(file, { result, name, durationMs, detail }) {
   totals[result]++;
   const time = durationMs === undefined ? '' : `  (${(durationMs / 1000).toFixed(1)} s)`;
   if (result === 'passed') console.log(`ok ${file}: ${name}${time}`);
-  if (result === 'skipped') console.log(`skipped: ${file}: ${name}${detail ? ` (${detail})` : ''}`);
+  if (result === 'failed') failures.push(`${file}: ${name}`);
+  if (result === 'skipped' && !process.env.ONLY_TEST) console.log(`skipped: ${file}: ${name}${detail ? ` (${detail})` : ''}`);
   if (result === 'failed') console.log(`not ok ${file}: ${name}${time}\n${(detail ?? '').replace(/^/gm, '    ')}`);
 }
 
@@ -67,4 +69,5 @@ async function workUntilDone() {
 }
 
 await Promise.all(Array.from({ length: Math.min(jobs, queue.length) }, workUntilDone));
+if (totals.passed > 0) for (const failure of failures) console.log(`failed above: ${failure}`);
 writeFileSync(totalsPath, `${totals.passed} ${totals.failed} ${totals.skipped}\n`);

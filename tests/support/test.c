@@ -53,6 +53,10 @@ int evd_test_run(const char *suite_name, const TTest *const *tests, size_t count
     SRunner *runner = srunner_create(suite);
     srunner_run_all(runner, CK_NORMAL);
     int failed = srunner_ntests_failed(runner);
+    if (srunner_ntests_run(runner) == 0 && getenv("CK_RUN_CASE") != NULL) {
+        (void)fputs("No test has the name in CK_RUN_CASE.\n", stderr);
+        failed = 1;
+    }
     srunner_free(runner);
     return failed == 0 ? EXIT_SUCCESS : EXIT_FAILURE;
 }
