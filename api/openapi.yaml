@@ -22977,7 +22977,8 @@ paths:
         Stores the flow, the included studies, each analysis with its rows and result, the summary of findings and the manuscript.
         It includes every command acknowledged before this request, and never changes. It is also a frozen PRISMA report.
 
-        This is a long read. A version holds at most 64 MiB.
+        This is a long read. A version holds at most 64 MiB besides its uploaded figures. To fit, it leaves out and names
+        the manuscript's largest tables.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -26190,11 +26191,12 @@ paths:
         - Syntheses
       summary: Upload the figure of an outside result
       description: |-
-        The body is a PNG or JPEG file of at most 6,000 pixels a side, whose content shows its format. Anything else is
-        `ValidationFailed`. The receipt's id is the `figureId`, and is the same for the same bytes. A project holds at most
-        200 figures, and 64 MiB of them.
+        The body is a PNG or JPEG file of at most 16,000 pixels a side and 100 million in all, whose content shows its
+        format. It is decoded, and anything else is `ValidationFailed`. The receipt's id is the `figureId`, and is the same
+        for the same bytes. A project holds at most 200 figures, and 64 MiB of them. A manuscript shows 24 MiB of them.
+        While a store of 0.7.0 awaits its activation, a file above 2 MiB or 6,000 pixels a side is `Refused`.
 
-        Needs the role `admin` or `reconciler`. The body has at most 2 MiB.
+        Needs the role `admin` or `reconciler`. The body has at most 7 MiB.
       parameters:
         - $ref: "#/components/parameters/Project"
         - $ref: "#/components/parameters/IdempotencyKey"
@@ -26245,7 +26247,7 @@ paths:
           $ref: "#/components/responses/Transport"
       x-command: UploadOutsideFigure
       x-capability: export
-      x-max-bytes: 2097152
+      x-max-bytes: 7340032
       x-outcomes:
         - RetryableConflict
         - Locked
@@ -51510,6 +51512,11 @@ components:
           maxLength: 400
           x-max-bytes: 400
           description: The estimate and its interval, as the manuscript prints them.
+        figureLeftOut:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Why its figure cannot be shown, such as a damaged file that an earlier release accepted.
     OutsideSource:
       type: object
       description: The export that an outside result was computed from.
@@ -60084,6 +60091,11 @@ components:
           items:
             $ref: "#/components/schemas/SynthesisGroup"
           description: Its groups of studies.
+        leftOut:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The limit that it exceeds. It then has no text and no groups.
     TagList:
       type: object
       description: Tags, sorted by name.

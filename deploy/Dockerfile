@@ -29,6 +29,7 @@ RUN apt-get update -q \
     && apt-get install -q -y --no-install-recommends \
         ca-certificates curl libbson-1.0-0 libcurl4 libjansson4 libmicrohttpd12 libmongoc-1.0-0 \
         librocksdb7.8 libssl3 libuv1 libexpat1 libzip4 libarchive13 libutf8proc2 libxlsxwriter4 liblinear4 libsodium23 libsqlite3-0 zlib1g \
+        libpng16-16 libjpeg62-turbo \
     && rm -rf /var/lib/apt/lists/* \
     && install -d -o 10001 -g 10001 -m 0700 /data
 COPY --from=build /src/build/release/evidenced /src/build/release/evidencectl /src/bin/* /usr/local/bin/

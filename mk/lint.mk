@@ -23,15 +23,17 @@ tidy = TIDY_HEADERS='$(LINT_HEADERS)' TIDY_VERSION="$$(clang-tidy --version | gr
        xargs -P $(JOBS) -I{} tools/tidy '$(CACHE)/tidy' '$1' {} '$(CC)' $2 $(LINT_FLAGS)
 
 lint-tidy: $(GENERATED)
-	@awk -v into=$(LINT)/units -f tools/units.awk $(filter-out $(XLSX_SRC),$(LINT_SRCS)) >$(BUILD)/lint-units
+	@awk -v into=$(LINT)/units -f tools/units.awk $(filter-out $(XLSX_SRC) $(JPEG_SRC),$(LINT_SRCS)) >$(BUILD)/lint-units
 	@$(call tidy,-clang-analyzer-*) <$(BUILD)/lint-units
 	@echo $(XLSX_SRC) | $(call tidy,-clang-analyzer-*,$(XLSX_FLAGS))
+	@echo $(JPEG_SRC) | $(call tidy,-clang-analyzer-*,$(JPEG_FLAGS))
 
 # One source at a time: in a unit the analyzer would follow calls into the other sources, and give up on a path sooner.
 ONLY_ANALYZER = -bugprone-*,-performance-*,-portability-*
 lint-clang-analyzer: $(GENERATED)
-	@printf '%s\n' $(filter-out $(XLSX_SRC),$(PRODUCT_SRCS)) | $(call tidy,$(ONLY_ANALYZER))
+	@printf '%s\n' $(filter-out $(XLSX_SRC) $(JPEG_SRC),$(PRODUCT_SRCS)) | $(call tidy,$(ONLY_ANALYZER))
 	@echo $(XLSX_SRC) | $(call tidy,$(ONLY_ANALYZER),$(XLSX_FLAGS))
+	@echo $(JPEG_SRC) | $(call tidy,$(ONLY_ANALYZER),$(JPEG_FLAGS))
 
 # In the recipe, so that a finding fails this stage and not the build.
 lint-analyzer: $(GENERATED)

@@ -43,13 +43,18 @@ XLSX_SRC   = src/export/stream/sheet.c
 XLSX_FLAGS = -include xlsxwriter.h
 $(O)/$(XLSX_SRC:.c=.o): private override CPPFLAGS := $(XLSX_FLAGS) $(CPPFLAGS)
 
+# Likewise jerror.h, whose macros name strncpy.
+JPEG_SRC   = src/synthesis/formats/figures/picture_jpeg.c
+JPEG_FLAGS = -include stdio.h -include jpeglib.h -include jerror.h
+$(O)/$(JPEG_SRC:.c=.o): private override CPPFLAGS := $(JPEG_FLAGS) $(CPPFLAGS)
+
 # ccache does not see the included file, nor link-time optimisation the symbols that are defined in assembly.
 $(O)/src/api/description.o: api/openapi.json api/openapi-core.json
 $(O)/src/api/description.o: private ALL_CFLAGS += -fno-lto
 $(O)/src/api/description.o: private CCACHE =
 
 # These two have flags of their own, and a test replaces the third at link time.
-SINGLE_SRCS = $(XLSX_SRC) src/api/description.c src/effects/password_hasher.c
+SINGLE_SRCS = $(XLSX_SRC) $(JPEG_SRC) src/api/description.c src/effects/password_hasher.c
 
 # $(call objects-of,SET): the objects of the sources in SET_SRCS.
 ifeq ($(filter $(PROFILE),quick asan),)

@@ -61,6 +61,12 @@ check-replay-mongodb: mongodb-tool
 check-kappa: $(CLIENT)/compiled $(PROGRAMS)
 	@$(RUN_NODE) $(CLIENT)/statistics
 
+.PHONY: check-large
+
+# check-large: reviews at the size limits of the manuscript, a version and the reader's page (PROFILE=test)
+check-large: $(CLIENT)/compiled $(PROGRAMS)
+	@$(RUN_NODE) $(CLIENT)/large
+
 # The exports for analysis, in the real R and metafor. The tests are bundled because they use the console's templates.
 
 ANALYSIS = $(BUILD)/analysis

@@ -54,7 +54,7 @@ void evd_version_file_write(struct evd_call *call, struct evd_flow_report *versi
 bool evd_version_file_read(struct evd_call *call, const struct evd_flow_report *version,
                            const struct evd_version_file *file, struct evd_text *ret_content) {
     const size_t size_bytes = (size_t)file->size_bytes;
-    if (size_bytes > EVD_LIMIT_VERSION_BYTES) return false;
+    if (size_bytes > EVD_LIMIT_STORED_VERSION_BYTES) return false;
     if (size_bytes > EVD_MIB) evd_reader_begin_long(call);
     char *bytes = ret_content == NULL ? NULL : evd_arena_alloc(evd_call_arena(call), size_bytes + 1);
     struct evd_sha256_running digest;

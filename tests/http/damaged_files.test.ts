@@ -75,7 +75,7 @@ const ROUTES: Record<string, (review: Review) => Route | Promise<Route>> = {
   uploadOutsideFigure: ({ path }) => ({
     path: `${path}/outside-figures`,
     samples: { 'figure.png': png(40, 30), 'figure.jpg': JPEG },
-    excesses: [[/6,?000/, () => png(6001, 1)]],
+    excesses: [[/16,?000/, () => png(16001, 1)]],
   }),
   loadRetractionList() {
     const [header, row] = RETRACTIONS.split('\n') as [string, string];

@@ -9,6 +9,7 @@ import { Daemon } from './support/daemon.js';
 import { importCsv } from './support/flow.js';
 import { approve, choose, reconcile, taskPath } from './support/gold.js';
 import { ctl, dataOf } from './support/integrity.js';
+import { findingsOfKind } from './support/left_out.js';
 import { itemsWith, manuscriptOf, textOf, type Manuscript } from './support/manuscript.js';
 import { add, choice, reviewOf as unstatedReviewOf } from './support/outcome-form.js';
 import { posted, read } from './support/publishing.js';
@@ -392,6 +393,7 @@ test('a review with too many studies is refused, and its archive says what it la
   await importCsv(review, `title\n${Array.from({ length: 5001 }, (_, at) => `Study ${at}\n`).join('')}`);
   const { detail } = await review.admin.refused('SizeLimitExceeded', 'GET', `${review.path}/exports/manuscript.md`);
   assert.match(detail, /5,?000 included reports in a manuscript/);
+  assert.match((await findingsOfKind(review, 'reviewTooLarge'))[0]!.detail!, /more than 5,000 reports/);
   const zip = `${dataOf(daemon)}/paper.zip`;
   exported(review, 'paper', '-o', zip);
   assert.match(execFileSync('unzip', ['-p', zip, 'README.txt'], { encoding: 'utf8' }), /The manuscript is left out\./);

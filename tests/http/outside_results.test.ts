@@ -9,7 +9,17 @@ import { deleteProject, dump, load } from './support/dump.js';
 import { judgement, seen, summaryOf } from './support/grade.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
 import { add, QUESTIONS, reviewOf } from './support/outcome-form.js';
-import { analyse, NETWORK, networkSheet, outsideResult, paddedPng, png, trialOf } from './support/outside.js';
+import {
+  analyse,
+  NETWORK,
+  networkSheet,
+  outsideResult,
+  paddedPng,
+  png,
+  trialOf,
+  undecodablePng,
+  uploadFigure,
+} from './support/outside.js';
 import { estimated } from './support/pooling.js';
 import type { Tree } from './support/results.js';
 import { markRetracted } from './support/retractions.js';
@@ -30,11 +40,6 @@ const ENTERED = { method: 'We used netmeta 3.2', text: 'Beta ranked <first>.', e
 const get = (review: Review, path: string) => review.admin.get(`${review.path}/${path}`);
 const send = (review: Review, path: string, request: object) => review.admin.post(`${review.path}/${path}`, request);
 const post = (review: Review, path: string, request: object) => body(send(review, path, request));
-const upload = (review: Review, text: Uint8Array) =>
-  review.admin.ask('POST', `${review.path}/outside-figures`, {
-    text,
-    headers: { 'Content-Type': 'application/octet-stream' },
-  });
 const findingsOf = async (review: Review): Promise<string[]> =>
   (await body(get(review, 'checks'))).findings
     .filter(({ kind }: Schemas['ReviewFinding']) => /^outdated/.test(kind))
@@ -220,8 +225,8 @@ test('it is rated with GRADE, and its rating is outdated with it', async () => {
 test('a version keeps its figure, also after a change, a deletion and a dump', async () => {
   const { review, analysisId } = await network();
   const [first, second] = [png(1750, 1000), png(40, 30)];
-  const figureId = (await body(upload(review, first))).id;
-  assert.equal((await body(upload(review, first))).id, figureId);
+  const figureId = (await body(uploadFigure(review, first))).id;
+  assert.equal((await body(uploadFigure(review, first))).id, figureId);
   const id = await computed(
     review,
     { export: 'network', analysisId },
@@ -239,7 +244,7 @@ test('a version keeps its figure, also after a change, a deletion and a dump', a
   assert.ok((await page()).includes(image));
   assert.ok((await page()).includes('Beta ranked &lt;first&gt;'));
 
-  await enter(review, id, { figureId: (await body(upload(review, second))).id });
+  await enter(review, id, { figureId: (await body(uploadFigure(review, second))).id });
   const changes = await body(get(review, `versions/${version}/changes`));
   assert.deepEqual(changes.syntheses[0].details, ['“Figure” has changed. It is another image.']);
   const file = dump(review);
@@ -256,10 +261,11 @@ test('what is no figure, or no result, is refused with the reason', async () => 
   for (const [bytes, reason] of [
     [Buffer.from('<svg xmlns="http://www.w3.org/2000/svg"/>'), /not a PNG or JPEG file/],
     [png(20, 20).subarray(0, -5), /damaged or cut short/],
-    [png(6001, 1), /6001 × 1 pixels/],
-    [Buffer.alloc(2 * 1024 * 1024 + 1), /BodyTooLarge/],
+    [undecodablePng(), /damaged or cut short/],
+    [png(16001, 1), /16001 × 1 pixels/],
+    [Buffer.alloc(7 * 1024 * 1024 + 1), /BodyTooLarge/],
   ] as const)
-    assert.match((await upload(review, bytes)).text, reason);
+    assert.match((await uploadFigure(review, bytes)).text, reason);
 
   const source = { export: 'network', analysisId, dataId: analysisId, asOf: '2026-03-01T09:30:00.000Z' };
   for (const [outside, reason] of [
@@ -279,11 +285,11 @@ test('a project holds 200 figures, and 64 MiB of them', async () => {
     [32, 2 * 1024 * 1024, /bytes of uploaded figures/],
   ] as const) {
     const review = await reviewOf(daemon, []);
-    for (let shade = 0; shade < most; shade++) await body(upload(review, paddedPng(size, shade)));
-    const refused = await upload(review, png(2, 2));
+    for (let shade = 0; shade < most; shade++) await body(uploadFigure(review, paddedPng(size, shade)));
+    const refused = await uploadFigure(review, png(2, 2));
     assert.match(refused.text, /SizeLimitExceeded/);
     assert.match(refused.text, reason);
-    await body(upload(review, paddedPng(size, 0)));
+    await body(uploadFigure(review, paddedPng(size, 0)));
     await verified(review);
   }
 });

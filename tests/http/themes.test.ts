@@ -6,6 +6,7 @@ import { Daemon } from './support/daemon.js';
 import { deleteProject, dump, load } from './support/dump.js';
 import { approve } from './support/gold.js';
 import { hiddenVote } from './support/hidden_vote.js';
+import { everywhere, leftOutOf } from './support/left_out.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
 import { cells } from './support/results.js';
 import { markRetracted } from './support/retractions.js';
@@ -179,7 +180,7 @@ test('only final answers are statements, and a reviewer cannot read them', async
   await interviews.reviewer.refused('Refused', 'GET', `${review.path}/syntheses/${id}/result`);
 });
 
-test('more statements than a synthesis can hold are a finding, and hide no other', async () => {
+test('a synthesis with too many statements is left out and named, and hides no other finding', async () => {
   const many = Array.from({ length: 455 }, (_, at) => `Statement ${at}`);
   const { review, get, post, id, problems } = await themed(Array.from({ length: 11 }, () => many));
   await review.admin.refused('SizeLimitExceeded', 'GET', `${review.path}/syntheses/${id}/result`);
@@ -197,6 +198,11 @@ test('more statements than a synthesis can hold are a finding, and hide no other
   assert.equal(found[1]!.analysisId, id);
   assert.match(found[1]!.detail!, /^Why patients stop treatment: .*5,?000 statements/);
   assert.deepEqual(await problems(), []);
+
+  const reason = 'The limit is 5000 statements in a synthesis of themes.';
+  assert.deepEqual(await leftOutOf(review), everywhere(`the synthesis “Why patients stop treatment”. ${reason}`));
+  const { syntheses } = await get(`versions/${(await get('versions')).items[0].id}/changes`);
+  assert.deepEqual(syntheses[0].details, ['It cannot be compared, because it is too large.']);
 });
 
 test('a corrected statement that stays in its theme is a change', async () => {

@@ -42,8 +42,9 @@
 #define EVD_LIMIT_RESULT_CACHE_BYTES (32 * EVD_MIB)
 #define EVD_LIMIT_RESULT_CACHE_MS    3600000
 
-/* All stored files of one version of a review. */
-#define EVD_LIMIT_VERSION_BYTES (64 * EVD_MIB)
+/* All stored files of one version of a review: without the pages of uploaded figures, and with them. */
+#define EVD_LIMIT_VERSION_BYTES        (64 * EVD_MIB)
+#define EVD_LIMIT_STORED_VERSION_BYTES (EVD_LIMIT_VERSION_BYTES + EVD_LIMIT_PICTURE_PAGES_BYTES)
 
 /* Definitions. */
 #define EVD_LIMIT_NAME_BYTES      400
@@ -133,8 +134,13 @@
 #define EVD_LIMIT_STUDY_FILES      50
 #define EVD_LIMIT_FILE_BYTES       (1024 * EVD_MIB) /* the most that `file-max-mib` allows */
 #define EVD_LIMIT_FILE_CHUNK_BYTES (128 * EVD_KIB)  /* one commit: a larger one delays other commands */
-#define EVD_LIMIT_FIGURE_BYTES     (2 * EVD_MIB)    /* of an outside result */
-#define EVD_LIMIT_FIGURE_PIXELS    6000             /* of its width, and of its height */
+
+/* The uploaded figures of outside results. */
+#define EVD_LIMIT_FIGURE_BYTES        (7 * EVD_MIB)
+#define EVD_LIMIT_FIGURE_SIDE_PIXELS  16000
+#define EVD_LIMIT_FIGURE_PIXELS       100000000      /* A3 at 600 dpi has 70 million */
+#define EVD_LIMIT_SHOWN_FIGURES_BYTES (24 * EVD_MIB) /* of the files that one manuscript shows */
+#define EVD_LIMIT_PICTURE_PAGES_BYTES (34 * EVD_MIB) /* of the same as SVG pages */
 
 /* Instances that write to one store. */
 #define EVD_LIMIT_INSTANCES 256 /* those that died and are still waited for included */

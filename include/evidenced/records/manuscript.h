@@ -4,7 +4,7 @@
 
 #include "evidenced/records/names.h"
 
-/* The most bytes of text and SVG in a manuscript, and of an id in it. */
+/* The most bytes of a manuscript's tables and plots with the text before them, and of an id in it. */
 #define EVD_MANUSCRIPT_BYTES    (32 * EVD_MIB)
 #define EVD_MANUSCRIPT_ID_BYTES 100
 

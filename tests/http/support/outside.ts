@@ -62,8 +62,8 @@ function chunk(type: string, data: Buffer): Buffer {
   return framed;
 }
 
-/** Of one shade of grey. */
-export function png(width: number, height: number, shade = 90): Buffer {
+/** Of one shade of grey, or of a shade for each column. */
+export function png(width: number, height: number, shade: number | Uint8Array = 90): Buffer {
   const header = Buffer.from([0, 0, 0, 0, 0, 0, 0, 0, 8, 0, 0, 0, 0]);
   header.writeUInt32BE(width);
   header.writeUInt32BE(height, 4);
@@ -81,6 +81,38 @@ export function paddedPng(size: number, shade: number): Buffer {
     chunk('paDd', Buffer.alloc(size - plain.length - 12)),
     plain.subarray(-12),
   ]);
+}
+
+/** Its chunks and their checksums are sound, but its pixels are not compressed data. */
+export function undecodablePng(): Buffer {
+  const plain = png(20, 20);
+  const afterHeader = plain.indexOf('IDAT') - 4;
+  return Buffer.concat([plain.subarray(0, afterHeader), chunk('IDAT', Buffer.from('no pixels')), plain.subarray(-12)]);
+}
+
+export const uploadFigure = (review: Review, text: Uint8Array) =>
+  review.admin.ask('POST', `${review.path}/outside-figures`, {
+    text,
+    headers: { 'Content-Type': 'application/octet-stream' },
+  });
+
+/** An up-to-date outside result that shows this file. Returns its id. */
+export async function withFigure(review: Review, name: string, file: Uint8Array): Promise<string> {
+  const figureId = (await body(uploadFigure(review, file))).id;
+  const source = { export: 'results', formId: review.form };
+  const { id } = await body(
+    review.admin.post(`${review.path}/syntheses`, { definition: { name, outside: { source } } }),
+  );
+  const data = (await outsideResult(review, id)).outside!.data!;
+  const outside = {
+    source: { ...source, dataId: data.id, asOf: data.asOf },
+    method: 'We used R.',
+    text: 'It agreed.',
+    figureId,
+    caption: name,
+  };
+  await body(review.admin.post(`${review.path}/syntheses/${id}`, { baseVersion: 1, definition: { name, outside } }));
+  return id;
 }
 
 /** One grey pixel. */

@@ -82,6 +82,9 @@ export function remedyOf({ id, kind, studies, studyCount, analysisId }: Finding,
         : ofStudy;
     case 'additions':
       return stage ? { label: 'Add what is new', path: ['additions', stage] } : ofStudy;
+    case 'reviewTooLarge':
+      return { label: 'Open the analyses', path: ['analyses'] };
+    case 'figureLeftOut':
     case 'outdatedOutsideResult':
       return { label: 'Open the result', path: ['syntheses', analysisId!] };
     case 'synthesisWithoutResult':

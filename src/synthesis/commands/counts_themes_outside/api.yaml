@@ -54,9 +54,10 @@ operations:
     summary: Upload the figure of an outside result
     audit: Uploaded the figure of an outside result
     description: |
-      The body is a PNG or JPEG file of at most 6,000 pixels a side, whose content shows its format. Anything else is
-      `ValidationFailed`. The receipt's id is the `figureId`, and is the same for the same bytes. A project holds at most
-      200 figures, and 64 MiB of them.
+      The body is a PNG or JPEG file of at most 16,000 pixels a side and 100 million in all, whose content shows its
+      format. It is decoded, and anything else is `ValidationFailed`. The receipt's id is the `figureId`, and is the same
+      for the same bytes. A project holds at most 200 figures, and 64 MiB of them. A manuscript shows 24 MiB of them.
+      While a store of 0.7.0 awaits its activation, a file above 2 MiB or 6,000 pixels a side is `Refused`.
     request: "PNG …"
     response: *stored
   ExportSynthesisTable:
@@ -116,6 +117,7 @@ types:
       name: Its name.
       text: What it says as a whole.
       groups: Its groups of studies.
+      leftOut: The limit that it exceeds. It then has no text and no groups.
   synthesis_change:
     description: How a synthesis differs between two times.
     members:
@@ -262,3 +264,4 @@ types:
       problem: Why it cannot.
       outdated: The result has a `dataId`, and the export no longer has those data.
       estimateText: The estimate and its interval, as the manuscript prints them.
+      figureLeftOut: Why its figure cannot be shown, such as a damaged file that an earlier release accepted.

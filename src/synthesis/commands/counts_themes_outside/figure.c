@@ -1,11 +1,16 @@
 /* Uploading the figure of an outside result. Its id follows from its bytes, so an id always shows the same image. */
 #include "commands/support.h"
-#include "evidenced/records/level.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/synthesis/domain/counts_themes_outside/outside.h"
-#include "evidenced/synthesis/formats/figures/picture.h"
+#include "evidenced/synthesis/reports/counts_themes_outside/decoded_picture.h"
 
 /* No figure is ever deleted, so these hold for a project's whole life. */
 enum { MOST_FIGURES = 200, MOST_FIGURES_BYTES = 64 * EVD_MIB };
+
+/* What a daemon below EVD_LEVEL_LARGE_FIGURES can read. */
+enum { EARLIER_FIGURE_BYTES = 2 * EVD_MIB, EARLIER_SIDE_PIXELS = 6000 };
+
+_Static_assert(EVD_LIMIT_SHOWN_FIGURES_BYTES <= MOST_FIGURES_BYTES, "a project holds all that a manuscript shows");
 
 struct upload {
     evd_uuid id;
@@ -31,6 +36,11 @@ static struct evd_synthesis_head next_head(const struct evd_call *call, const st
     return head;
 }
 
+static bool is_large(const struct evd_picture *picture) {
+    return picture->bytes.size_bytes > EARLIER_FIGURE_BYTES || picture->width > EARLIER_SIDE_PIXELS ||
+           picture->height > EARLIER_SIDE_PIXELS;
+}
+
 static struct evd_outcome upload_refuse(struct evd_call *call) {
     const struct upload *upload = call->state;
     const struct evd_synthesis_head head = next_head(call, upload);
@@ -38,8 +48,9 @@ static struct evd_outcome upload_refuse(struct evd_call *call) {
         return evd_size_exceeded(evd_call_arena(call), MOST_FIGURES, "uploaded figures in a project");
     if (head.figures_bytes > MOST_FIGURES_BYTES)
         return evd_size_exceeded(evd_call_arena(call), MOST_FIGURES_BYTES, "bytes of uploaded figures in a project");
-    const struct evd_picture picture = evd_picture_of(call->body);
-    if (picture.fault == EVD_PICTURE_SOUND) return evd_ok();
+    const struct evd_picture picture = evd_picture_decoded(call->body, evd_call_arena(call));
+    if (picture.fault == EVD_PICTURE_SOUND)
+        return is_large(&picture) ? evd_call_require_level(call, EVD_LEVEL_LARGE_FIGURES) : evd_ok();
     struct evd_errors *errors = EVD_NEW(evd_call_arena(call), struct evd_errors);
     const struct evd_text sentence = evd_picture_fault_sentence(&picture, evd_call_arena(call));
     evd_errors_init(errors, evd_call_arena(call));
@@ -73,7 +84,7 @@ const struct evd_command evd_command_upload_outside_figure = {
     .references = true,
     .body_limit_bytes = EVD_LIMIT_FIGURE_BYTES,
     .answer = &evd_type_record_receipt,
-    .outcomes = EVD_OUTCOMES(EVD_SIZE_LIMIT_EXCEEDED, EVD_VALIDATION_FAILED),
+    .outcomes = EVD_OUTCOMES(EVD_SIZE_LIMIT_EXCEEDED, EVD_VALIDATION_FAILED, EVD_REFUSED),
     .read = upload_read,
     .refuse = upload_refuse,
     .derive = upload_derive,

@@ -13,7 +13,8 @@ operations:
       Stores the flow, the included studies, each analysis with its rows and result, the summary of findings and the manuscript.
       It includes every command acknowledged before this request, and never changes. It is also a frozen PRISMA report.
 
-      This is a long read. A version holds at most 64 MiB.
+      This is a long read. A version holds at most 64 MiB besides its uploaded figures. To fit, it leaves out and names
+      the manuscript's largest tables.
     request: {name: First submission}
     response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", id: 4b7d1c80-5e2f-8c3a-b6d9-0f1e2d3c4b5a, version: 1}
   ListVersions:

@@ -45,7 +45,7 @@ static void save_derive(struct evd_call *call) {
 const struct evd_command evd_command_save_version = {
     EVD_DEFINITION_COMMAND("SaveVersion", "/versions", save_version_request, record_receipt),
     .query = EVD_QUERY(EVD_FLOW_PARAMETERS, &evd_parameter_previous),
-    .outcomes = EVD_OUTCOMES(EVD_VALIDATION_FAILED, EVD_SIZE_LIMIT_EXCEEDED),
+    .outcomes = EVD_OUTCOMES(EVD_VALIDATION_FAILED, EVD_SIZE_LIMIT_EXCEEDED, EVD_REFUSED),
     .read = save_read,
     .refuse = save_refuse,
     .derive = save_derive,

@@ -74,9 +74,10 @@ static void check_doubts(struct evd_checks *checks, const struct evd_analysis_pl
     }
 }
 
-void evd_check_analyses(struct evd_checks *checks, const struct evd_analysis_plan *plan,
-                        const struct evd_review_data *data, struct evd_pooling_observer observer) {
+struct evd_review_size evd_check_analyses(struct evd_checks *checks, const struct evd_analysis_plan *plan,
+                                          const struct evd_review_data *data, struct evd_pooling_observer observer) {
     const struct evd_outcome refusal = evd_review_data_refuse(data, checks->scratch);
+    struct evd_review_size size = {0};
     struct evd_uuid_map unclear;
     evd_uuid_map_init(&unclear, checks->arena, plan->analyses.count + 1);
     check_doubts(checks, plan);
@@ -87,10 +88,20 @@ void evd_check_analyses(struct evd_checks *checks, const struct evd_analysis_pla
             const struct evd_pooling *pooling = evd_analysis_pool_totals(analysis, plan, data, checks->scratch);
             check_result(checks, i, pooling);
             check_names(checks, &pooling->view, &unclear);
+            size.rows += pooling->view.rows.count;
+            size.listings += pooling->view.studies.count;
             if (observer.see != NULL) observer.see(observer.self, i, pooling, checks->scratch);
         } else {
             note(checks, analysis, analysis->definition->name, evd_uuid_nil(), refusal.detail);
         }
         evd_arena_rewind(checks->scratch, mark);
     }
+    return size;
+}
+
+void evd_check_review_size(struct evd_checks *checks, struct evd_review_size size) {
+    const char *warning = evd_review_fit_warning(evd_review_fit_estimate(size));
+    if (warning == NULL) return;
+    evd_checklist_add(checks->checklist, (struct evd_checklist_case){.kind = EVD_CHECKLIST_REVIEW_TOO_LARGE,
+                                                                     .detail = evd_text_from(warning)});
 }

@@ -101,6 +101,11 @@ static struct evd_texts details_of(const struct evd_synthesis_summary *before,
     struct evd_uuid_map unmatched;
     if (!evd_text_equal(before->name, after->name))
         details.items[details.count++] = evd_text_print(arena, "It was called " QUOTED ".", EVD_TEXT_ARG(before->name));
+    if (before->left_out.size_bytes > 0 || after->left_out.size_bytes > 0) {
+        details.items[details.count++] = evd_text_print(arena, "It cannot be compared, because it %s too large.",
+                                                        after->left_out.size_bytes > 0 ? "is" : "was");
+        return details;
+    }
     if (!evd_text_equal(before->text, after->text))
         details.items[details.count++] =
             evd_text_print(arena, "Before: " EVD_TEXT_FMT " Now: " EVD_TEXT_FMT,

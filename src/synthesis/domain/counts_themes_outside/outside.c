@@ -137,8 +137,19 @@ int64_t evd_outside_study_count(const struct evd_synthesis_result *result) {
     return stated > 0 || outside->data == NULL || outside->is_outdated ? stated : outside->data->study_count;
 }
 
+static void note_figure_left_out(const struct evd_synthesis_result *result, struct evd_checks *checks) {
+    evd_checklist_add(checks->checklist, (struct evd_checklist_case){
+                                             .kind = EVD_CHECKLIST_FIGURE_LEFT_OUT,
+                                             .analysis = result->synthesis->id,
+                                             .detail = evd_text_print(checks->scratch, EVD_TEXT_FMT ": " EVD_TEXT_FMT,
+                                                                      EVD_TEXT_ARG(result->summary->name),
+                                                                      EVD_TEXT_ARG(result->outside->figure_left_out)),
+                                             .facts = result->synthesis->definition->outside->figure});
+}
+
 void evd_outside_add_findings(const struct evd_synthesis_result *result, struct evd_checks *checks) {
     const struct evd_outside_result *outside = result->outside;
+    if (outside->figure_left_out.size_bytes > 0) note_figure_left_out(result, checks);
     if (!outside->is_outdated) return;
     const struct evd_text cause = outside->data == NULL ? outside->problem : EVD_TEXT("Its data have changed.");
     struct evd_checklist_case observed = {.kind = EVD_CHECKLIST_OUTDATED_OUTSIDE_RESULT,

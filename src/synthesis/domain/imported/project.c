@@ -168,18 +168,6 @@ _Static_assert(EVD_IMPORTED_STUDIES *EVD_TYPICAL_REPORT_BYTES +
                        EVD_IMPORTED_RESULTS / 2 * EVD_TYPICAL_MANUSCRIPT_ROW_BYTES <=
                    EVD_MANUSCRIPT_BYTES,
                "a manuscript plots the largest import of two-arm results");
-_Static_assert(EVD_LIMIT_VERSION_BYTES / EVD_MIB == 64 && EVD_MANUSCRIPT_BYTES / EVD_MIB == 32 &&
-                   EVD_MANUSCRIPT_REPORTS == 5000,
-               "the warnings name these limits");
-
-static const char *const size_warnings[] = {
-    [EVD_REVIEW_EXCEEDS_VERSION] = "This review is probably too large to be saved as a version, which holds 64 MiB. "
-                                   "Remove the analyses that you do not report before you save one.",
-    [EVD_REVIEW_EXCEEDS_MANUSCRIPT] =
-        "This review is probably too large for a manuscript, which holds 32 MiB. Without one, it can "
-        "have no version and no reader's page. Import fewer outcomes or characteristics if you need these.",
-    [EVD_REVIEW_EXCEEDS_REPORTS] =
-        "This review includes more than 5,000 reports, so it can have no manuscript, version or reader's page."};
 
 static struct evd_review_size size_of(const struct evd_imported_project *project) {
     struct evd_review_size size = {0};
@@ -208,7 +196,7 @@ static void warn_of_size(struct evd_imported_project *project, enum evd_review_f
     assert(fit != EVD_REVIEW_FITS);
     memmove(project->omissions + 1, project->omissions, sizeof project->omissions - sizeof *project->omissions);
     project->omissions[0] = (struct evd_imported_omission){.where = EVD_TEXT("Saved versions"),
-                                                           .reason = evd_text_from(size_warnings[fit])};
+                                                           .reason = evd_text_from(evd_review_fit_warning(fit))};
     project->omission_count++;
 }
 

@@ -3,11 +3,14 @@
 #include "evidenced/base/array.h"
 #include "evidenced/base/printable.h"
 #include "evidenced/base/uuid_map.h"
+#include "evidenced/synthesis/domain/manuscript/left_out.h"
 
 #include <assert.h>
 #include <stdarg.h>
 
 enum { EXPECTED_SOURCES = 1024, LETTERS = 26 };
+
+_Static_assert(EVD_MANUSCRIPT_BYTES / EVD_MIB == 32, "EVD_MANUSCRIPT_IS_FULL names this limit");
 
 /* A list grows whenever its count is a power of two, so it needs no capacity. */
 #define APPEND(arena, list)                                                                                            \
@@ -20,6 +23,11 @@ struct runs {
 };
 
 #define RUNS_OF(list) ((struct runs){.items = &(list).items, .count = &(list).count})
+
+/* The state before the present block, to which leaving it out returns. */
+struct block_start {
+    size_t block_count, reference_count, size_bytes;
+};
 
 struct evd_builder {
     struct evd_arena *arena;
@@ -36,6 +44,11 @@ struct evd_builder {
     struct evd_review_scope scope;
     bool is_supplement;
     size_t table_count, figure_count, size_bytes;
+    struct block_start start;
+    bool has_overflowed;               /* the present block takes no more text, and will be left out */
+    bool has_lost_text;                /* the section says so already */
+    size_t discarded_bytes;            /* of blocks that were left out; the arena still holds them */
+    struct evd_manuscript_run ignored; /* stands for the runs after an overflow */
 };
 
 static void *grow(struct evd_arena *arena, void *items, size_t count, size_t item_bytes) {
@@ -45,14 +58,39 @@ static void *grow(struct evd_arena *arena, void *items, size_t count, size_t ite
     return larger;
 }
 
-static bool admit(struct evd_builder *builder, struct evd_text text) {
-    builder->size_bytes += text.size_bytes;
-    return builder->size_bytes <= EVD_MANUSCRIPT_BYTES;
+static bool has_room(const struct evd_builder *builder, size_t more_bytes) {
+    const size_t total_bytes = builder->size_bytes + more_bytes;
+    if (total_bytes - builder->start.size_bytes <= EVD_SMALL_BLOCK_BYTES)
+        return total_bytes <= EVD_MANUSCRIPT_BYTES + EVD_MANUSCRIPT_RESERVE_BYTES;
+    return total_bytes <= EVD_MANUSCRIPT_BYTES && builder->discarded_bytes <= EVD_MANUSCRIPT_BYTES;
+}
+
+static bool is_in_caption(const struct evd_builder *builder) {
+    return (builder->table != NULL && builder->runs.items == &builder->table->caption.items) ||
+           (builder->figure != NULL && builder->runs.items == &builder->figure->caption.items);
+}
+
+static bool fits(struct evd_builder *builder, size_t more_bytes) {
+    builder->has_overflowed |= !has_room(builder, more_bytes);
+    return !builder->has_overflowed;
+}
+
+static bool admit(struct evd_builder *builder, size_t more_bytes) {
+    if (fits(builder, more_bytes)) builder->size_bytes += more_bytes;
+    return !builder->has_overflowed;
+}
+
+static struct evd_text copy_line(const struct evd_builder *builder, struct evd_text text) {
+    return evd_text_copy(builder->arena, evd_printable_line(text, builder->arena));
 }
 
 static struct evd_text line_of(struct evd_builder *builder, struct evd_text text) {
-    return admit(builder, text) ? evd_text_copy(builder->arena, evd_printable_line(text, builder->arena))
-                                : EVD_TEXT("");
+    return admit(builder, text.size_bytes) ? copy_line(builder, text) : EVD_TEXT("");
+}
+
+/* A caption is kept after an overflow, because it names what is left out. */
+static bool is_discarding(const struct evd_builder *builder) {
+    return builder->has_overflowed && !is_in_caption(builder);
 }
 
 static struct evd_text format_text(struct evd_arena *arena, const char *format, va_list arguments)
@@ -73,7 +111,7 @@ static struct evd_text format_text(struct evd_arena *arena, const char *format, 
     do {                                                                                                               \
         va_list arguments;                                                                                             \
         va_start(arguments, format);                                                                                   \
-        (text) = format_text((builder)->arena, (format), arguments);                                                   \
+        (text) = is_discarding(builder) ? EVD_TEXT("") : format_text((builder)->arena, (format), arguments);           \
         va_end(arguments);                                                                                             \
     } while (0)
 
@@ -93,11 +131,11 @@ static struct evd_manuscript_run *append_run(struct evd_builder *builder, enum e
         builder->runs = RUNS_OF(block->runs);
     }
     const struct runs runs = builder->runs;
-    builder->size_bytes += sizeof **runs.items;
+    if (!admit(builder, sizeof **runs.items + text.size_bytes) && is_discarding(builder)) return &builder->ignored;
     *runs.items = grow(builder->arena, *runs.items, *runs.count, sizeof **runs.items);
     struct evd_manuscript_run *run = &(*runs.items)[(*runs.count)++];
     *run = (struct evd_manuscript_run){.kind = evd_name_of((int)kind),
-                                       .text = kind == EVD_RUN_LINE_BREAK ? EVD_TEXT("\n") : line_of(builder, text)};
+                                       .text = kind == EVD_RUN_LINE_BREAK ? EVD_TEXT("\n") : copy_line(builder, text)};
     // cppcheck-suppress returnDanglingLifetime ; items points outside the struct
     return run;
 }
@@ -136,7 +174,7 @@ static void end_runs(struct evd_builder *builder) {
 }
 
 void evd_builder_text(struct evd_builder *builder, struct evd_text text) {
-    if (builder->size_bytes > EVD_MANUSCRIPT_BYTES) return;
+    if (!fits(builder, builder->plain.size_bytes + text.size_bytes) && is_discarding(builder)) return;
     evd_buffer_add_text(&builder->plain, text);
 }
 
@@ -173,7 +211,6 @@ static void add_gap(struct evd_builder *builder, enum evd_gap_place place, evd_u
     assert(run != NULL);
     run->place = evd_name_of((int)place);
     run->place_id = id;
-    builder->manuscript->gap_count++;
 }
 
 void evd_builder_gap(struct evd_builder *builder, enum evd_gap_place place, const char *format, ...) {
@@ -269,16 +306,72 @@ static void pad_rows(struct evd_arena *arena, struct evd_manuscript_row *rows, s
             *APPEND(arena, row->cells) = (struct evd_manuscript_cell){0};
 }
 
+static void begin_block(struct evd_builder *builder) {
+    builder->has_overflowed = false;
+    builder->start = (struct block_start){.block_count = builder->section == NULL ? 0 : builder->section->blocks.count,
+                                          .reference_count = builder->manuscript->references.count,
+                                          .size_bytes = builder->size_bytes};
+}
+
+/* It needs no room, so that nothing is left out unnamed. */
+static void add_left_out(struct evd_builder *builder, struct evd_manuscript_run gap) {
+    struct evd_manuscript_block *block = add_block(builder, EVD_BLOCK_PARAGRAPH);
+    *APPEND(builder->arena, block->runs) = gap;
+    builder->size_bytes += sizeof gap + gap.text.size_bytes;
+}
+
+/* The works that only this block cited lose their numbers. */
+static void discard_block(struct evd_builder *builder) {
+    struct evd_manuscript *manuscript = builder->manuscript;
+    while (manuscript->references.count > builder->start.reference_count) {
+        const evd_uuid study = manuscript->references.items[--manuscript->references.count].study;
+        struct evd_manuscript_reference *source = evd_uuid_map_get(&builder->sources, study);
+        if (source != NULL) source->number = 0;
+    }
+    builder->section->blocks.count = builder->start.block_count;
+    builder->table_count -= builder->table != NULL;
+    builder->figure_count -= builder->figure != NULL;
+    builder->discarded_bytes += builder->size_bytes - builder->start.size_bytes;
+    builder->size_bytes = builder->start.size_bytes;
+}
+
+static void leave_out_block(struct evd_builder *builder) {
+    const struct evd_manuscript_block block = {.table = builder->table, .figure = builder->figure};
+    const bool is_text = block.table == NULL && block.figure == NULL;
+    discard_block(builder);
+    if (is_text && builder->has_lost_text) return;
+    builder->has_lost_text |= is_text;
+    const struct evd_text what = is_text ? EVD_TEXT("text of this section") : evd_left_out_name(&block, builder->arena);
+    add_left_out(builder, evd_left_out_gap(what, EVD_TEXT(EVD_MANUSCRIPT_IS_FULL), builder->arena));
+}
+
 static void end_block(struct evd_builder *builder) {
     struct evd_manuscript_table *table = builder->table;
     end_runs(builder);
-    if (table != NULL) {
+    if (builder->has_overflowed) {
+        leave_out_block(builder);
+    } else if (table != NULL) {
         pad_rows(builder->arena, table->head.items, table->head.count, (size_t)table->column_count);
         pad_rows(builder->arena, table->rows.items, table->rows.count, (size_t)table->column_count);
     }
     builder->table = NULL;
     builder->row = NULL;
     builder->figure = NULL;
+    begin_block(builder);
+}
+
+void evd_builder_left_out(struct evd_builder *builder, evd_uuid analysis, struct evd_text what, struct evd_text why) {
+    struct evd_manuscript_run gap = evd_left_out_gap(what, why, builder->arena);
+    if (!evd_uuid_is_nil(analysis)) gap.place = evd_name_of(EVD_PLACE_ANALYSES);
+    gap.place_id = analysis;
+    end_block(builder);
+    add_left_out(builder, gap);
+    begin_block(builder);
+}
+
+void evd_builder_overflow(struct evd_builder *builder) {
+    assert(builder->table != NULL || builder->figure != NULL);
+    builder->has_overflowed = true;
 }
 
 struct evd_manuscript_table *evd_builder_table(struct evd_builder *builder, const char *id) {
@@ -388,14 +481,21 @@ struct evd_manuscript_figure *evd_builder_figure(struct evd_builder *builder, co
     return figure;
 }
 
-void evd_builder_page(struct evd_builder *builder, struct evd_text svg) {
+static void add_page(struct evd_builder *builder, struct evd_text svg) {
     assert(builder->figure != NULL);
-    if (!admit(builder, svg)) return;
     size_t number = builder->figure->pages.count + 1;
     *APPEND(builder->arena, builder->figure->pages) = (struct evd_manuscript_page){
         .file = number == 1 ? evd_text_print(builder->arena, "figure-%zu.svg", builder->figure_count)
                             : evd_text_print(builder->arena, "figure-%zu-%zu.svg", builder->figure_count, number),
-        .svg = evd_text_copy(builder->arena, svg)};
+        .svg = svg};
+}
+
+void evd_builder_page(struct evd_builder *builder, struct evd_text svg) {
+    if (admit(builder, svg.size_bytes)) add_page(builder, evd_text_copy(builder->arena, svg));
+}
+
+void evd_builder_picture(struct evd_builder *builder, struct evd_text svg) {
+    add_page(builder, svg);
 }
 
 /* Blocks. */
@@ -408,7 +508,10 @@ struct evd_manuscript_section *evd_builder_section(struct evd_builder *builder, 
     builder->is_supplement = false;
     builder->section = APPEND(builder->arena, builder->manuscript->sections);
     *builder->section = (struct evd_manuscript_section){
-        .id = evd_text_copy(builder->arena, evd_text_from(id)), .level = level, .title = line_of(builder, title)};
+        .id = evd_text_copy(builder->arena, evd_text_from(id)), .level = level, .title = copy_line(builder, title)};
+    builder->size_bytes += title.size_bytes;
+    builder->has_lost_text = false;
+    begin_block(builder);
     return builder->section;
 }
 
@@ -433,14 +536,16 @@ void evd_builder_list_item(struct evd_builder *builder) {
 
 void evd_builder_verbatim(struct evd_builder *builder, struct evd_text text) {
     end_block(builder);
-    if (text.size_bytes == 0 || !admit(builder, text)) return;
-    add_block(builder, EVD_BLOCK_VERBATIM)->text =
-        evd_text_copy(builder->arena, evd_printable_text(text, builder->arena));
+    if (text.size_bytes > 0 && admit(builder, text.size_bytes))
+        add_block(builder, EVD_BLOCK_VERBATIM)->text =
+            evd_text_copy(builder->arena, evd_printable_text(text, builder->arena));
+    end_block(builder);
 }
 
 void evd_builder_references(struct evd_builder *builder) {
     end_block(builder);
     add_block(builder, EVD_BLOCK_REFERENCES);
+    begin_block(builder);
 }
 
 struct evd_review_scope *evd_builder_scope(struct evd_builder *builder) {
@@ -500,12 +605,13 @@ static struct evd_text name_of(const struct evd_manuscript *manuscript, struct e
 /* A target that never came leaves a gap, so that the rest of the manuscript is still served. */
 static void resolve(struct evd_manuscript *manuscript, struct evd_manuscript_run *runs, size_t count) {
     for (size_t i = 0; i < count; i++) {
-        if (runs[i].kind.value != EVD_RUN_CROSS_REFERENCE) continue;
-        runs[i].text = name_of(manuscript, runs[i].target);
-        if (runs[i].text.bytes != NULL) continue;
-        runs[i] = (struct evd_manuscript_run){
-            .kind = evd_name_of(EVD_RUN_GAP), .text = EVD_TEXT("[not shown]"), .place = evd_name_of(EVD_PLACE_AUTHORS)};
-        manuscript->gap_count++;
+        const bool is_reference = runs[i].kind.value == EVD_RUN_CROSS_REFERENCE;
+        if (is_reference) runs[i].text = name_of(manuscript, runs[i].target);
+        if (is_reference && runs[i].text.bytes == NULL)
+            runs[i] = (struct evd_manuscript_run){.kind = evd_name_of(EVD_RUN_GAP),
+                                                  .text = EVD_TEXT(EVD_GAP_NOT_SHOWN),
+                                                  .place = evd_name_of(EVD_PLACE_AUTHORS)};
+        manuscript->gap_count += runs[i].kind.value == EVD_RUN_GAP;
     }
 }
 
@@ -521,9 +627,8 @@ static void resolve_table(struct evd_manuscript *manuscript, struct evd_manuscri
         resolve(manuscript, table->footnotes.items[i].runs.items, table->footnotes.items[i].runs.count);
 }
 
-struct evd_manuscript *evd_builder_document(struct evd_builder *builder) {
-    struct evd_manuscript *manuscript = builder->manuscript;
-    end_block(builder);
+void evd_manuscript_resolve(struct evd_manuscript *manuscript) {
+    manuscript->gap_count = 0;
     for (size_t i = 0; i < manuscript->sections.count; i++)
         for (size_t at = 0; at < manuscript->sections.items[i].blocks.count; at++) {
             struct evd_manuscript_block *block = &manuscript->sections.items[i].blocks.items[at];
@@ -531,5 +636,10 @@ struct evd_manuscript *evd_builder_document(struct evd_builder *builder) {
             if (block->table != NULL) resolve_table(manuscript, block->table);
             if (block->figure != NULL) resolve(manuscript, block->figure->caption.items, block->figure->caption.count);
         }
-    return manuscript;
+}
+
+struct evd_manuscript *evd_builder_document(struct evd_builder *builder) {
+    end_block(builder);
+    evd_manuscript_resolve(builder->manuscript);
+    return builder->manuscript;
 }

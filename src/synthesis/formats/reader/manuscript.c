@@ -1,4 +1,5 @@
 /* The manuscript in the reader's page, without what is meant for its authors. */
+#include "evidenced/synthesis/domain/manuscript/left_out.h"
 #include "evidenced/synthesis/domain/manuscript/retractions.h"
 #include "synthesis/formats/reader/writer.h"
 
@@ -14,6 +15,11 @@ static bool is_open_work(const struct evd_manuscript_run *run) {
     const int place = run->place.value;
     return run->kind.value == EVD_RUN_GAP && (place == EVD_PLACE_ANALYSES || place == EVD_PLACE_CHECKS ||
                                               place == EVD_PLACE_CONFLICTS || place == EVD_PLACE_OVERVIEW);
+}
+
+/* A reader is told what is left out, but not what the authors still have to do. */
+static bool is_for_readers(const struct evd_manuscript_run *gap) {
+    return evd_run_is_left_out(gap) || evd_text_equal(gap->text, EVD_TEXT(EVD_GAP_NOT_SHOWN));
 }
 
 static const char *gap_text(const struct evd_manuscript_run *run) {
@@ -50,7 +56,12 @@ static void write_run(struct evd_buffer *out, const struct evd_manuscript_run *r
         evd_html_text(out, "<a href=\"#", run->target, "\">");
         evd_html_text(out, "", run->text, "</a>");
         break;
-    case EVD_RUN_GAP: evd_buffer_print(out, "<span class=\"gap\">%s</span>", gap_text(run)); break;
+    case EVD_RUN_GAP:
+        if (is_for_readers(run))
+            evd_html_text(out, "<span class=\"gap\">", run->text, "</span>");
+        else
+            evd_buffer_print(out, "<span class=\"gap\">%s</span>", gap_text(run));
+        break;
     case EVD_NONE_OF_run_kind:
     case EVD_END_OF_run_kind: break;
     }
@@ -59,7 +70,7 @@ static void write_run(struct evd_buffer *out, const struct evd_manuscript_run *r
 static void write_runs(struct evd_buffer *out, const struct evd_manuscript_run *runs, size_t count) {
     const char *last_gap = ""; /* with only spaces since */
     for (const struct evd_manuscript_run *run = runs; count-- > 0; run++) {
-        const char *gap = run->kind.value == EVD_RUN_GAP ? gap_text(run) : "";
+        const char *gap = run->kind.value == EVD_RUN_GAP && !is_for_readers(run) ? gap_text(run) : "";
         if (gap[0] == '\0' || strcmp(gap, last_gap) != 0) write_run(out, run);
         if (!evd_text_equal(run->text, EVD_TEXT(" "))) last_gap = gap;
     }
@@ -114,7 +125,7 @@ static void write_table(const struct evd_page_writer *writer, const struct evd_m
     for (size_t i = 0; i < table->head.count; i++)
         write_row(writer, table, &table->head.items[i], true);
     evd_html_markup(out, "</thead><tbody>\n");
-    for (size_t i = 0; i < table->rows.count; i++)
+    for (size_t i = 0; i < table->rows.count && !evd_page_is_too_large(writer); i++)
         write_row(writer, table, &table->rows.items[i], false);
     evd_html_markup(out, "</tbody></table></div>\n");
     for (size_t i = 0; i < table->footnotes.count; i++) {
@@ -143,7 +154,7 @@ static void write_forest_notes(const struct evd_page_writer *writer, const struc
     }
     if (result->retractions != NULL)
         evd_html_text(writer->out, "<p class=\"notice alert\">", result->retractions->text, "</p>\n");
-    if (result->rows.count > 0)
+    if (result->rows.count > 0 && !writer->omits_sources)
         evd_buffer_print(writer->out,
                          "<p class=\"note screen\">Select a study in the plot for its numbers and quotes, or "
                          "<a href=\"#rows_%zu\">see those of all its studies</a>.</p>\n",
@@ -160,7 +171,8 @@ static void write_figure(const struct evd_page_writer *writer, const struct evd_
     if (analysis != NULL) write_forest_notes(writer, analysis);
     begin_scroller(out, figure->alt);
     for (size_t i = 0; i < figure->pages.count; i++)
-        evd_html_svg(out, figure->pages.items[i].svg, prefix, analysis == NULL ? 0 : analysis->result->rows.count);
+        evd_html_svg(out, figure->pages.items[i].svg, prefix,
+                     analysis == NULL || writer->omits_sources ? 0 : analysis->result->rows.count);
     evd_html_markup(out, "</div></figure>\n");
 }
 

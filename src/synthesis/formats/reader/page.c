@@ -11,6 +11,10 @@ static const unsigned char style[] = {
 #include "reader_page_style.inc"
 };
 
+#define LEFT_OUT(what) "<p><span class=\"gap\">[Left out: " what ". This page holds at most 128 MiB.]</span></p>\n"
+
+_Static_assert(EVD_READER_PAGE_BYTES / EVD_MIB == 128, "LEFT_OUT names this limit");
+
 static void write_head(const struct evd_page_writer *writer) {
     evd_html_markup(writer->out, "<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
                                  "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; "
@@ -94,9 +98,15 @@ static void write_main(const struct evd_page_writer *writer) {
     evd_page_write_manuscript(writer);
     if (has_analyses) {
         evd_html_markup(writer->out, "<h2 id=\"page_sources\">Numbers and their sources</h2>\n");
-        evd_page_write_sources(writer);
+        if (writer->omits_sources)
+            evd_html_markup(writer->out, LEFT_OUT("the numbers and their sources"));
+        else
+            evd_page_write_sources(writer);
         evd_html_markup(writer->out, "<h2 id=\"page_data\">Data</h2>\n");
-        evd_page_write_data(writer);
+        if (writer->omits_data)
+            evd_html_markup(writer->out, LEFT_OUT("the tables of data"));
+        else
+            evd_page_write_data(writer);
     }
     evd_html_markup(writer->out, "</main>\n");
 }
@@ -110,14 +120,23 @@ static void write_footer(const struct evd_page_writer *writer) {
                   "</footer>\n</body>\n</html>\n");
 }
 
+static bool try_write(const struct evd_page_writer *writer, struct evd_text authors) {
+    writer->out->size_bytes = 0;
+    write_head(writer);
+    write_header(writer, authors);
+    write_contents(writer);
+    write_main(writer);
+    write_footer(writer);
+    return !evd_page_is_too_large(writer);
+}
+
 bool evd_reader_page_write(const struct evd_reader_page *page, struct evd_buffer *out) {
     assert(out->size_bytes == 0);
     struct evd_page_writer writer;
     evd_page_writer_init(&writer, page, out);
-    write_head(&writer);
-    write_header(&writer, page->authors);
-    write_contents(&writer);
-    write_main(&writer);
-    write_footer(&writer);
-    return !evd_page_is_too_large(&writer);
+    if (try_write(&writer, page->authors)) return true;
+    writer.omits_data = true;
+    if (try_write(&writer, page->authors)) return true;
+    writer.omits_sources = true;
+    return try_write(&writer, page->authors);
 }

@@ -30,6 +30,7 @@ struct evd_page_writer {
     const struct evd_manuscript *manuscript;
     struct evd_page_analysis *analyses; /* parallel to the content's */
     struct evd_uuid_map reports;        /* struct evd_page_report by id */
+    bool omits_data, omits_sources;     /* the page is too large with them */
 };
 
 /* writer.c */

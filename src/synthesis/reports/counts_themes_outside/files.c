@@ -59,7 +59,9 @@ static const struct evd_synthesis_result *read_result(struct evd_call *call, str
             file->outcome = evd_report_visit(call, report, form, (struct evd_study_visitor){0});
     }
     if (file->outcome.code == EVD_OK) file->outcome = evd_report_syntheses(report, &results);
-    return results.items;
+    if (results.count == 0 || results.items->summary->left_out.size_bytes == 0) return results.items;
+    file->outcome = (struct evd_outcome){.code = EVD_SIZE_LIMIT_EXCEEDED, .detail = results.items->summary->left_out};
+    return NULL;
 }
 
 static void result_read(struct evd_call *call, const struct evd_export_stream *stream) {
@@ -113,6 +115,13 @@ const struct evd_export_source evd_source_synthesis_result = EVD_WHOLE_FILE_SOUR
 static void add_files(struct evd_paper *paper, const struct evd_synthesis_result *result, struct evd_arena *scratch) {
     static const struct evd_paper_file figure_file = {.name = "figure.svg", .about = "The figure of this synthesis."},
                                        table_file = {.name = "table.csv", .about = "Its table.", .has_bom = true};
+    const struct evd_text left_out =
+        result->outside != NULL ? result->outside->figure_left_out : result->summary->left_out;
+    if (left_out.size_bytes > 0) {
+        evd_buffer_print(&paper->left_out, EVD_TEXT_FMT " is left out. " EVD_TEXT_FMT "\n\n",
+                         EVD_TEXT_ARG(paper->folder), EVD_TEXT_ARG(left_out));
+        return;
+    }
     const struct evd_figure_pages pages = pages_of(result, scratch);
     if (pages.count > 0) evd_paper_add(paper, figure_file, svg_of(pages, scratch));
     if (kind_of(result)->write_csv == NULL) return;

@@ -16,6 +16,7 @@ struct evd_synthesis_reading {
     struct evd_arena *arena;               /* lasts as long as the report's totals */
     void *state;                           /* the kind's own; NULL at first */
     struct evd_buffer retracted;           /* of struct evd_synthesis_study */
+    size_t *shown_figures_bytes;           /* of the report's syntheses that were finished so far */
 };
 
 /** Notes a study with a retracted report, and copies its label. Those that `add_study` gets are noted already. */
@@ -42,7 +43,8 @@ struct evd_synthesis_kind {
     /* For each included study of such a form, with or without gold. Only the study's label outlasts the call. */
     void (*add_study)(struct evd_synthesis_reading *reading, const struct evd_result_form *form,
                       const struct evd_result_study *study, struct evd_arena *scratch);
-    /* Sets the kind's member of the result, and the text and groups of its summary. May fetch. */
+    /* Sets the kind's member of the result, and the text and groups of its summary. May fetch.
+     * SizeLimitExceeded leaves this synthesis out of the report. */
     struct evd_outcome (*finish)(struct evd_synthesis_reading *reading, struct evd_synthesis_result *result);
     /* For the checks before publishing. A case's `analysis` is the synthesis. */
     void (*add_findings)(const struct evd_synthesis_result *result, struct evd_checks *checks);

@@ -2,8 +2,9 @@
 #include "evidenced/synthesis/domain/counts_themes_outside/outside.h"
 
 #include "evidenced/records/list.h"
+#include "evidenced/runtime/result_cache.h"
 #include "evidenced/synthesis/domain/manuscript/results/outside.h"
-#include "evidenced/synthesis/formats/figures/picture.h"
+#include "evidenced/synthesis/reports/counts_themes_outside/decoded_picture.h"
 #include "evidenced/synthesis/reports/stored/analysis_plan.h"
 #include "synthesis/reports/analyses/analyses.h"
 #include "synthesis/reports/counts_themes_outside/kind.h"
@@ -124,26 +125,82 @@ static const char *read_analysis(struct evd_synthesis_reading *reading, struct e
     return network.problem;
 }
 
+/* The figure. */
+
 /* Only a manuscript and the synthesis's own routes show it. */
-static bool needs_figure(const struct evd_synthesis_reading *reading) {
+static bool needs_page(const struct evd_synthesis_reading *reading) {
     return (reading->report->request.parts & EVD_REPORT_METHODS) != 0 || !evd_uuid_is_nil(reading->call->ids.synthesis);
+}
+
+static bool needs_figure(const struct evd_synthesis_reading *reading) {
+    return needs_page(reading) || (reading->report->request.parts & EVD_REPORT_CHECKS) != 0;
+}
+
+static bool has_room(const struct evd_synthesis_reading *reading, size_t size_bytes) {
+    return *reading->shown_figures_bytes + size_bytes <= EVD_LIMIT_SHOWN_FIGURES_BYTES;
+}
+
+/* NULL if it is missing. */
+static const struct evd_outside_figure *fetch_figure(const struct evd_synthesis_reading *reading) {
+    const struct evd_outside_figure *figure;
+    EVD_WANT(reading->call, OUTSIDE_FIGURE, reading->synthesis->definition->outside->figure, &figure);
+    evd_reader_fetch(reading->call);
+    return figure;
+}
+
+/* Releases up to 0.7.0 stored figures without decoding them. A figure never changes, so the outcome is cached. Of the
+ * picture's bytes, only the size is set. NULL if the figure is missing. */
+static const struct evd_picture *inspect_figure(const struct evd_synthesis_reading *reading) {
+    struct evd_call *call = reading->call;
+    const evd_uuid stored = reading->synthesis->definition->outside->figure,
+                   id = evd_uuid_derive("decodedFigure", (struct evd_text[]){evd_uuid_part(&stored)}, 1);
+    const bool is_cached = evd_result_cache_serves(call);
+    const struct evd_picture *known = is_cached ? evd_cached_part_borrow(call, id, reading->arena) : NULL;
+    if (known != NULL) return known;
+    const struct evd_outside_figure *figure = fetch_figure(reading);
+    if (figure == NULL) return NULL;
+    struct evd_picture picture = evd_picture_decoded(figure->bytes, evd_call_arena(call));
+    picture.bytes.bytes = NULL;
+    struct evd_cached_part *part = is_cached ? evd_cached_part_new(call, reading->arena) : NULL;
+    known = evd_arena_copy(part == NULL ? reading->arena : evd_cached_part_arena(part), &picture, sizeof picture);
+    if (part != NULL) evd_cached_part_share(call, id, part, known);
+    return known;
+}
+
+/* Empty if it is shown. */
+static struct evd_text reason_to_leave_out(const struct evd_synthesis_reading *reading,
+                                           const struct evd_picture *picture) {
+    if (picture->fault != EVD_PICTURE_SOUND) return evd_picture_fault_sentence(picture, reading->arena);
+    if (has_room(reading, picture->bytes.size_bytes)) return (struct evd_text){0};
+    return evd_text_print(reading->arena,
+                          "A manuscript shows at most %zu MiB of uploaded figures. Replace some with smaller files.",
+                          EVD_LIMIT_SHOWN_FIGURES_BYTES / EVD_MIB);
+}
+
+static bool add_page(const struct evd_synthesis_reading *reading, struct evd_picture picture,
+                     struct evd_synthesis_result *result) {
+    const struct evd_synthesis_definition *definition = reading->synthesis->definition;
+    const struct evd_outside_figure *figure = fetch_figure(reading);
+    if (figure == NULL) return false;
+    picture.bytes = figure->bytes;
+    const struct evd_text page =
+        evd_picture_page(&picture, definition->name, definition->outside->caption, reading->arena);
+    result->figure = (struct evd_texts){evd_arena_copy(reading->arena, &page, sizeof page), 1};
+    return true;
 }
 
 static struct evd_outcome read_figure(const struct evd_synthesis_reading *reading,
                                       struct evd_synthesis_result *result) {
-    const struct evd_synthesis_definition *definition = reading->synthesis->definition;
-    const struct evd_outside_figure *figure;
     struct evd_reader_scope scope = evd_reader_scope_begin(reading->call);
-    EVD_WANT(reading->call, OUTSIDE_FIGURE, definition->outside->figure, &figure);
-    evd_reader_fetch(reading->call);
-    const struct evd_picture picture = evd_picture_of(figure == NULL ? EVD_TEXT("") : figure->bytes);
-    if (picture.fault == EVD_PICTURE_SOUND) {
-        const struct evd_text page =
-            evd_picture_page(&picture, definition->name, definition->outside->caption, reading->arena);
-        result->figure = (struct evd_texts){evd_arena_copy(reading->arena, &page, sizeof page), 1};
+    const struct evd_picture *picture = inspect_figure(reading);
+    bool is_stored = picture != NULL;
+    if (is_stored) result->outside->figure_left_out = reason_to_leave_out(reading, picture);
+    if (is_stored && result->outside->figure_left_out.size_bytes == 0) {
+        *reading->shown_figures_bytes += picture->bytes.size_bytes;
+        if (needs_page(reading)) is_stored = add_page(reading, *picture, result);
     }
     evd_reader_scope_end(reading->call, &scope);
-    return evd_outcome_of(picture.fault == EVD_PICTURE_SOUND ? EVD_OK : EVD_STORE_IS_CORRUPT);
+    return evd_outcome_of(is_stored ? EVD_OK : EVD_STORE_IS_CORRUPT);
 }
 
 static struct evd_outcome finish(struct evd_synthesis_reading *reading, struct evd_synthesis_result *result) {

@@ -3,6 +3,7 @@
 
 #include "evidenced/records/bson.h"
 #include "evidenced/synthesis/domain/counts_themes_outside/retractions.h"
+#include "evidenced/synthesis/domain/counts_themes_outside/themes.h"
 #include "evidenced/synthesis/domain/versions/totals.h"
 #include "evidenced/synthesis/reports/counts_themes_outside/check.h"
 #include "evidenced/synthesis/reports/stored/synthesis_set.h"
@@ -10,7 +11,15 @@
 
 #include <assert.h>
 
+/* What all syntheses of a report keep of its studies. Beyond it, the largest is left out. */
+enum { MOST_HELD_BYTES = 64 * EVD_MIB };
+
+_Static_assert(2 * (size_t)EVD_MOST_STATEMENTS_BYTES <= MOST_HELD_BYTES, "the largest synthesis of themes fits");
+_Static_assert(MOST_HELD_BYTES + EVD_LIMIT_PICTURE_PAGES_BYTES <= EVD_LIMIT_IMPORT_ARENA_BYTES,
+               "they take no more than a report's totals may");
+
 struct entry {
+    struct evd_arena arena; /* its own, so that leaving it out frees its memory */
     const struct evd_synthesis_kind *kind;
     struct evd_synthesis_reading reading;
     bool is_finished;
@@ -20,7 +29,7 @@ struct entry {
 struct evd_report_syntheses {
     struct entry *entries;
     struct evd_synthesis_result *results; /* parallel */
-    size_t count;
+    size_t count, shown_figures_bytes;
 };
 
 struct evd_outcome evd_report_syntheses_read(struct evd_call *call, struct evd_report *report) {
@@ -39,10 +48,15 @@ struct evd_outcome evd_report_syntheses_read(struct evd_call *call, struct evd_r
     all->results = EVD_NEW_ARRAY(report->totals, struct evd_synthesis_result, all->count);
     for (size_t i = 0; i < all->count; i++) {
         evd_synthesis_check(items[i].definition, &errors);
-        all->entries[i] = (struct entry){
-            .kind = evd_synthesis_kind_of(items[i].definition),
-            .reading = {.call = call, .report = report, .synthesis = &items[i], .arena = report->totals}};
-        evd_buffer_init(&all->entries[i].reading.retracted, report->totals, sizeof(struct evd_synthesis_study));
+        struct entry *entry = &all->entries[i];
+        entry->kind = evd_synthesis_kind_of(items[i].definition);
+        evd_arena_init_child(&entry->arena, report->totals, EVD_LIMIT_IMPORT_ARENA_BYTES);
+        entry->reading = (struct evd_synthesis_reading){.call = call,
+                                                        .report = report,
+                                                        .synthesis = &items[i],
+                                                        .arena = &entry->arena,
+                                                        .shown_figures_bytes = &all->shown_figures_bytes};
+        evd_buffer_init(&entry->reading.retracted, &entry->arena, sizeof(struct evd_synthesis_study));
         all->results[i].synthesis = evd_arena_copy(report->totals, &items[i], sizeof *items);
     }
     return evd_outcome_of(errors.total == 0 ? EVD_OK : EVD_STORE_IS_CORRUPT);
@@ -64,14 +78,46 @@ void evd_synthesis_note_retracted(struct evd_synthesis_reading *reading, evd_uui
     evd_buffer_add(&reading->retracted, &named, sizeof named);
 }
 
+/* The summary then has only a name and the reason. */
+static void leave_out(struct evd_report_syntheses *all, size_t at, struct evd_outcome refusal) {
+    struct entry *entry = &all->entries[at];
+    const struct evd_synthesis *synthesis = all->results[at].synthesis;
+    const struct evd_synthesis_summary summary = {.id = synthesis->id,
+                                                  .name = synthesis->definition->name.size_bytes > 0
+                                                              ? synthesis->definition->name
+                                                              : EVD_TEXT("Counts of studies"),
+                                                  .left_out = refusal.detail};
+    evd_arena_reset(&entry->arena);
+    entry->is_finished = true;
+    entry->outcome = refusal;
+    all->results[at] = (struct evd_synthesis_result){
+        .synthesis = all->results[at].synthesis, .summary = evd_arena_copy(&entry->arena, &summary, sizeof summary)};
+}
+
+/* An outside result keeps only a digest, and the summary of findings relies on it. */
+static void limit_memory(struct evd_report_syntheses *all) {
+    size_t held_bytes = 0, largest = SIZE_MAX;
+    for (size_t i = 0; i < all->count; i++) {
+        const struct entry *entry = &all->entries[i];
+        if (entry->is_finished || entry->kind == &evd_synthesis_outside) continue;
+        held_bytes += entry->arena.held_bytes;
+        if (largest == SIZE_MAX || entry->arena.held_bytes > all->entries[largest].arena.held_bytes) largest = i;
+    }
+    if (held_bytes <= MOST_HELD_BYTES) return;
+    leave_out(all, largest,
+              evd_size_exceeded(all->entries[largest].reading.call->arena, MOST_HELD_BYTES,
+                                "bytes for the results of all syntheses"));
+}
+
 void evd_report_syntheses_add(const struct evd_report *report, const struct evd_result_form *form,
                               const struct evd_result_study *study, struct evd_arena *scratch) {
     for (size_t i = 0; report->syntheses != NULL && study->is_included && i < report->syntheses->count; i++) {
         struct entry *entry = &report->syntheses->entries[i];
-        if (entry->kind->add_study == NULL || !reads(entry, form->id)) continue;
+        if (entry->is_finished || entry->kind->add_study == NULL || !reads(entry, form->id)) continue;
         entry->kind->add_study(&entry->reading, form, study, scratch);
         if (study->is_retracted && study->gold != NULL)
             evd_synthesis_note_retracted(&entry->reading, study->labelled->id, study->labelled->label);
+        limit_memory(report->syntheses);
     }
 }
 
@@ -86,6 +132,7 @@ static struct evd_outcome finish(struct evd_report_syntheses *all, size_t at) {
     result->summary = evd_arena_copy(reading->arena, &summary, sizeof summary);
     entry->is_finished = true;
     entry->outcome = entry->kind->finish(reading, result);
+    if (entry->outcome.code == EVD_SIZE_LIMIT_EXCEEDED) leave_out(all, at, entry->outcome);
     if (entry->outcome.code == EVD_OK)
         result->retractions = evd_synthesis_retractions_of(
             result, (const struct evd_synthesis_study *)reading->retracted.bytes,
@@ -100,7 +147,7 @@ static struct evd_outcome finish_kind(const struct evd_report *report, const str
     assert(all != NULL);
     for (size_t i = 0; i < all->count; i++) {
         const struct evd_outcome outcome = only == NULL || all->entries[i].kind == only ? finish(all, i) : evd_ok();
-        if (outcome.code != EVD_OK) return outcome;
+        if (outcome.code != EVD_OK && outcome.code != EVD_SIZE_LIMIT_EXCEEDED) return outcome;
     }
     *ret_results = (struct evd_synthesis_results){all->results, all->count};
     return evd_ok();
@@ -130,15 +177,16 @@ struct evd_outcome evd_report_synthesis_summaries(const struct evd_report *repor
     return outcome;
 }
 
-static void note_failure(const struct evd_synthesis *synthesis, struct evd_outcome outcome, struct evd_checks *checks) {
+static void note_failure(const struct evd_synthesis_summary *summary, struct evd_outcome outcome,
+                         struct evd_checks *checks) {
     const struct evd_text cause =
         outcome.detail.size_bytes > 0 ? outcome.detail : EVD_TEXT("Its stored data are damaged.");
-    evd_checklist_add(checks->checklist,
-                      (struct evd_checklist_case){
-                          .kind = EVD_CHECKLIST_SYNTHESIS_WITHOUT_RESULT,
-                          .analysis = synthesis->id,
-                          .detail = evd_text_print(checks->scratch, EVD_TEXT_FMT ": " EVD_TEXT_FMT,
-                                                   EVD_TEXT_ARG(synthesis->definition->name), EVD_TEXT_ARG(cause))});
+    evd_checklist_add(
+        checks->checklist,
+        (struct evd_checklist_case){.kind = EVD_CHECKLIST_SYNTHESIS_WITHOUT_RESULT,
+                                    .analysis = summary->id,
+                                    .detail = evd_text_print(checks->scratch, EVD_TEXT_FMT ": " EVD_TEXT_FMT,
+                                                             EVD_TEXT_ARG(summary->name), EVD_TEXT_ARG(cause))});
 }
 
 void evd_report_syntheses_check(const struct evd_report *report, struct evd_checks *checks) {
@@ -147,7 +195,7 @@ void evd_report_syntheses_check(const struct evd_report *report, struct evd_chec
     for (size_t i = 0; i < all->count; i++) {
         const struct evd_outcome outcome = finish(all, i);
         if (outcome.code != EVD_OK)
-            note_failure(all->results[i].synthesis, outcome, checks);
+            note_failure(all->results[i].summary, outcome, checks);
         else if (all->entries[i].kind->add_findings != NULL)
             all->entries[i].kind->add_findings(&all->results[i], checks);
     }
@@ -160,7 +208,8 @@ static struct evd_synthesis_results of_kind(struct evd_synthesis_results all, co
     struct evd_synthesis_result *items = EVD_NEW_ARRAY(arena, struct evd_synthesis_result, all.count);
     size_t count = 0;
     for (size_t i = 0; i < all.count; i++)
-        if (kind->is_of(all.items[i].synthesis->definition)) items[count++] = all.items[i];
+        if (kind->is_of(all.items[i].synthesis->definition) && all.items[i].summary->left_out.size_bytes == 0)
+            items[count++] = all.items[i];
     return (struct evd_synthesis_results){items, count};
 }
 
@@ -178,5 +227,13 @@ void evd_syntheses_write_results(struct evd_synthesis_results results, struct ev
     for (const struct evd_synthesis_kind *const *kind = evd_synthesis_kinds; *kind != NULL; kind++) {
         const struct evd_synthesis_results own = of_kind(results, *kind, evd_builder_arena(builder));
         if (own.count > 0) (*kind)->write_results(own, builder, scratch);
+    }
+    for (size_t i = 0; i < results.count; i++) {
+        const struct evd_synthesis_summary *summary = results.items[i].summary;
+        if (summary->left_out.size_bytes == 0) continue;
+        evd_builder_section(builder, 2, evd_builder_id(builder, "left-out", summary->id), summary->name);
+        evd_builder_left_out(builder, summary->id,
+                             evd_text_print(scratch, "the synthesis “" EVD_TEXT_FMT "”", EVD_TEXT_ARG(summary->name)),
+                             summary->left_out);
     }
 }

@@ -17,10 +17,13 @@ bool evd_report_syntheses_need(const struct evd_report *report, evd_uuid form);
 void evd_report_syntheses_add(const struct evd_report *report, const struct evd_result_form *form,
                               const struct evd_result_study *study, struct evd_arena *scratch);
 
-/** After those forms were visited: the results without their figures, in report->totals. Computed once. May fetch. */
+/**
+ * After those forms were visited: the results, which last as long as report->totals. Computed once. May fetch.
+ * One that is too large has only its synthesis and a summary with `left_out`. StoreCorrupt.
+ */
 struct evd_outcome evd_report_syntheses(const struct evd_report *report, struct evd_synthesis_results *ret_results);
 
-/** Likewise, but only the outside results are sure to be computed, so the limits of other kinds do not matter. */
+/** Likewise, but only the outside results are sure to be computed. */
 struct evd_outcome evd_report_outside_results(const struct evd_report *report,
                                               struct evd_synthesis_results *ret_results);
 

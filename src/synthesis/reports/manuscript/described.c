@@ -39,6 +39,7 @@ const struct evd_study_description *evd_study_description_of(const struct evd_de
     *alone = (struct evd_described_form){.form = described->form,
                                          .arena = arena,
                                          .columns = described->columns,
+                                         .has_too_many_answers = described->has_too_many_answers,
                                          .is_answered = EVD_NEW_ARRAY(scratch, bool, described->columns.count)};
     evd_described_form_add(alone, study, scratch);
     description->options = EVD_NEW_ARRAY(arena, size_t *, row_count_of(alone->studies));
@@ -63,6 +64,7 @@ void evd_described_form_append(struct evd_described_form *described, const struc
     for (size_t i = 0; i < row_count_of(study); i++)
         attach_options(&described->form->bias.tools[study->judged[i].tool], &study->judged[i], description->options[i],
                        arena);
+    if (described->has_too_many_answers) study->answer_count = 0;
     for (size_t i = 0; i < study->answer_count; i++)
         described->is_answered[study->answers[i].column] = true;
     *(described->last == NULL ? &described->studies : &described->last->next) = study;
@@ -71,5 +73,6 @@ void evd_described_form_append(struct evd_described_form *described, const struc
     described->partial_count += alone->partial_count;
     described->has_arm_sizes |= alone->has_arm_sizes;
     described->used_tools |= alone->used_tools;
-    described->size_bytes += alone->size_bytes;
+    described->judgement_bytes += alone->judgement_bytes;
+    if (!described->has_too_many_answers) described->answer_bytes += alone->answer_bytes;
 }

@@ -3,9 +3,15 @@
 
 #include "evidenced/formats/references/reference_write.h"
 #include "evidenced/records/json.h"
+#include "evidenced/synthesis/domain/manuscript/builder.h"
+#include "evidenced/synthesis/domain/manuscript/left_out.h"
 #include "evidenced/synthesis/domain/manuscript/parts.h"
 #include "evidenced/synthesis/formats/markdown/manuscript.h"
 #include "synthesis/reports/reader/export_read.h"
+
+_Static_assert(4 * (EVD_MANUSCRIPT_BYTES + EVD_MANUSCRIPT_RESERVE_BYTES + EVD_LIMIT_PICTURE_PAGES_BYTES) <=
+                   EVD_LIMIT_DRIVEN_ARENA_BYTES,
+               "the largest manuscript fits a buffer that grows by doubling");
 
 const struct evd_parameter evd_parameter_part = {
     .name = "part", .kind = EVD_PARAMETER_CHOICE, .values = (const char *const[]){"paper", "supplement", NULL}};
@@ -32,6 +38,7 @@ static void file_read(struct evd_call *call, const struct evd_export_stream *str
     struct file *file = EVD_CALL_STATE(call, file);
     struct evd_report *report = NULL;
     (void)stream;
+    evd_call_arena(call)->cap_bytes = EVD_LIMIT_DRIVEN_ARENA_BYTES;
     file->outcome = evd_export_report_read(call, evd_export_manuscript_parts(call), &report);
     if (file->outcome.code == EVD_OK) file->outcome = evd_manuscript_read(call, report, &file->manuscript);
 }
@@ -122,6 +129,7 @@ static void add_document(struct evd_paper *paper, const struct evd_manuscript *m
 
 static void add_files(struct evd_paper *paper, const struct evd_manuscript *manuscript) {
     const struct evd_manuscript_parts parts = evd_manuscript_split(manuscript, evd_call_arena(paper->call));
+    evd_manuscript_list_left_out(manuscript, "The manuscript leaves out ", &paper->left_out);
     add_document(paper, parts.paper, "submission/", "paper",
                  "The methods and main results as Markdown. Replace what is in square brackets.");
     add_document(paper, parts.supplement, "submission/", "supplement", "The paper's supplement as Markdown.");
@@ -130,6 +138,7 @@ static void add_files(struct evd_paper *paper, const struct evd_manuscript *manu
 
 void evd_paper_add_manuscript(struct evd_paper *paper, const struct evd_review_checks *checks) {
     struct evd_manuscript *manuscript = NULL;
+    evd_call_arena(paper->call)->cap_bytes = EVD_LIMIT_DRIVEN_ARENA_BYTES;
     struct evd_outcome outcome = evd_manuscript_finish(paper->manuscript, checks, &manuscript);
     if (outcome.code == EVD_OK)
         add_files(paper, manuscript);

@@ -12,16 +12,26 @@ const struct evd_parameter evd_parameter_authors = {
     .name = "authors", .kind = EVD_PARAMETER_TEXT, .max = EVD_READER_AUTHORS_BYTES};
 
 _Static_assert(EVD_MANUSCRIPT_BYTES / EVD_TYPICAL_MANUSCRIPT_ROW_BYTES <=
-                   EVD_READER_PAGE_BYTES / EVD_TYPICAL_PAGE_ROW_BYTES,
+                   (EVD_READER_PAGE_BYTES - EVD_LIMIT_PICTURE_PAGES_BYTES) / EVD_TYPICAL_PAGE_ROW_BYTES,
                "a page holds as many rows as a manuscript");
-_Static_assert(EVD_LIMIT_VERSION_BYTES < EVD_READER_PAGE_BYTES, "a page holds what a version stores");
+_Static_assert(EVD_LIMIT_STORED_VERSION_BYTES < EVD_READER_PAGE_BYTES, "a page holds what a version stores");
 
-/* A buffer that grows by doubling takes up to four times the size of the page. A large one must never double. */
+/* The writer notices that a page is too large only after a row or a picture. */
+enum { MOST_BUFFER_BYTES = EVD_READER_PAGE_BYTES + 2 * EVD_LIMIT_FIGURE_BYTES };
+
+_Static_assert(2 * (MOST_BUFFER_BYTES + EVD_LIMIT_STORED_VERSION_BYTES) <= EVD_LIMIT_DRIVEN_ARENA_BYTES,
+               "a version, its decoded copy and all of the page's buffers fit");
+
+/* The buffer grows by doubling, so it starts at a size from which that ends at MOST_BUFFER_BYTES. */
 static size_t expected_bytes(const struct evd_version_content *content) {
     size_t size_bytes = EVD_MIB + content->studies.count * EVD_TYPICAL_REPORT_BYTES;
     for (size_t i = 0; i < content->analyses.count; i++)
         size_bytes += content->analyses.items[i].rows.count * EVD_TYPICAL_PAGE_ROW_BYTES;
-    return size_bytes > EVD_READER_PAGE_BYTES / 2 ? EVD_READER_PAGE_BYTES + EVD_MIB : size_bytes;
+    if (content->manuscript != NULL) size_bytes += evd_manuscript_picture_bytes(content->manuscript);
+    size_t capacity_bytes = MOST_BUFFER_BYTES;
+    while (capacity_bytes / 2 >= size_bytes)
+        capacity_bytes /= 2;
+    return capacity_bytes;
 }
 
 static struct evd_outcome write_page(struct evd_call *call, struct evd_reader_page page, struct evd_text *ret_html) {

@@ -44,12 +44,17 @@ struct evd_manuscript_reading {
     struct evd_retraction_facts retractions;
     struct evd_written_analyses analyses;
     struct evd_synthesis_results syntheses;
+    size_t reference_bytes;     /* of all lists */
+    int64_t shortened_count;    /* references past MOST_REFERENCE_BYTES, which have only the study's label */
     struct evd_outcome outcome; /* the first failure */
 };
 
+/* Bounds on what is read, before the builder decides what fits. The answers allow for one table that is left out. */
+enum { MOST_REFERENCE_BYTES = EVD_MANUSCRIPT_BYTES / 2, MOST_ANSWER_BYTES = 2 * EVD_MANUSCRIPT_BYTES };
+
 /* A refusal outlasts the report and the reader's scopes. */
-static struct evd_outcome too_long(const struct evd_call *call) {
-    return evd_size_exceeded(call->arena, EVD_MANUSCRIPT_BYTES, "bytes of text and figures in a manuscript");
+static struct evd_outcome too_many_judgements(const struct evd_call *call) {
+    return evd_size_exceeded(call->arena, EVD_MANUSCRIPT_BYTES, "bytes of risk-of-bias judgements in a manuscript");
 }
 
 static struct evd_outcome too_many_reports(const struct evd_call *call) {
@@ -81,20 +86,24 @@ static struct evd_described_form *described_of(const struct evd_manuscript_readi
     return described;
 }
 
-static void note_study(struct evd_manuscript_reading *reading) {
-    size_t size_bytes = 0;
+static void note_study(struct evd_manuscript_reading *reading, struct evd_described_form *described) {
+    size_t answer_bytes = 0, judgement_bytes = 0;
     for (size_t i = 0; i < reading->report->form_count; i++) {
         reading->report->methods.forms[i].used_tools = reading->forms[i].used_tools;
-        size_bytes += reading->forms[i].size_bytes;
+        answer_bytes += reading->forms[i].answer_bytes;
+        judgement_bytes += reading->forms[i].judgement_bytes;
     }
-    if (size_bytes > EVD_MANUSCRIPT_BYTES) reading->outcome = too_long(reading->call);
+    if (described->answer_bytes > EVD_MANUSCRIPT_BYTES ||
+        (described->answer_bytes > 0 && answer_bytes > MOST_ANSWER_BYTES))
+        described->has_too_many_answers = true;
+    if (judgement_bytes > EVD_MANUSCRIPT_BYTES) reading->outcome = too_many_judgements(reading->call);
 }
 
 void evd_manuscript_add_study(void *self, const struct evd_result_form *form, const struct evd_result_study *study) {
     struct evd_manuscript_reading *reading = self;
     if (reading->outcome.code != EVD_OK) return;
     evd_described_form_add(described_of(reading, form), study, evd_call_arena(reading->call));
-    note_study(reading);
+    note_study(reading, described_of(reading, form));
 }
 
 static const void *make_description(void *self, const struct evd_result_form *form,
@@ -110,17 +119,28 @@ static void append_description(void *self, const struct evd_result_form *form, c
     struct evd_manuscript_reading *reading = self;
     if (reading->outcome.code != EVD_OK) return;
     evd_described_form_append(described_of(reading, form), study->labelled, description);
-    note_study(reading);
+    note_study(reading, described_of(reading, form));
 }
 
 /* Reading. */
+
+static struct evd_manuscript_reference reference_of(struct evd_manuscript_reading *reading,
+                                                    const struct evd_study *study, struct evd_text label) {
+    if (reading->reference_bytes > MOST_REFERENCE_BYTES) {
+        reading->shortened_count++;
+        return (struct evd_manuscript_reference){.study = study->base.id, .text = label};
+    }
+    const struct evd_manuscript_reference reference = evd_reference_of_study(study, label, reading->report->totals);
+    reading->reference_bytes +=
+        reference.text.size_bytes + reference.fields->authors.size_bytes + reference.fields->title.size_bytes;
+    return reference;
+}
 
 /* Makes the first reports of a list known to the builder. */
 static struct evd_cited_studies read_references(struct evd_manuscript_reading *reading,
                                                 const struct evd_report_list *list) {
     struct evd_arena *arena = reading->report->totals;
-    size_t count = list->studies.count < EVD_MANUSCRIPT_REPORTS ? list->studies.count : EVD_MANUSCRIPT_REPORTS,
-           size_bytes = 0;
+    size_t count = list->studies.count < EVD_MANUSCRIPT_REPORTS ? list->studies.count : EVD_MANUSCRIPT_REPORTS;
     /* A draft with checks agrees with them, and they know every dismissal. */
     const evd_stamp dismissed_by = reading->checks != NULL ? UINT64_MAX : reading->report->request.stamp;
     struct evd_cited_studies cited = evd_cited_studies_of(list->studies.items, count, arena);
@@ -129,7 +149,7 @@ static struct evd_cited_studies read_references(struct evd_manuscript_reading *r
         const struct evd_list_batch batch = evd_list_batch_read(reading->call, reading->report, list, done);
         for (size_t i = 0; i < batch.count && done < count; i++, done++) {
             struct evd_manuscript_reference reference =
-                evd_reference_of_study(&batch.studies[i], list->studies.items[done].label, arena);
+                reference_of(reading, &batch.studies[i], list->studies.items[done].label);
             const struct evd_retraction_status status =
                 evd_retraction_status_at(&batch.studies[i], evd_stamp_ms(reading->report->request.stamp));
             reference.text = evd_names_join(reference.text, " ", evd_retraction_of_reference(status), arena);
@@ -140,9 +160,8 @@ static struct evd_cited_studies read_references(struct evd_manuscript_reading *r
                     evd_retraction_match_is_dismissed(reading->call, reference.study, status.match, dismissed_by),
                     arena);
             cited.untitled += batch.studies[i].title.size_bytes == 0;
-            size_bytes += reference.text.size_bytes + reference.fields->authors.size_bytes;
         }
-        reading->outcome = size_bytes > EVD_MANUSCRIPT_BYTES ? too_long(reading->call) : batch.outcome;
+        reading->outcome = batch.outcome;
         evd_reader_scope_end(reading->call, &scope);
     }
     return cited;
@@ -212,12 +231,11 @@ static void pool_analyses(struct evd_manuscript_reading *reading) {
     if (reading->outcome.code != EVD_OK) return;
     const struct evd_analysis_writing writing = evd_analysis_writing_begin(reading->call, reading->report);
     reading->analyses.items = EVD_NEW_ARRAY(arena, struct evd_written_analysis, stored->count);
-    for (size_t i = 0; i < stored->count && reading->outcome.code == EVD_OK; i++) {
+    for (size_t i = 0; i < stored->count; i++) {
         struct evd_written_analysis *written = &reading->analyses.items[reading->analyses.count++];
-        *written = evd_analysis_write(&writing, i);
+        *written = evd_analysis_write(&writing, i, size_bytes <= EVD_MANUSCRIPT_BYTES);
         written->open_findings = count_open_findings(reading->checks, written->id);
         size_bytes += written->size_bytes;
-        if (size_bytes > EVD_MANUSCRIPT_BYTES) reading->outcome = too_long(reading->call);
     }
     for (size_t i = 0; i < reading->analyses.count; i++)
         reading->analyses.items[i].not_pooled = evd_studies_not_pooled_in(&stored->finals, i);
@@ -329,6 +347,13 @@ static void write_rest(const struct evd_manuscript_reading *reading) {
     evd_bias_write_tables(reading->forms, report->form_count, builder);
     evd_checklist_write(checklist_work_of(reading->analyses), builder);
     evd_prose_section(builder, 1, "references", "References");
+    if (reading->shortened_count > 0)
+        evd_builder_left_out(
+            builder, evd_uuid_nil(),
+            evd_text_print(report->totals, "the details of up to %s",
+                           evd_prose_count(builder, reading->shortened_count, "reference", "references")),
+            evd_text_print(report->totals, "A manuscript holds at most %zu MiB of references.",
+                           MOST_REFERENCE_BYTES / EVD_MIB));
     evd_builder_references(builder);
 }
 
@@ -358,7 +383,6 @@ struct evd_outcome evd_manuscript_finish(struct evd_manuscript_reading *reading,
     write_results(reading);
     write_rest(reading);
     struct evd_manuscript *manuscript = evd_builder_document(reading->builder);
-    if (evd_builder_size_bytes(reading->builder) > EVD_MANUSCRIPT_BYTES) return too_long(reading->call);
     describe(reading, manuscript);
     *ret_manuscript = manuscript;
     return evd_ok();
@@ -366,13 +390,14 @@ struct evd_outcome evd_manuscript_finish(struct evd_manuscript_reading *reading,
 
 struct evd_outcome evd_manuscript_visit_forms(struct evd_manuscript_reading *reading) {
     const struct evd_report *report = reading->report;
-    const struct evd_summariser summariser = {.make = make_description,
-                                              .append = append_description,
-                                              .self = reading,
-                                              .context = evd_uuid_derive("description", NULL, 0),
-                                              .holder = report->totals};
+    struct evd_summariser summariser = {.make = make_description,
+                                        .append = append_description,
+                                        .self = reading,
+                                        .context = evd_uuid_derive("description", NULL, 0),
+                                        .holder = report->totals};
     const struct evd_study_visitor visitor = {.summariser = &summariser};
     for (size_t i = 0; i < report->form_count && reading->outcome.code == EVD_OK; i++) {
+        summariser.is_partial = &reading->forms[i].has_too_many_answers;
         struct evd_outcome outcome = evd_report_visit(reading->call, report, &report->forms[i], visitor);
         if (outcome.code != EVD_OK) return outcome;
     }

@@ -20,17 +20,26 @@ struct evd_analysis_writing evd_analysis_writing_begin(struct evd_call *call, co
     return writing;
 }
 
-static const struct evd_written_analysis *written_of(const struct evd_pooling *pooling, struct evd_arena *arena,
-                                                     struct evd_arena *scratch) {
+/* The text still depends on which plots there are. */
+static struct evd_analysis_plots plots_left_out(const struct evd_meta_report *report, struct evd_arena *arena) {
+    struct evd_analysis_plots plots = evd_journal_renderer.analysis(report, arena);
+    plots.forest.is_left_out = plots.funnel.is_left_out = plots.bubble.is_left_out = true;
+    return plots;
+}
+
+static const struct evd_written_analysis *written_of(const struct evd_pooling *pooling, bool keeps_plots,
+                                                     struct evd_arena *arena, struct evd_arena *scratch) {
+    static const struct evd_figure_renderer without_plots = {.analysis = plots_left_out};
     const struct evd_meta_report meta = evd_analysis_report(pooling, scratch);
-    struct evd_written_analysis written =
-        evd_written_analysis_of(&meta, &pooling->view, &evd_journal_renderer, arena, scratch);
+    struct evd_written_analysis written = evd_written_analysis_of(
+        &meta, &pooling->view, keeps_plots ? &evd_journal_renderer : &without_plots, arena, scratch);
     if (pooling->without_retracted != NULL)
         written.without_retracted = evd_text_copy(arena, evd_analysis_retractions_of(pooling, scratch)->text);
     return evd_arena_copy(arena, &written, sizeof written);
 }
 
-struct evd_written_analysis evd_analysis_write(const struct evd_analysis_writing *writing, size_t at) {
+struct evd_written_analysis evd_analysis_write(const struct evd_analysis_writing *writing, size_t at,
+                                               bool keeps_plots) {
     struct evd_call *call = writing->call;
     struct evd_report_analyses *all = writing->report->analyses;
     struct evd_arena *totals = writing->report->totals, *scratch = evd_call_arena(call);
@@ -38,15 +47,16 @@ struct evd_written_analysis evd_analysis_write(const struct evd_analysis_writing
     const struct evd_analysis *analysis = &all->items[at];
     const struct evd_written_analysis *written = NULL;
     evd_uuid id = evd_uuid_nil();
-    if (writing->digests != NULL) {
+    const bool is_cached = writing->digests != NULL && keeps_plots;
+    if (is_cached) {
         id = evd_made_id("writtenAnalysis", writing->definitions,
                          evd_analysis_data_digest(writing->digests, all->plan, analysis, scratch), at);
         written = evd_cached_part_borrow(call, id, totals);
     }
     if (written == NULL) {
         const struct evd_pooling *pooling = evd_analysis_pool(analysis, all->plan, &all->data, scratch);
-        struct evd_cached_part *part = writing->digests == NULL ? NULL : evd_cached_part_new(call, totals);
-        written = written_of(pooling, part == NULL ? totals : evd_cached_part_arena(part), scratch);
+        struct evd_cached_part *part = is_cached ? evd_cached_part_new(call, totals) : NULL;
+        written = written_of(pooling, keeps_plots, part == NULL ? totals : evd_cached_part_arena(part), scratch);
         if (part != NULL) evd_cached_part_share(call, id, part, written);
         evd_report_account(writing->report, at, pooling, scratch);
     } else if (at == all->accounted_count) {

@@ -15,7 +15,10 @@ struct evd_analysis_writing {
 /** After every form was visited, if the data are complete. In the attempt's arena. */
 struct evd_analysis_writing evd_analysis_writing_begin(struct evd_call *call, const struct evd_report *report);
 
-/** It lasts as long as report->totals. Also accounts for the final results, so call it for the analyses in order. */
-struct evd_written_analysis evd_analysis_write(const struct evd_analysis_writing *writing, size_t at);
+/**
+ * It lasts as long as report->totals. Also accounts for the final results, so call it for the analyses in order.
+ * Without `keeps_plots`, its plots are marked as left out.
+ */
+struct evd_written_analysis evd_analysis_write(const struct evd_analysis_writing *writing, size_t at, bool keeps_plots);
 
 #endif

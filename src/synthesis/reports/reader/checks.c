@@ -13,6 +13,7 @@
 #include "synthesis/reports/analyses/analyses.h"
 #include "synthesis/reports/analyses/grade.h"
 #include "synthesis/reports/counts_themes_outside/syntheses.h"
+#include "synthesis/reports/reader/included_count.h"
 #include "synthesis/reports/versions/retractions.h"
 
 #include <assert.h>
@@ -254,6 +255,16 @@ static void account(const void *report, size_t at, const struct evd_pooling *poo
     evd_report_account(report, at, pooling, scratch);
 }
 
+/* At least. Without screening, a form has studies that the flow does not include. */
+static size_t count_cited(const struct evd_report *report) {
+    size_t count = (size_t)evd_flow_n(report->counted.flow, EVD_FLOW_TOTAL_REPORTS);
+    for (size_t i = 0; i < report->form_count; i++) {
+        const size_t included = evd_report_form_included_count(&report->forms[i]);
+        if (included > count) count = included;
+    }
+    return count;
+}
+
 struct evd_review_checks evd_report_findings(struct evd_call *call, const struct evd_report *report) {
     struct evd_report_checks *reading = report->checks;
     assert(reading != NULL);
@@ -261,8 +272,11 @@ struct evd_review_checks evd_report_findings(struct evd_call *call, const struct
     evd_check_unsearched(&reading->checks, reading->unsearched);
     evd_study_checks_finish(&reading->studies);
     const bool has_finals = (report->request.parts & EVD_REPORT_FINAL_RESULTS) != 0;
-    evd_check_analyses(&reading->checks, report->analyses->plan, &report->analyses->data,
-                       (struct evd_pooling_observer){.see = has_finals ? account : NULL, .self = report});
+    struct evd_review_size size =
+        evd_check_analyses(&reading->checks, report->analyses->plan, &report->analyses->data,
+                           (struct evd_pooling_observer){.see = has_finals ? account : NULL, .self = report});
+    size.reports = count_cited(report);
+    evd_check_review_size(&reading->checks, size);
     check_ratings(call, report);
     evd_report_syntheses_check(report, &reading->checks);
     evd_check_flow(&reading->checks, report->counted.flow);

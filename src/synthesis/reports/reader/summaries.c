@@ -109,7 +109,8 @@ void evd_study_summaries_make(struct evd_call *call, const struct evd_summariser
         const struct evd_summariser *each = &all->items[i];
         if (summaries->items[i] != NULL) continue;
         struct evd_arena *holder = holder_of(all, each);
-        struct evd_cached_part *part = evd_uuid_is_nil(summaries->key) ? NULL : evd_cached_part_new(call, holder);
+        const bool is_cached = !evd_uuid_is_nil(summaries->key) && (each->is_partial == NULL || !*each->is_partial);
+        struct evd_cached_part *part = !is_cached ? NULL : evd_cached_part_new(call, holder);
         struct evd_arena *arena = part == NULL ? holder : evd_cached_part_arena(part);
         const struct evd_arena_mark mark = evd_arena_mark(scratch);
         summaries->items[i] = each->make(each->self, &all->form->results, study, arena, scratch);

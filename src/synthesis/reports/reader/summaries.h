@@ -20,6 +20,7 @@ struct evd_summariser {
     void *self;
     evd_uuid context;         /* a digest of the consumer's name, and of what `make` reads of `self` */
     struct evd_arena *holder; /* lasts as long as `append` borrows the summary; NULL: it copies what it keeps */
+    const bool *is_partial; /* while this is true, `make` leaves something out, which must not be cached; may be NULL */
 };
 
 enum { EVD_MOST_SUMMARISERS = 4 };

@@ -3,6 +3,7 @@
 #include "evidenced/records/json.h"
 #include "evidenced/synthesis/domain/versions/size.h"
 #include "synthesis/reports/analyses/analysis_report.h"
+#include "synthesis/reports/reader/included_count.h"
 
 #include <assert.h>
 
@@ -33,17 +34,10 @@ static struct evd_arena *scratch_of(struct evd_call *call) {
 
 /* Refusing early. Both sizes are lower bounds, so nothing that fits is refused. */
 
-static size_t count_included(const struct evd_report_form *form) {
-    size_t count = 0;
-    for (size_t i = 0; i < form->studies.count; i++)
-        count += form->studies.items[i].tag == EVD_NOT_OMITTED || form->studies.items[i].tag == EVD_OMITTED_NO_GOLD;
-    return count;
-}
-
 struct evd_outcome evd_version_refuse_listings(struct evd_call *call, const struct evd_report *report) {
     size_t listings = 0;
     for (const struct evd_report_form *form = report->forms; form < report->forms + report->form_count; form++) {
-        const size_t included = count_included(form);
+        const size_t included = evd_report_form_included_count(form);
         for (size_t i = 0; i < report->analyses->count; i++)
             if (evd_uuid_equal(report->analyses->items[i].definition->form, form->results.id)) listings += included;
     }

@@ -2,7 +2,9 @@
 #include "evidenced/domain/as_of.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/json.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/runtime/seal.h"
+#include "evidenced/synthesis/domain/manuscript/left_out.h"
 #include "evidenced/synthesis/domain/manuscript/page_notices.h"
 #include "evidenced/synthesis/domain/manuscript/parts.h"
 #include "evidenced/synthesis/domain/versions/blinding.h"
@@ -18,6 +20,10 @@
 #include "synthesis/reports/versions/versions.h"
 
 #include "version.inc"
+
+enum { LARGE_TABLE_BYTES = EVD_MIB };
+
+_Static_assert(EVD_LIMIT_VERSION_BYTES / EVD_MIB == 64, "the gap of a table that is left out names this limit");
 
 struct evd_version_draft {
     struct evd_text name, content, summary, markdown, labels;
@@ -125,6 +131,48 @@ static struct evd_outcome read_manuscript(struct evd_call *call, struct evd_repo
     return outcome.code == EVD_OK ? evd_manuscript_finish(reading, NULL, ret_manuscript) : outcome;
 }
 
+/* NULL if none is large enough to matter. */
+static struct evd_manuscript_block *largest_table(struct evd_manuscript *manuscript, struct evd_arena *scratch) {
+    struct evd_manuscript_block *largest = NULL;
+    size_t largest_bytes = LARGE_TABLE_BYTES;
+    for (size_t i = 0; i < manuscript->sections.count; i++)
+        for (size_t at = 0; at < manuscript->sections.items[i].blocks.count; at++) {
+            struct evd_manuscript_block *block = &manuscript->sections.items[i].blocks.items[at];
+            const size_t size_bytes =
+                block->table == NULL ? 0 : evd_view_json_bytes(&evd_type_manuscript_table, block->table, scratch);
+            if (size_bytes <= largest_bytes) continue;
+            largest = block;
+            largest_bytes = size_bytes;
+        }
+    return largest;
+}
+
+/* A table is stored twice, as data and as Markdown. So one that fits the manuscript may have to be left out here. */
+static struct evd_outcome write_files(struct evd_call *call, const struct evd_version_content *content,
+                                      struct evd_arena *manuscript_arena, struct evd_version_draft *draft) {
+    struct evd_arena *arena = evd_call_arena(call);
+    const size_t most_bytes = EVD_LIMIT_VERSION_BYTES + evd_manuscript_picture_bytes(content->manuscript);
+    const struct evd_arena_mark mark = evd_arena_mark(arena);
+    for (;;) {
+        struct evd_buffer markdown;
+        evd_buffer_init(&markdown, arena, 64 * EVD_KIB);
+        evd_manuscript_write_markdown(content->manuscript, &markdown);
+        draft->markdown = evd_buffer_text(&markdown);
+        draft->content = json_of(content, arena);
+        if (draft->content.size_bytes + draft->summary.size_bytes + draft->markdown.size_bytes +
+                draft->labels.size_bytes <=
+            most_bytes)
+            break;
+        evd_arena_rewind(arena, mark);
+        struct evd_manuscript_block *table = largest_table(content->manuscript, arena);
+        if (table == NULL) return evd_version_too_large(call);
+        evd_manuscript_leave_out_table(content->manuscript, table, EVD_TEXT("A version holds at most 64 MiB."),
+                                       manuscript_arena);
+    }
+    return draft->content.size_bytes > EVD_LIMIT_VERSION_BYTES ? evd_call_require_level(call, EVD_LEVEL_LARGE_FIGURES)
+                                                               : evd_ok();
+}
+
 struct evd_outcome evd_version_draft_read(struct evd_call *call, struct evd_text name, int64_t as_of_ms,
                                           const struct evd_version_draft **ret_draft) {
     struct evd_arena *arena = evd_call_arena(call);
@@ -141,15 +189,9 @@ struct evd_outcome evd_version_draft_read(struct evd_call *call, struct evd_text
     if (outcome.code == EVD_OK) outcome = evd_version_analyses_add(call, report->analyses, &content);
     if (outcome.code == EVD_OK) outcome = evd_printed_labels_file(call, report, &draft.labels);
     if (outcome.code != EVD_OK) return outcome;
-    struct evd_buffer markdown;
-    evd_buffer_init(&markdown, arena, 64 * EVD_KIB);
-    evd_manuscript_write_markdown(content.manuscript, &markdown);
-    draft.markdown = evd_buffer_text(&markdown);
-    draft.content = json_of(&content, arena);
     draft.summary = summary_of(summary, &content, arena);
-    if (draft.content.size_bytes + draft.summary.size_bytes + draft.markdown.size_bytes + draft.labels.size_bytes >
-        EVD_LIMIT_VERSION_BYTES)
-        return evd_version_too_large(call);
+    outcome = write_files(call, &content, report->totals, &draft);
+    if (outcome.code != EVD_OK) return outcome;
     *ret_draft = evd_arena_copy(arena, &draft, sizeof draft);
     return evd_ok();
 }
@@ -206,6 +248,7 @@ static void read_file(struct evd_call *call, const char *name, bool may_recomput
 
 static void content_read(struct evd_call *call, const struct evd_export_stream *stream) {
     (void)stream;
+    evd_call_arena(call)->cap_bytes = EVD_LIMIT_DRIVEN_ARENA_BYTES;
     read_file(call, EVD_VERSION_CONTENT, true);
 }
 

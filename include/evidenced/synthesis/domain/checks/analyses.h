@@ -4,6 +4,7 @@
 
 #include "evidenced/synthesis/domain/analysis/form_data.h"
 #include "evidenced/synthesis/domain/checks/checks.h"
+#include "evidenced/synthesis/domain/versions/size.h"
 
 struct evd_pooling;
 
@@ -13,7 +14,11 @@ struct evd_pooling_observer {
     const void *self;
 };
 
-void evd_check_analyses(struct evd_checks *checks, const struct evd_analysis_plan *plan,
-                        const struct evd_review_data *data, struct evd_pooling_observer observer);
+/** Returns the rows and listings of the analyses. */
+struct evd_review_size evd_check_analyses(struct evd_checks *checks, const struct evd_analysis_plan *plan,
+                                          const struct evd_review_data *data, struct evd_pooling_observer observer);
+
+/** A finding if the review is probably too large for its manuscript or a version. */
+void evd_check_review_size(struct evd_checks *checks, struct evd_review_size size);
 
 #endif

@@ -4,6 +4,9 @@
  * Text goes to what was begun last: a paragraph, a list item, a caption, a cell or a note. End each sentence with a
  * space; the last space is dropped, and so is a paragraph that stays empty. Every text is copied, and stays text: there
  * is no markup. Line breaks in it are kept, and control characters become spaces.
+ *
+ * A block is kept whole, or else left out and named (left_out.h). A large one must end within EVD_MANUSCRIPT_BYTES. A
+ * small one may also use a reserve after that, so that large tables and plots never crowd out the text.
  */
 #ifndef EVIDENCED_SYNTHESIS_DOMAIN_MANUSCRIPT_BUILDER_H
 #define EVIDENCED_SYNTHESIS_DOMAIN_MANUSCRIPT_BUILDER_H
@@ -13,6 +16,12 @@
 #include "evidenced/synthesis/domain/wording/review_words.h"
 
 #define EVD_PRINTF(at) __attribute__((format(printf, at, at + 1)))
+
+#define EVD_SMALL_BLOCK_BYTES        (64 * EVD_KIB)
+#define EVD_MANUSCRIPT_RESERVE_BYTES (8 * EVD_MIB)
+
+/* Why a block is left out. */
+#define EVD_MANUSCRIPT_IS_FULL "A manuscript holds at most 32 MiB of tables, plots and text."
 
 struct evd_builder;
 
@@ -26,7 +35,10 @@ struct evd_manuscript *evd_builder_so_far(const struct evd_builder *builder);
 /** Resolves the cross-references and counts the gaps. The caller sets the title, the version and the cut. */
 struct evd_manuscript *evd_builder_document(struct evd_builder *builder);
 
-/** Bytes of text and SVG so far. Past EVD_MANUSCRIPT_BYTES they are only counted, and the result is of no use. */
+/** Resolves the cross-references and counts the gaps again, after a block was replaced. */
+void evd_manuscript_resolve(struct evd_manuscript *manuscript);
+
+/** Bytes of text and SVG that were kept so far, apart from uploaded figures. */
 size_t evd_builder_size_bytes(const struct evd_builder *builder);
 
 /* Blocks. Ids are unique in a manuscript, of lower-case letters, digits and hyphens, and begin with a letter. */
@@ -49,6 +61,12 @@ void evd_builder_verbatim(struct evd_builder *builder, struct evd_text text);
 
 /** The place of the list of references. A paragraph follows. */
 void evd_builder_references(struct evd_builder *builder);
+
+/** A paragraph that names what the caller leaves out. `analysis` is where that is settled, or nil. */
+void evd_builder_left_out(struct evd_builder *builder, evd_uuid analysis, struct evd_text what, struct evd_text why);
+
+/** Leave out the present table or figure as too large. Its caption names it, and may still follow. */
+void evd_builder_overflow(struct evd_builder *builder);
 
 /** "PREFIX-UUID", in the arena. */
 const char *evd_builder_id(struct evd_builder *builder, const char *prefix, evd_uuid of);
@@ -122,5 +140,8 @@ void evd_builder_table_note(struct evd_builder *builder);
 struct evd_manuscript_figure *evd_builder_figure(struct evd_builder *builder, const char *id, enum evd_figure_kind kind,
                                                  struct evd_text alt);
 void evd_builder_page(struct evd_builder *builder, struct evd_text svg);
+
+/** The page of an uploaded figure. Borrows it. The caller keeps these within EVD_LIMIT_PICTURE_PAGES_BYTES. */
+void evd_builder_picture(struct evd_builder *builder, struct evd_text svg);
 
 #endif

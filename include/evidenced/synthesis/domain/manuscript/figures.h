@@ -14,6 +14,7 @@ struct evd_figure_pages {
     const int *heights;
     size_t count;
     struct evd_text description; /* plain text, for a reader who cannot see the figure */
+    bool is_left_out;            /* the manuscript has no room for it, so only `count` was kept */
 };
 
 /* One tool's complete rows, each under the name to print. */
@@ -43,7 +44,8 @@ static inline struct evd_manuscript_figure *evd_builder_paged_figure(struct evd_
                                                                      enum evd_figure_kind kind,
                                                                      struct evd_figure_pages pages) {
     struct evd_manuscript_figure *figure = evd_builder_figure(builder, id, kind, pages.description);
-    for (size_t i = 0; i < pages.count; i++)
+    if (pages.is_left_out) evd_builder_overflow(builder);
+    for (size_t i = 0; i < pages.count && !pages.is_left_out; i++)
         evd_builder_page(builder, pages.items[i]);
     return figure;
 }

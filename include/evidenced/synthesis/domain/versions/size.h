@@ -17,6 +17,8 @@ enum {
     EVD_TYPICAL_PAGE_ROW_BYTES = 3700
 };
 
+struct evd_manuscript;
+
 struct evd_review_size {
     size_t reports;    /* included */
     size_t listings;   /* every analysis lists every included study, with or without a row */
@@ -28,12 +30,18 @@ struct evd_review_size {
 enum evd_review_fit {
     EVD_REVIEW_FITS,
     EVD_REVIEW_EXCEEDS_VERSION,    /* it can still have a manuscript and a reader's page */
-    EVD_REVIEW_EXCEEDS_MANUSCRIPT, /* which a version and a reader's page contain */
+    EVD_REVIEW_EXCEEDS_MANUSCRIPT, /* which then leaves out tables or plots */
     EVD_REVIEW_EXCEEDS_REPORTS     /* of a manuscript */
 };
 
 /** An estimate from typical sizes. Use it to warn, never to refuse. */
 enum evd_review_fit evd_review_fit_estimate(struct evd_review_size size);
+
+/** For the authors. NULL if it fits. */
+const char *evd_review_fit_warning(enum evd_review_fit fit);
+
+/** Of the pages of its uploaded figures, which have a limit of their own. */
+size_t evd_manuscript_picture_bytes(const struct evd_manuscript *manuscript);
 
 /** Do so many listings exceed a version, even if each is as short as it can be? */
 bool evd_listings_exceed_version(size_t listings);

@@ -5,7 +5,7 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/synthesis/domain/versions/views.h"
 
-#define EVD_READER_PAGE_BYTES (96 * EVD_MIB)
+#define EVD_READER_PAGE_BYTES (128 * EVD_MIB)
 
 enum { EVD_READER_AUTHORS_BYTES = 1000 };
 
@@ -20,7 +20,10 @@ struct evd_reader_page {
 
 /**
  * Writes only what is meant for readers: no member's id, no gap's text, no finding of the checks and no reason for a
- * correction. Working memory comes from the buffer's arena. False if the page exceeds EVD_READER_PAGE_BYTES.
+ * correction. Working memory comes from the buffer's arena.
+ *
+ * To stay within EVD_READER_PAGE_BYTES it leaves out and names the data, and then the sources. False if that is not
+ * enough.
  */
 bool evd_reader_page_write(const struct evd_reader_page *page, struct evd_buffer *out);
 

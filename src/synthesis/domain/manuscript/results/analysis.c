@@ -481,6 +481,7 @@ static void keep_topic(struct keeping keeping, const struct evd_meta_report *rep
 
 static struct evd_figure_pages keep_pages(struct keeping keeping, struct evd_figure_pages pages) {
     if (pages.count == 0) return pages;
+    if (pages.is_left_out) return (struct evd_figure_pages){.count = pages.count, .is_left_out = true};
     struct evd_text *items = EVD_NEW_ARRAY(keeping.arena, struct evd_text, pages.count);
     for (size_t i = 0; i < pages.count; i++)
         items[i] = keep(keeping, pages.items[i]);

@@ -45,9 +45,14 @@ static void write_result(const struct evd_synthesis_result *result, struct evd_b
         evd_builder_print(builder, " shows this analysis. ");
     }
     evd_prose_lines(builder, definition->text);
+    if (result->outside->figure_left_out.size_bytes > 0)
+        evd_builder_left_out(
+            builder, result->synthesis->id,
+            evd_text_print(evd_builder_arena(builder), "the figure of “" EVD_TEXT_FMT "”", EVD_TEXT_ARG(name)),
+            result->outside->figure_left_out);
     if (result->figure.count == 0) return;
     evd_builder_figure(builder, figure, EVD_FIGURE_OUTSIDE, evd_text_trim(definition->caption));
-    evd_builder_page(builder, result->figure.items[0]);
+    evd_builder_picture(builder, result->figure.items[0]);
     evd_builder_text(builder, evd_text_trim(definition->caption));
 }
 

@@ -139,8 +139,8 @@ static struct evd_text answer_of(struct evd_described_form *described, const str
     return evd_characteristic_arms_cell(study, arms, column, scratch);
 }
 
-static struct evd_text keep(struct evd_described_form *described, struct evd_text text) {
-    described->size_bytes += text.size_bytes + sizeof(struct evd_manuscript_run);
+static struct evd_text keep(struct evd_described_form *described, struct evd_text text, size_t *size_bytes) {
+    *size_bytes += text.size_bytes + sizeof(struct evd_manuscript_run);
     return evd_text_copy(described->arena, text);
 }
 
@@ -152,7 +152,8 @@ static void add_answers(struct evd_described_form *described, const struct evd_r
         const struct evd_text text = answer_of(described, study, &described->columns.items[i], scratch);
         if (evd_prose_is_blank(text)) continue;
         described->is_answered[i] = true;
-        answers[kept->answer_count++] = (struct evd_characteristic){.column = i, .text = keep(described, text)};
+        answers[kept->answer_count++] =
+            (struct evd_characteristic){.column = i, .text = keep(described, text, &described->answer_bytes)};
     }
     kept->answers = evd_arena_copy(described->arena, answers, kept->answer_count * sizeof *answers);
 }
@@ -183,8 +184,9 @@ static bool is_partly_judged(const struct evd_result_study *study, size_t at, co
 static struct evd_bias_row keep_judged(struct evd_described_form *described, const struct evd_result_study *study,
                                        size_t at) {
     const struct evd_bias_tool *tool = &described->form->bias.tools[study->bias_rows[at].tool];
-    described->size_bytes += tool->count * sizeof(struct evd_manuscript_run);
-    return evd_bias_row_copy(tool, &study->bias_rows[at], keep(described, judged_name(study, at)), described->arena);
+    described->judgement_bytes += tool->count * sizeof(struct evd_manuscript_run);
+    return evd_bias_row_copy(tool, &study->bias_rows[at],
+                             keep(described, judged_name(study, at), &described->judgement_bytes), described->arena);
 }
 
 static void add_judgements(struct evd_described_form *described, const struct evd_result_study *study) {
@@ -204,13 +206,13 @@ static void add_judgements(struct evd_described_form *described, const struct ev
 
 void evd_described_form_add(struct evd_described_form *described, const struct evd_result_study *study,
                             struct evd_arena *scratch) {
-    if (!study->is_included || described->size_bytes > EVD_MANUSCRIPT_BYTES) return;
+    if (!study->is_included) return;
     struct evd_described_study *kept = EVD_NEW(described->arena, struct evd_described_study);
     *kept = (struct evd_described_study){.labelled = study->labelled, .reason = study->reason};
     *(described->last == NULL ? &described->studies : &described->last->next) = kept;
     described->last = kept;
     if (study->gold == NULL) return;
-    add_answers(described, study, scratch);
+    if (!described->has_too_many_answers) add_answers(described, study, scratch);
     if (described->form->bias.count > 0) add_judgements(described, study);
 }
 
@@ -264,6 +266,10 @@ static void add_table(const struct evd_cited_studies *included, const struct evd
     table->is_wide = has_columns && answered > MOST_PORTRAIT_COLUMNS;
     evd_builder_print(builder, "Characteristics of the included studies");
     if (is_named) evd_builder_print(builder, ": " EVD_TEXT_FMT, EVD_TEXT_ARG(form->name));
+    if (described->has_too_many_answers) {
+        evd_builder_overflow(builder);
+        return;
+    }
     add_head(described, has_columns, builder);
     for (const struct evd_described_study *study = described->studies; study != NULL; study = study->next) {
         evd_builder_row(builder)->study = study->labelled->id;
@@ -291,7 +297,7 @@ static bool fits_paper(const struct evd_described_form *described) {
         for (size_t i = 0; i < study->answer_count; i++)
             size_bytes += study->answers[i].text.size_bytes;
     }
-    return row_count <= MOST_ROWS_IN_PAPER && size_bytes <= MOST_BYTES_IN_PAPER &&
+    return !described->has_too_many_answers && row_count <= MOST_ROWS_IN_PAPER && size_bytes <= MOST_BYTES_IN_PAPER &&
            count_answered(described) <= MOST_COLUMNS;
 }
 
@@ -389,7 +395,7 @@ void evd_studies_write_characteristics(const struct evd_cited_studies *included,
     if (table_count + others > 0) evd_builder_print(builder, ". ");
     add_years(included, builder);
     for (size_t i = 0; table_count == 1 && i < form_count; i++)
-        add_designs(&forms[i], builder);
+        if (!forms[i].has_too_many_answers) add_designs(&forms[i], builder);
     if (table_count == 0 || others > 0)
         evd_builder_gap(builder, EVD_PLACE_OVERVIEW, "%s ",
                         others > 0 ? "No characteristics of these studies are recorded. Describe them."

@@ -1,5 +1,6 @@
 #include "../../../domain/forms.h"
 #include "evidenced/synthesis/domain/manuscript/checklist.h"
+#include "evidenced/synthesis/domain/manuscript/left_out.h"
 #include "evidenced/synthesis/domain/manuscript/prose.h"
 
 static struct evd_builder *start(const char *section) {
@@ -69,13 +70,91 @@ START_TEST(a_table_is_rectangular_and_can_be_named_before_it_comes) {
 }
 END_TEST
 
-START_TEST(pages_past_the_limit_are_counted_and_not_kept) {
-    const struct evd_text page = {.bytes = NULL, .size_bytes = EVD_MANUSCRIPT_BYTES};
+static struct evd_text letters(struct evd_builder *builder, size_t size_bytes) {
+    return (struct evd_text){memset(evd_arena_alloc(evd_builder_arena(builder), size_bytes), 'x', size_bytes),
+                             size_bytes};
+}
+
+/* Only its size is read. */
+static const struct evd_text too_large = {.bytes = NULL, .size_bytes = EVD_MANUSCRIPT_BYTES};
+
+START_TEST(a_figure_past_the_limit_is_named_and_the_next_takes_its_number) {
     struct evd_builder *builder = start("a");
-    const struct evd_manuscript_figure *figure = evd_builder_figure(builder, "f", EVD_FIGURE_FLOW, EVD_TEXT("Flow"));
-    evd_builder_page(builder, page);
-    ck_assert_uint_gt(evd_builder_size_bytes(builder), EVD_MANUSCRIPT_BYTES);
-    ck_assert_uint_eq(figure->pages.count, 0);
+    evd_builder_refer(builder, "large");
+    evd_builder_figure(builder, "large", EVD_FIGURE_FLOW, EVD_TEXT("Flow"));
+    evd_builder_page(builder, too_large);
+    evd_builder_print(builder, "The flow.");
+    const struct evd_manuscript_figure *next =
+        evd_builder_figure(builder, "small", EVD_FIGURE_FOREST, EVD_TEXT("Plot"));
+    evd_builder_page(builder, EVD_TEXT("<svg/>"));
+    const struct evd_manuscript *manuscript = evd_builder_document(builder);
+    const struct evd_manuscript_block *blocks = manuscript->sections.items->blocks.items;
+    ck_assert_str_eq(RUNS(blocks[0].runs), "[not shown]");
+    ck_assert_str_eq(RUNS(blocks[1].runs), "[Left out: the figure “The flow”. " EVD_MANUSCRIPT_IS_FULL "]");
+    ck_assert_ptr_eq(blocks[2].figure, next);
+    ck_assert_str_eq(next->label.bytes, "Figure 1");
+    ck_assert_int_eq(manuscript->gap_count, 2);
+    end();
+}
+END_TEST
+
+START_TEST(a_table_that_is_left_out_takes_its_gaps_and_citations_along) {
+    const struct evd_manuscript_reference study = {.study = evd_uuid_derive("study", NULL, 0), .text = EVD_TEXT("Lee")};
+    struct evd_builder *builder = start("a");
+    evd_builder_table(builder, "t");
+    evd_builder_print(builder, "Studies");
+    evd_builder_row(builder);
+    evd_builder_cell(builder);
+    evd_builder_cite(builder, (struct evd_manuscript_reference){.text = EVD_TEXT("Only here")});
+    evd_builder_cite(builder, study);
+    evd_builder_gap(builder, EVD_PLACE_STUDIES, "Complete it.");
+    evd_builder_text(builder, too_large);
+    evd_builder_footnote(builder, EVD_TEXT("A note"));
+    evd_builder_paragraph(builder);
+    evd_builder_cite(builder, study);
+    const struct evd_manuscript *manuscript = evd_builder_document(builder);
+    const struct evd_manuscript_block *blocks = manuscript->sections.items->blocks.items;
+    ck_assert_str_eq(RUNS(blocks[0].runs), "[Left out: the table “Studies”. " EVD_MANUSCRIPT_IS_FULL "]");
+    ck_assert_str_eq(RUNS(blocks[1].runs), " |[1]");
+    ck_assert_uint_eq(manuscript->references.count, 1);
+    ck_assert_int_eq(manuscript->gap_count, 1);
+    end();
+}
+END_TEST
+
+START_TEST(small_blocks_use_the_reserve_and_a_section_names_its_lost_text_once) {
+    struct evd_builder *builder = start("a");
+    evd_builder_arena(builder)->cap_bytes = 256 * EVD_MIB;
+    const struct evd_text small = letters(builder, EVD_SMALL_BLOCK_BYTES / 2);
+    evd_builder_verbatim(builder, letters(builder, EVD_MANUSCRIPT_BYTES - EVD_KIB));
+    evd_prose_section(builder, 1, "b", "Large");
+    evd_builder_verbatim(builder, letters(builder, EVD_SMALL_BLOCK_BYTES + 1));
+    evd_prose_section(builder, 1, "c", "Small");
+    for (size_t i = 0; i < EVD_MANUSCRIPT_RESERVE_BYTES / small.size_bytes + 10; i++)
+        evd_builder_verbatim(builder, small);
+    const struct evd_manuscript *manuscript = evd_builder_document(builder);
+    const struct evd_manuscript_section *sections = manuscript->sections.items;
+    ck_assert_str_eq(RUNS(sections[1].blocks.items->runs),
+                     "[Left out: text of this section. " EVD_MANUSCRIPT_IS_FULL "]");
+    ck_assert_uint_eq(sections[2].blocks.count, EVD_MANUSCRIPT_RESERVE_BYTES / small.size_bytes + 1);
+    ck_assert_int_eq(manuscript->gap_count, 2);
+    end();
+}
+END_TEST
+
+START_TEST(a_finished_manuscript_can_leave_out_a_table) {
+    struct evd_builder *builder = start("a");
+    evd_builder_refer(builder, "first");
+    evd_builder_refer(builder, "second");
+    evd_builder_table(builder, "first");
+    evd_builder_print(builder, "Studies");
+    evd_builder_table(builder, "second");
+    struct evd_manuscript *manuscript = evd_builder_document(builder);
+    struct evd_manuscript_block *blocks = manuscript->sections.items->blocks.items;
+    evd_manuscript_leave_out_table(manuscript, &blocks[1], EVD_TEXT("No room."), evd_builder_arena(builder));
+    ck_assert_str_eq(RUNS(blocks[0].runs), "[not shown]|Table 1");
+    ck_assert_str_eq(RUNS(blocks[1].runs), "[Left out: the table “Studies”. No room.]");
+    ck_assert_int_eq(manuscript->gap_count, 2);
     end();
 }
 END_TEST
@@ -103,5 +182,8 @@ END_TEST
 
 EVD_TEST_MAIN("domain: the manuscript's builder", a_paragraph_has_no_control_character_and_no_last_space,
               works_are_numbered_as_they_are_first_cited, a_table_is_rectangular_and_can_be_named_before_it_comes,
-              pages_past_the_limit_are_counted_and_not_kept,
+              a_figure_past_the_limit_is_named_and_the_next_takes_its_number,
+              a_table_that_is_left_out_takes_its_gaps_and_citations_along,
+              small_blocks_use_the_reserve_and_a_section_names_its_lost_text_once,
+              a_finished_manuscript_can_leave_out_a_table,
               a_gap_in_a_cell_of_a_subsection_keeps_an_item_from_being_filled)

@@ -2,7 +2,11 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/base/array.h"
+#include "evidenced/base/limits.h"
 #include "evidenced/synthesis/formats/figures/picture.h"
+
+#include <endian.h>
+#include <zlib.h>
 
 static struct evd_arena arena = {.cap_bytes = 1 << 20};
 
@@ -13,24 +17,85 @@ static const struct evd_text png =
                   "\x00\x00\x00\x0a\x49\x44\x41\x54\x78\x9c\x63\x88\x02\x00\x00\x5c\x00\x5b\xd8\xb4\x56\x5a"
                   "\x00\x00\x00\x00\x49\x45\x4e\x44\xae\x42\x60\x82");
 
-/* A comment, a frame of 3,000 by 600 pixels, a scan and its end. */
-static const struct evd_text jpeg = EVD_TEXT_INIT("\xff\xd8\xff\xfe\x00\x04\xff\xd9"
-                                                  "\xff\xff\xc2\x00\x0b\x08\x02\x58\x0b\xb8\x01\x01\x11\x00"
-                                                  "\xff\xda\x00\x08\x01\x01\x00\x00\x3f\x00\x12\xff\x00\xff\xd9");
+#define ONES_8   "\1\1\1\1\1\1\1\1"
+#define ONE_CODE "\1\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0\0"
 
-static enum evd_picture_fault fault_with(struct evd_text file, size_t at, char byte) {
+/* A comment, a grey frame of 24 by 8 pixels, its tables, a scan of three blocks, and the end. */
+static const struct evd_text jpeg = EVD_TEXT_INIT(
+    "\xff\xd8\xff\xfe\x00\x04\xff\xd9"
+    "\xff\xff\xc0\x00\x0b\x08\x00\x08\x00\x18\x01\x01\x11\x00"
+    "\xff\xdb\x00\x43\x00" ONES_8 ONES_8 ONES_8 ONES_8 ONES_8 ONES_8 ONES_8 ONES_8 "\xff\xc4\x00\x14\x00" ONE_CODE
+    "\xff\xc4\x00\x14\x10" ONE_CODE "\xff\xda\x00\x08\x01\x01\x00\x00\x3f\x00\x03\xff\xd9");
+
+enum { AT_MARKER = 10, AT_BITS = 13, AT_HEIGHT = 14, AT_WIDTH = 16 };
+
+static enum evd_picture_fault fault_of(struct evd_text file) {
+    const struct evd_picture picture = evd_picture_of(file);
+    return picture.fault == EVD_PICTURE_SOUND ? evd_picture_decode(&picture) : picture.fault;
+}
+
+static struct evd_text changed(struct evd_text file, size_t at, char byte) {
     char *copy = evd_arena_copy(&arena, file.bytes, file.size_bytes);
     copy[at] = byte;
-    return evd_picture_of((struct evd_text){copy, file.size_bytes}).fault;
+    return (struct evd_text){copy, file.size_bytes};
+}
+
+static enum evd_picture_fault fault_with(struct evd_text file, size_t at, char byte) {
+    return fault_of(changed(file, at, byte));
 }
 
 START_TEST(a_file_that_is_cut_anywhere_is_refused) {
     const struct evd_text files[] = {png, jpeg};
     for (size_t i = 0; i < 2; i++) {
-        ck_assert_int_eq(evd_picture_of(files[i]).fault, EVD_PICTURE_SOUND);
+        ck_assert_int_eq(fault_of(files[i]), EVD_PICTURE_SOUND);
         for (size_t size_bytes = 0; size_bytes < files[i].size_bytes; size_bytes++)
-            ck_assert_int_ne(evd_picture_of((struct evd_text){files[i].bytes, size_bytes}).fault, EVD_PICTURE_SOUND);
+            ck_assert_int_ne(fault_of((struct evd_text){files[i].bytes, size_bytes}), EVD_PICTURE_SOUND);
     }
+}
+END_TEST
+
+/* Its header claims that size, and has the right checksum. */
+static struct evd_text png_claiming(uint32_t width, uint32_t height) {
+    enum { AT_TYPE = 12, AT_SIZE = 16, AT_CHECKSUM = 29 };
+    uint8_t *copy = evd_arena_copy(&arena, png.bytes, png.size_bytes);
+    const uint32_t size[] = {htobe32(width), htobe32(height)};
+    memcpy(copy + AT_SIZE, size, sizeof size);
+    const uint32_t checksum = htobe32((uint32_t)crc32_z(0, copy + AT_TYPE, AT_CHECKSUM - AT_TYPE));
+    memcpy(copy + AT_CHECKSUM, &checksum, sizeof checksum);
+    return (struct evd_text){(const char *)copy, png.size_bytes};
+}
+
+START_TEST(a_sound_header_over_too_few_pixels_is_damage) {
+    ck_assert_int_eq(evd_picture_of(png_claiming(1, 2)).fault, EVD_PICTURE_SOUND);
+    ck_assert_int_eq(fault_of(png_claiming(1, 2)), EVD_PICTURE_DAMAGED);
+    ck_assert_int_eq(evd_picture_of(changed(jpeg, AT_HEIGHT, 1)).fault, EVD_PICTURE_SOUND);
+    ck_assert_int_eq(fault_with(jpeg, AT_HEIGHT, 1), EVD_PICTURE_DAMAGED);
+}
+END_TEST
+
+START_TEST(the_header_alone_decides_the_limits) {
+    const struct {
+        uint32_t width, height;
+        enum evd_picture_fault fault;
+    } cases[] = {
+        {7016, 9921, EVD_PICTURE_SOUND}, /* A3 at 600 dpi */
+        {16000, 6250, EVD_PICTURE_SOUND},
+        {16000, 6251, EVD_PICTURE_TOO_MANY_PIXELS},
+        {1, 16001, EVD_PICTURE_TOO_MANY_PIXELS},
+        {INT32_MAX, INT32_MAX, EVD_PICTURE_TOO_MANY_PIXELS},
+        {0, 1, EVD_PICTURE_DAMAGED},
+    };
+    for (size_t i = 0; i < EVD_COUNT_OF(cases); i++)
+        ck_assert_int_eq(evd_picture_of(png_claiming(cases[i].width, cases[i].height)).fault, cases[i].fault);
+}
+END_TEST
+
+START_TEST(a_progressive_jpeg_states_its_memory_before_it_takes_any) {
+    const struct evd_text progressive = changed(jpeg, AT_MARKER, '\xc2');
+    const struct evd_text large = changed(changed(progressive, AT_HEIGHT, 0x10), AT_WIDTH, 0x10);
+    const struct evd_text huge = changed(changed(progressive, AT_HEIGHT, 0x38), AT_WIDTH, 0x38);
+    ck_assert_uint_gt(evd_picture_of(large).decoding_bytes, 32 * EVD_MIB);
+    ck_assert_int_eq(evd_picture_of(huge).fault, EVD_PICTURE_COSTLY_JPEG);
 }
 END_TEST
 
@@ -41,11 +106,11 @@ START_TEST(any_changed_byte_of_a_png_is_noticed) {
 END_TEST
 
 START_TEST(a_jpeg_needs_a_frame_that_browsers_draw_within_the_limit) {
-    enum { AT_MARKER = 10, AT_BITS = 13, AT_WIDTH = 16 };
+    ck_assert_int_eq(fault_with(jpeg, AT_MARKER, '\xc9'), EVD_PICTURE_RARE_JPEG);
     ck_assert_int_eq(fault_with(jpeg, AT_MARKER, '\xc3'), EVD_PICTURE_RARE_JPEG);
     ck_assert_int_eq(fault_with(jpeg, AT_BITS, 12), EVD_PICTURE_RARE_JPEG);
     ck_assert_int_eq(fault_with(jpeg, AT_MARKER, '\xc4'), EVD_PICTURE_DAMAGED);
-    ck_assert_int_eq(fault_with(jpeg, AT_WIDTH, '\x18'), EVD_PICTURE_TOO_MANY_PIXELS);
+    ck_assert_int_eq(fault_with(jpeg, AT_WIDTH, '\x40'), EVD_PICTURE_TOO_MANY_PIXELS);
 }
 END_TEST
 
@@ -66,33 +131,34 @@ START_TEST(a_jpeg_has_the_size_that_a_browser_shows) {
         struct evd_text added;
         uint32_t width;
     } cases[] = {
-        {EVD_TEXT("\xff\xfe\x00\x02\x00\x00"), 3000}, /* stray bytes after a comment */
-        {EXIF("MM\0*\0\0\0\x08\0\x01\x01\x12\0\x03\0\0\0\x01\0\x06\0\0"), 600},
-        {EXIF("II*\0\x08\0\0\0\x01\0\x12\x01\x03\0\x01\0\0\0\x08\0\0\0"), 600},
-        {EXIF("II*\0\x08\0\0\0\x01\0\x12\x01\x03\0\x01\0\0\0\x03\0\0\0"), 3000},       /* upside down */
-        {EXIF("II*\0\xff\xff\xff\xff\x01\0\x12\x01\x03\0\x01\0\0\0\x06\0\0\0"), 3000}, /* no such directory */
-        {EXIF("II*\0\x08\0\0\0\xff\xff\x13\x01\x03\0\x01\0\0\0\x06\0\0\0"), 3000},     /* too few entries */
+        {EVD_TEXT("\xff\xfe\x00\x02\x00\x00"), 24}, /* stray bytes after a comment */
+        {EXIF("MM\0*\0\0\0\x08\0\x01\x01\x12\0\x03\0\0\0\x01\0\x06\0\0"), 8},
+        {EXIF("II*\0\x08\0\0\0\x01\0\x12\x01\x03\0\x01\0\0\0\x08\0\0\0"), 8},
+        {EXIF("II*\0\x08\0\0\0\x01\0\x12\x01\x03\0\x01\0\0\0\x03\0\0\0"), 24},       /* upside down */
+        {EXIF("II*\0\xff\xff\xff\xff\x01\0\x12\x01\x03\0\x01\0\0\0\x06\0\0\0"), 24}, /* no such directory */
+        {EXIF("II*\0\x08\0\0\0\xff\xff\x13\x01\x03\0\x01\0\0\0\x06\0\0\0"), 24},     /* too few entries */
     };
     for (size_t i = 0; i < EVD_COUNT_OF(cases); i++) {
         const struct evd_picture picture = jpeg_with(cases[i].added);
         ck_assert_int_eq(picture.fault, EVD_PICTURE_SOUND);
         ck_assert_uint_eq(picture.width, cases[i].width);
-        ck_assert_uint_eq(picture.height, 3600 - cases[i].width);
+        ck_assert_uint_eq(picture.height, 32 - cases[i].width);
     }
 }
 END_TEST
 
 START_TEST(a_page_shrinks_its_picture_and_escapes_its_texts) {
-    const struct evd_picture picture = evd_picture_of(jpeg);
+    const struct evd_picture picture = evd_picture_of(png_claiming(3000, 600));
     const struct evd_text page = evd_picture_page(&picture, EVD_TEXT("<image>"), EVD_TEXT(""), &arena);
     const char *svg = evd_text_copy(&arena, page).bytes;
     ck_assert_ptr_nonnull(strstr(svg, "<title>&lt;image&gt;</title>"));
-    ck_assert_ptr_nonnull(
-        strstr(svg, "<image href=\"data:image/jpeg;base64,/9j//gAE/9n//8IACwgCWAu4AQERAP/aAAgBAQAAPwAS/wD/2Q==\" "
-                    "width=\"875\" height=\"175\"/>"));
+    ck_assert_ptr_nonnull(strstr(svg, "<image href=\"data:image/png;base64,iVBORw0KGgo"));
+    ck_assert_ptr_nonnull(strstr(svg, "rkJggg==\" width=\"875\" height=\"175\"/>"));
 }
 END_TEST
 
 EVD_TEST_MAIN("formats: pictures", a_file_that_is_cut_anywhere_is_refused, any_changed_byte_of_a_png_is_noticed,
               a_jpeg_needs_a_frame_that_browsers_draw_within_the_limit, a_jpeg_has_the_size_that_a_browser_shows,
+              a_sound_header_over_too_few_pixels_is_damage, the_header_alone_decides_the_limits,
+              a_progressive_jpeg_states_its_memory_before_it_takes_any,
               a_page_shrinks_its_picture_and_escapes_its_texts)

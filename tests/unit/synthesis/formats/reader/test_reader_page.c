@@ -10,7 +10,7 @@
 #define HOSTILE "=\"><script>x</script>&amp;\x01"
 #define ESCAPED "=&quot;&gt;&lt;script&gt;x&lt;/script&gt;&amp;amp; "
 
-static struct evd_arena arena = {.cap_bytes = 512 << 20};
+static struct evd_arena arena = {.cap_bytes = 1024 << 20};
 static const struct evd_text hostile = EVD_TEXT_INIT(HOSTILE);
 
 /* One study with one row, in which every text is hostile. */
@@ -173,16 +173,33 @@ START_TEST(a_page_as_large_as_that_of_the_largest_import_is_written) {
 }
 END_TEST
 
-START_TEST(a_page_past_the_limit_is_refused) {
+/* With a quote of that many quotation marks. */
+static const char *page_with_marks(size_t count) {
     struct review *review = review_new();
-    const size_t size_bytes = EVD_READER_PAGE_BYTES / strlen("&quot;") + 1;
     struct evd_buffer out;
-    review->quote.text = (struct evd_text){memset(evd_arena_alloc(&arena, size_bytes), '"', size_bytes), size_bytes};
-    ck_assert(!write_page(review, &out));
+    review->quote.text = (struct evd_text){memset(evd_arena_alloc(&arena, count), '"', count), count};
+    ck_assert(write_page(review, &out));
+    ck_assert_uint_le(out.size_bytes, EVD_READER_PAGE_BYTES);
+    evd_buffer_add_byte(&out, 0);
+    return (const char *)out.bytes;
+}
+
+START_TEST(a_page_past_the_limit_leaves_out_its_data_first) {
+    const char *page = page_with_marks(EVD_READER_PAGE_BYTES / (strlen("&quot;") + strlen("%22%22")) + 1);
+    ck_assert_ptr_nonnull(strstr(page, "[Left out: the tables of data."));
+    ck_assert_ptr_nonnull(strstr(page, "id=\"row_1_0\""));
+}
+END_TEST
+
+START_TEST(a_page_without_its_sources_has_no_link_to_them) {
+    const char *page = page_with_marks(EVD_READER_PAGE_BYTES / strlen("&quot;") + 1);
+    ck_assert_ptr_nonnull(strstr(page, "[Left out: the numbers and their sources."));
+    ck_assert_ptr_null(strstr(page, "href=\"#row"));
 }
 END_TEST
 
 EVD_TEST_MAIN("formats: the reader's page", hostile_text_stays_text, a_number_says_where_it_comes_from,
               a_weight_is_rounded_as_in_the_plot, the_top_names_an_expression_of_concern_unless_the_report_is_retracted,
               a_gap_is_marked_without_its_text, a_plots_rows_become_links,
-              a_page_as_large_as_that_of_the_largest_import_is_written, a_page_past_the_limit_is_refused)
+              a_page_as_large_as_that_of_the_largest_import_is_written, a_page_past_the_limit_leaves_out_its_data_first,
+              a_page_without_its_sources_has_no_link_to_them)

@@ -5,7 +5,7 @@ import { Button, Field } from '../../../ui/controls';
 import type { useAction } from '../../../ui/hooks';
 import type { Outside } from './sources';
 
-const MOST_BYTES = 2 * 1024 * 1024;
+const MOST_BYTES = 7 * 1024 * 1024;
 
 type Props = { outside: Outside; action: ReturnType<typeof useAction>; onChange: (part: Partial<Outside>) => void };
 
@@ -28,7 +28,7 @@ export function FigureFields({ outside: { figureId, caption }, action, onChange 
     <>
       <Field
         label={figureId ? 'Replace the figure' : 'Figure'}
-        hint={`A PNG or JPEG file of at most ${sizeText(MOST_BYTES)} and 6,000 pixels a side.`}
+        hint={`A PNG or JPEG file of at most ${sizeText(MOST_BYTES)}. At 600 dpi it can be as large as A3.`}
       >
         <input type="file" accept="image/png,image/jpeg" onChange={(event) => choose(event.currentTarget)} />
       </Field>

@@ -77,6 +77,9 @@ export function OutsideView({ result, update }: ViewProps) {
         </p>
       )}
       {outside.text?.split('\n').map((line) => line.trim() && <p>{line}</p>)}
+      {result.outside!.figureLeftOut && (
+        <Note tone="warn">The figure cannot be shown. {result.outside!.figureLeftOut}</Note>
+      )}
       {result.figurePages?.map((svg) => (
         <figure class="outside-figure">
           <img src={svgUrl(svg)} alt={outside.caption} />

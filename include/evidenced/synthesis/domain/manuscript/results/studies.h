@@ -46,8 +46,9 @@ struct evd_described_form {
     struct evd_described_study *studies, *last;
     size_t judged_count, partial_count;
     bool has_arm_sizes;
-    uint32_t used_tools; /* a bit for each tool with a complete judgement */
-    size_t size_bytes;   /* past EVD_MANUSCRIPT_BYTES no study is added, and the form must not be used */
+    uint32_t used_tools;                  /* a bit for each tool with a complete judgement */
+    size_t answer_bytes, judgement_bytes; /* that their tables would take */
+    bool has_too_many_answers;            /* set by the caller: no more are kept, and their table is left out */
 };
 
 /** Borrows the form. False if it has too many columns. */
