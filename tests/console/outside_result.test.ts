@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { unzipSync } from 'fflate';
 import { add, reviewOf } from '../http/support/outcome-form.js';
-import { analyse, NETWORK, trialOf } from '../http/support/outside.js';
+import { analyse, NETWORK, png, trialOf, withFigure } from '../http/support/outside.js';
 import { audit, click, download, MARKUP, sees, visit } from './browser.js';
 import { daemon, open, setUpStories, story } from './stories.js';
 import { paragraphsOf, savedFile } from './word_file.js';
@@ -59,4 +59,24 @@ story('an outside result with its figure is rated, reaches Word, and becomes out
   await visit(page, 'Checks');
   await click(page, 'Open the result');
   await sees(page, 'This result is outdated.');
+});
+
+story('Word has every shade of a gradient that was uploaded at 600 dpi', async () => {
+  const review = await reviewOf(daemon, NETWORK);
+  const gradient = Uint8Array.from({ length: 7200 }, (_, x) => (256 * x) / 7200);
+  await withFigure(review, 'Heat map', png(gradient.length, 600, gradient));
+  const page = await open(review.admin, `/projects/${review.project}/manuscript`);
+  const word = unzipSync((await savedFile(page, 'Download Word')).bytes);
+  const images = Object.entries(word).flatMap(([name, bytes]) => (name.endsWith('.png') ? [Buffer.from(bytes)] : []));
+  const strip = images.find((image) => image.readUInt32BE(16) > 10 * image.readUInt32BE(20))!;
+  const shadeCount = await page.evaluate(
+    async (bytes) => {
+      const image = await createImageBitmap(new Blob([Uint8Array.from(bytes)]));
+      const context = new OffscreenCanvas(image.width, 1).getContext('2d')!;
+      context.drawImage(image, 0, -image.height / 2);
+      return new Set(context.getImageData(0, 0, image.width, 1).data).size;
+    },
+    [...strip],
+  );
+  assert.equal(shadeCount, 256);
 });

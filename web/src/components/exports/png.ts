@@ -48,8 +48,9 @@ function withResolution(png: ArrayBuffer, dpi: number): Blob {
   return new Blob(parts, { type: 'image/png' });
 }
 
-export async function pngOf(svg: string, dpi = DPI): Promise<Blob> {
-  const { canvas } = await draw(svg, dpi);
+/** It has `dpi` when it is printed at `scale` times its size in a journal. */
+export async function pngOf(svg: string, dpi = DPI, scale = 1): Promise<Blob> {
+  const { canvas } = await draw(svg, dpi * scale);
   const png = await canvas.convertToBlob({ type: 'image/png' });
   canvas.width = 0; // Safari limits the memory of all canvases, and frees it late
   return withResolution(await png.arrayBuffer(), dpi);

@@ -21,6 +21,9 @@ export function sizeOf(svg: string): { width: number; height: number } {
 /** The pages of a figure that was requested with `journal`. The daemon escapes every other "<". */
 export const pagesOf = (svg: string): string[] => svg.match(/<svg [^>]*data-page=.*?<\/svg>/gs) ?? [svg];
 
+/** Does the page hold an uploaded PNG or JPEG file? */
+export const hasPicture = (svg: string): boolean => svg.includes('<image href="data:image/');
+
 /** On white. */
 export async function draw(svg: string, dpi = DPI): Promise<OffscreenCanvasRenderingContext2D> {
   const image = new Image();

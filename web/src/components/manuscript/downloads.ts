@@ -3,6 +3,8 @@ import { bytesOf, zipOf, type ArchiveFiles } from '../exports/archive';
 import { loadBundle } from '../exports/bundle';
 import { imageOf, type ImageType } from '../exports/figure-files';
 import { indexedPngOf } from '../exports/indexed-png';
+import { pngOf } from '../exports/png';
+import { hasPicture } from '../exports/raster';
 import { figuresOf, type Manuscript, type Section } from './model';
 
 /** The least that journals accept. More makes a long review too large to send by mail. */
@@ -15,6 +17,10 @@ const pagesOf = (sections: Section[]) =>
   figuresOf(sections).flatMap(({ pages }, at, { length }) =>
     pages.map((page) => ({ ...page, figure: at + 1, count: length })),
   );
+
+/** A palette makes our own plots small, but would band the colours of an uploaded figure. */
+const wordImageOf = async (svg: string, scale: number) =>
+  hasPicture(svg) ? bytesOf(await pngOf(svg, WORD_DPI, scale)) : indexedPngOf(svg, WORD_DPI, scale);
 
 /** `drawn` keeps the pictures by their SVG, for the next file that has them. */
 export async function wordFile(
@@ -29,7 +35,7 @@ export async function wordFile(
   const images = new Map<string, Uint8Array>();
   for (const { file, svg, figure, count } of pagesOf(manuscript.sections)) {
     onProgress?.(figure, count);
-    if (!drawn.has(svg)) drawn.set(svg, await indexedPngOf(svg, WORD_DPI, scaleInWord(svg)));
+    if (!drawn.has(svg)) drawn.set(svg, await wordImageOf(svg, scaleInWord(svg)));
     images.set(file, drawn.get(svg)!);
   }
   return writeWord(manuscript, images);
