@@ -8855,6 +8855,11 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: source
+          in: query
+          description: Only studies that the PRISMA flow counts under a source of this name, in any of its imports. Case is ignored.
+          schema:
+            type: string
         - name: q
           in: query
           description: Only studies that SearchStudies finds, in its order. Not with `sort` or `descending`.
@@ -9016,10 +9021,21 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: source
+          in: query
+          description: As in ListStudies.
+          schema:
+            type: string
         - $ref: "#/components/parameters/Spreadsheet"
         - name: bom
           in: query
           description: Start the file with a byte order mark, which Excel needs to recognise UTF-8.
+          schema:
+            type: boolean
+            default: false
+        - name: withSources
+          in: query
+          description: Add the column `sources`, with the name of each source that found the study.
           schema:
             type: boolean
             default: false
@@ -9144,6 +9160,17 @@ paths:
         - name: removed
           in: query
           description: As in ListStudies.
+          schema:
+            type: boolean
+            default: false
+        - name: source
+          in: query
+          description: As in ListStudies.
+          schema:
+            type: string
+        - name: withSources
+          in: query
+          description: Add the column `sources`, with the name of each source that found the study.
           schema:
             type: boolean
             default: false
@@ -9276,6 +9303,11 @@ paths:
           schema:
             type: boolean
             default: false
+        - name: source
+          in: query
+          description: As in ListStudies.
+          schema:
+            type: string
         - name: bom
           in: query
           description: Start the file with a byte order mark, which Excel needs to recognise UTF-8.
@@ -13278,6 +13310,78 @@ paths:
       x-outcomes:
         - RetryableConflict
         - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/imports/{operation}/undo-preview:
+    get:
+      operationId: previewImportUndo
+      tags:
+        - Imports
+      summary: Preview undoing an import
+      description: |-
+        Says what UndoImport would do now, from the same plan and with the same refusals. It changes nothing, and is a long read.
+        The undo's `counts.removed` is `removed` plus `alreadyRemoved`. Its `counts.stayed` is the sum of `workedOn`, `matchedSince` and `locked`.
+
+        Needs the role `admin`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Operation"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/UndoPreview"
+              example:
+                removed: 1180
+                alreadyRemoved: 0
+                workedOn: 6
+                matchedSince: 1
+                locked: 0
+                unmatched: 13
+                stillCounted: 5
+                source: Embase
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/PreviewImportUndoConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: PreviewImportUndo
+      x-capability: administer
+      x-outcomes:
+        - RetryableConflict
+        - Fenced
+        - Refused
+        - ValidationFailed
         - Malformed
         - NotFound
         - StoreUnavailable
@@ -29981,6 +30085,91 @@ paths:
         default:
           $ref: "#/components/responses/Transport"
       x-command: ExportExclusionQuotes
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
+  /v1/projects/{project}/exports/study-sources.csv:
+    get:
+      operationId: exportStudySources
+      tags:
+        - Exports
+      summary: Export the imports that found each study
+      description: |-
+        One row for each imported record, with its source and the study that has it now. `counted` says whether the PRISMA flow
+        counts it. There is no `asOf`, because undoing an import deletes records. See `docs/api/exports.md`.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/Spreadsheet"
+        - name: bom
+          in: query
+          description: Start the file with a byte order mark, which Excel needs to recognise UTF-8.
+          schema:
+            type: boolean
+            default: false
+        - name: idsOnly
+          in: query
+          description: Leave out bibliographic fields and profile names, so that the same `asOf` always gives the same bytes.
+          schema:
+            type: boolean
+            default: false
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
+          content:
+            text/csv:
+              schema:
+                type: string
+              example: "study/id,status,source,sourceType,counted\r
+
+                8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,active,Embase,database,true"
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/GetVersionContentConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportStudySources
       x-capability: export
       x-outcomes:
         - RetryableConflict
@@ -60965,6 +61154,59 @@ components:
           maxLength: 20000
           x-max-bytes: 20000
           description: What is unclear, and how to settle it.
+    UndoPreview:
+      type: object
+      description: What undoing an import would do.
+      required:
+        - removed
+        - alreadyRemoved
+        - workedOn
+        - matchedSince
+        - locked
+        - unmatched
+        - stillCounted
+        - source
+      properties:
+        removed:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies that would be removed.
+        alreadyRemoved:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies that an earlier undo of this import removed.
+        workedOn:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies that would stay, because they were worked on, corrected, merged or linked.
+        matchedSince:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Other studies that would stay, because another import or a batch matched them.
+        locked:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Rows that would stay, because a bulk update holds their study.
+        unmatched:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Matched records that their studies would lose, with the fields that they filled in.
+        stillCounted:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The staying studies that no other search found. The PRISMA flow would still count them under `source`.
+        source:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The import's source, as the PRISMA flow names it.
     Unpairing:
       type: object
       description: Takes one candidate's instance out of those that it was lined up with.
@@ -64314,6 +64556,32 @@ components:
                 NotReady: "#/components/schemas/NotReady"
                 InUse: "#/components/schemas/InUse"
                 Cancelled: "#/components/schemas/Cancelled"
+                ValidationFailed: "#/components/schemas/ValidationFailed"
+    PreviewImportUndoConflict:
+      description: |-
+        - `RetryableConflict`: Busy.
+        - `Fenced`: A definition is changing.
+        - `Refused`: Not allowed.
+        - `ValidationFailed`: The content is not valid.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/Fenced"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/ValidationFailed"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                Fenced: "#/components/schemas/Fenced"
+                Refused: "#/components/schemas/Refused"
                 ValidationFailed: "#/components/schemas/ValidationFailed"
     PublishFormConflict:
       description: |-

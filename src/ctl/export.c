@@ -447,6 +447,19 @@ TABLE_VERB(screening, EXPORT_SCREENING, EVD_CTL_TAKES(FORMAT_VERSION) | EVD_CTL_
            "Export screening outcomes, one row for each study.");
 TABLE_VERB(studies, EXPORT_STUDIES, 0, "Export each study's status: active, merged or removed.");
 
+static enum evd_ctl_exit sources(struct evd_ctl *ctl) {
+    return stream_csv(ctl, EVD_CTL_PATH_EXPORT_STUDY_SOURCES);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_export_sources = {
+    .name = "export sources",
+    .operands = "",
+    .takes = (EXPORTING & ~EVD_CTL_TAKES(AS_OF)) | EVD_CTL_TAKES(IDS_ONLY),
+    .needs = EVD_CTL_TAKES(PROJECT),
+    .summary = "Export every import that found each study, one row for each record.",
+    .run = sources,
+};
+
 static enum evd_ctl_exit stream_zip(struct evd_ctl *ctl, enum evd_ctl_path what) {
     if (!evd_ctl_has(ctl, EVD_CTL_OPTION_OUTPUT) && isatty(STDOUT_FILENO) == 1)
         return evd_ctl_misuse(ctl, "A zip file is binary; give --output.");

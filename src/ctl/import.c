@@ -149,6 +149,7 @@ const struct evd_ctl_verb evd_ctl_verb_import_show = {
 
 static enum evd_ctl_exit undo(struct evd_ctl *ctl) {
     const char *id = evd_ctl_canonical_id(ctl, ctl->operands[0]);
+    if (evd_ctl_has(ctl, EVD_CTL_OPTION_DRY_RUN)) return evd_ctl_show(ctl, EVD_CTL_PATH_PREVIEW_IMPORT_UNDO, id, NULL);
     struct evd_ctl_call call = evd_ctl_call_of(ctl, EVD_CTL_PATH_UNDO_IMPORT, id, NULL);
     return run_and_tell(ctl, &call, "Removing");
 }
@@ -159,9 +160,10 @@ const struct evd_ctl_verb evd_ctl_verb_import_undo = {
     .operand = EVD_CTL_OPERAND_ID,
     .least = 1,
     .most = 1,
-    .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT),
+    .takes = EVD_CTL_CHANGING | EVD_CTL_TAKES(PROJECT) | EVD_CTL_TAKES(DRY_RUN),
     .needs = EVD_CTL_TAKES(PROJECT),
     .summary = "Remove the studies an import added, except those that have been worked on.",
-    .details = "Studies that stay are listed. OPERATION is the id the import printed.",
+    .details = "Studies that stay are listed. With --dry-run, it only counts those that would go and stay. OPERATION "
+               "is the id the import printed.",
     .run = undo,
 };

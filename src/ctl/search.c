@@ -6,7 +6,7 @@
 
 void evd_ctl_study_filters_add(const struct evd_ctl *ctl, struct evd_buffer *path) {
     static const enum evd_ctl_option filters[] = {EVD_CTL_OPTION_SEARCH_QUERY, EVD_CTL_OPTION_STAGE_ID,
-                                                  EVD_CTL_OPTION_OUTCOME, EVD_CTL_OPTION_TAG};
+                                                  EVD_CTL_OPTION_OUTCOME, EVD_CTL_OPTION_TAG, EVD_CTL_OPTION_SOURCE};
     for (size_t i = 0; i < EVD_COUNT_OF(filters); i++)
         if (evd_ctl_has(ctl, filters[i]))
             evd_ctl_query(path, evd_ctl_options[filters[i]].name, evd_text_from(evd_ctl_value(ctl, filters[i])));

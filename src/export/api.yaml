@@ -2,6 +2,7 @@ queries:
   asOf: |
     Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
     includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/as-of.md`.
+  withSources: Add the column `sources`, with the name of each source that found the study.
   formatVersion: |
     1 gives the rows and columns of release 0.2.0: answers, gold and screening results stay in when their study has left
     the stage, and there is no `gold/state` or `unsure`. 2 gives `review.zip` as in release 0.3.0, and 3 the
@@ -38,6 +39,13 @@ operations:
     description: |
       One row for each study, including those that were merged or removed.
     response: "study/id,status\r\n8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,active\r\n"
+  ExportStudySources:
+    tag: Exports
+    summary: Export the imports that found each study
+    description: |
+      One row for each imported record, with its source and the study that has it now. `counted` says whether the PRISMA flow
+      counts it. There is no `asOf`, because undoing an import deletes records. See `docs/api/exports.md`.
+    response: "study/id,status,source,sourceType,counted\r\n8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,active,Embase,database,true\r\n"
   ExportDecisions:
     tag: Exports
     summary: Export screening decisions

@@ -27,22 +27,27 @@ static bool has_few_matches(const struct evd_index_query *query, const struct ev
            matches->total * matches->total * ENTRIES_PER_LOOKUP < (int64_t)(matches->count * query->limit);
 }
 
+static int64_t count_up_to_few(const struct plan *plan, evd_uuid facet) {
+    return evd_sql_run(plan->sql, "SELECT count(*) FROM (SELECT 1 FROM facet WHERE facet = ? LIMIT ?)",
+                       (const int64_t[]){evd_sql_hash(facet), FEW});
+}
+
 static const struct evd_facet_condition *find_rare(const struct plan *plan) {
     for (size_t i = 0; i < plan->query->condition_count; i++) {
         const struct evd_facet_condition *condition = &plan->query->conditions[i];
-        const int64_t numbers[] = {evd_sql_hash(condition->facet), evd_sql_hash(condition->alternative), FEW};
-        if (!condition->is_negated &&
-            evd_sql_run(plan->sql, "SELECT count(*) FROM (SELECT 1 FROM facet WHERE facet IN (?, ?) LIMIT ?)",
-                        numbers) < FEW)
-            return condition;
+        if (condition->is_negated) continue;
+        int64_t studies = count_up_to_few(plan, condition->facet);
+        for (size_t at = 0; at < condition->alternatives.count && studies < FEW; at++)
+            studies += count_up_to_few(plan, condition->alternatives.items[at]);
+        if (studies < FEW) return condition;
     }
     return NULL;
 }
 
 static void add_facets(sqlite3_str *out, const char *before, const struct evd_facet_condition *condition) {
     sqlite3_str_appendf(out, "%s f.facet IN (%lld", before, (long long)evd_sql_hash(condition->facet));
-    if (!evd_uuid_is_nil(condition->alternative))
-        sqlite3_str_appendf(out, ", %lld", (long long)evd_sql_hash(condition->alternative));
+    for (size_t i = 0; i < condition->alternatives.count; i++)
+        sqlite3_str_appendf(out, ", %lld", (long long)evd_sql_hash(condition->alternatives.items[i]));
     sqlite3_str_appendall(out, ")");
 }
 

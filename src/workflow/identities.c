@@ -139,8 +139,19 @@ void evd_identities_move(struct evd_identities *identities, const struct evd_stu
     }
 }
 
-bool evd_identities_release_match(struct evd_identities *identities, const struct evd_study *study, evd_uuid import) {
-    bool has_others = false;
+bool evd_identities_has_other_match(const struct evd_identities *identities, const struct evd_study *study,
+                                    evd_uuid import) {
+    for (size_t i = 0; i < EVD_STUDY_IDENTIFIERS; i++) {
+        const struct evd_identity_entry *entry = entry_of(identities, study, i);
+        if (entry == NULL || !evd_uuid_equal(entry->record.study, study->base.id)) continue;
+        const struct evd_text packed = entry->record.matched_by;
+        for (size_t at = 0; at + sizeof import <= packed.size_bytes; at += sizeof import)
+            if (memcmp(packed.bytes + at, &import, sizeof import) != 0) return true;
+    }
+    return false;
+}
+
+void evd_identities_release_match(struct evd_identities *identities, const struct evd_study *study, evd_uuid import) {
     for (size_t i = 0; i < EVD_STUDY_IDENTIFIERS; i++) {
         struct evd_identity_entry *entry = entry_of(identities, study, i);
         if (entry == NULL || !evd_uuid_equal(entry->record.study, study->base.id)) continue;
@@ -149,12 +160,10 @@ bool evd_identities_release_match(struct evd_identities *identities, const struc
         size_t count = packed.size_bytes / sizeof *ids, kept = 0;
         for (size_t at = 0; at < count; at++)
             if (!evd_uuid_equal(ids[at], import)) ids[kept++] = ids[at];
-        has_others |= kept > 0;
         if (kept == count) continue;
         entry->record.matched_by = (struct evd_text){(const char *)ids, kept * sizeof *ids};
         entry->is_changed = true;
     }
-    return has_others;
 }
 
 static void write_entry(struct evd_call *call, const struct evd_identity_entry *entry) {

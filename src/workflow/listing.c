@@ -1,9 +1,6 @@
 #include "evidenced/workflow/listing.h"
 
-#include "evidenced/domain/studies/study.h"
-#include "evidenced/records/list.h"
-
-enum { USUAL_CITATIONS = 8, KEYS_PER_FETCH = 2000 };
+enum { KEYS_PER_FETCH = 2000 };
 
 /* The study itself, then its aliases. */
 static size_t covered_count(const struct evd_study *study) {
@@ -43,21 +40,4 @@ struct evd_tags *evd_tags_read(struct evd_call *call, const struct evd_study *co
     for (size_t i = 0; i < count; i++)
         tags[i] = joined(records[i], covered_count(studies[i]), arena);
     return tags;
-}
-
-struct evd_uuids evd_study_imports_read(struct evd_call *call, const struct evd_study *study) {
-    struct evd_uuids imports = {0};
-    if (!evd_study_exists(study) || evd_study_is_merged(study)) return imports;
-    for (size_t i = 0; i < covered_count(study); i++) {
-        const struct evd_value id = {.kind = EVD_VALUE_UUID, .uuid = covered_at(study, i)};
-        const struct evd_scan scan = {
-            .index = EVD_INDEX_citations_of_study, .equal = &id, .equal_count = 1, .limit = USUAL_CITATIONS};
-        const struct evd_citation *const *citations;
-        size_t count = evd_reader_scan_all(call, scan, &citations);
-        for (size_t at = 0; at < count; at++) {
-            if (!evd_uuid_is_nil(citations[at]->import) && !evd_uuids_contain(imports, citations[at]->import))
-                EVD_LIST_PUT(evd_call_arena(call), imports, NULL, &citations[at]->import);
-        }
-    }
-    return imports;
 }

@@ -70,14 +70,26 @@ static struct evd_index_change change_of(enum evd_feed feed, const struct evd_re
     return change;
 }
 
+/* No feed shows that a study lost a record, so the record marks the study that it was split from. */
+static void add_split(struct evd_index_changes *changes, const struct evd_citation *citation, struct evd_arena *arena) {
+    if (evd_uuid_is_nil(citation->split_from)) return;
+    struct evd_index_change *change = &changes->items[changes->count++];
+    *change = (struct evd_index_change){.feed = EVD_FEED_CITATIONS, .id = citation->split_from};
+    evd_facets_add_split(&change->facets, arena);
+}
+
 void evd_feed_changes_add(struct evd_index_changes *changes, struct evd_feed_page page,
                           const struct evd_workflow *workflow, struct evd_arena *arena) {
     assert(page.feed != EVD_FEED_STAGES || workflow != NULL);
-    struct evd_index_change *items = EVD_NEW_ARRAY(arena, struct evd_index_change, changes->count + page.count);
+    const bool has_citations = page.feed == EVD_FEED_CITATIONS;
+    struct evd_index_change *items =
+        EVD_NEW_ARRAY(arena, struct evd_index_change, changes->count + (has_citations ? 2 : 1) * page.count);
     if (changes->count > 0) memcpy(items, changes->items, changes->count * sizeof *items);
     changes->items = items;
-    for (size_t i = 0; i < page.count; i++)
+    for (size_t i = 0; i < page.count; i++) {
         items[changes->count++] = change_of(page.feed, page.records[i], workflow, arena);
+        if (has_citations) add_split(changes, (const struct evd_citation *)page.records[i], arena);
+    }
 }
 
 static void add_recent(struct evd_study_finder *finder, struct evd_call *call, enum evd_feed feed) {

@@ -711,10 +711,10 @@ static void pin_files(void) {
 }
 
 /* Pinned in test_import_budget.c. */
-static const struct evd_command *const elsewhere[] = {&evd_command_create_import,       &evd_command_undo_import,
-                                                      &evd_command_list_operations,     &evd_command_get_operation,
-                                                      &evd_command_list_operation_rows, &evd_command_list_citations,
-                                                      &evd_command_correct_study};
+static const struct evd_command *const elsewhere[] = {
+    &evd_command_create_import, &evd_command_undo_import,         &evd_command_list_operations,
+    &evd_command_get_operation, &evd_command_list_operation_rows, &evd_command_list_citations,
+    &evd_command_correct_study, &evd_command_preview_import_undo};
 
 static bool is_pinned(const struct evd_command *command) {
     for (size_t i = 0; i < pinned_count; i++)

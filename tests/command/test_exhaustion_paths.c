@@ -167,6 +167,7 @@ static void look_at_sessions(const char *version) {
                                                        &evd_command_export_manifest,
                                                        &evd_command_export_answers_long,
                                                        &evd_command_export_studies,
+                                                       &evd_command_export_study_sources,
                                                        &evd_command_export_decisions,
                                                        &evd_command_export_outcomes,
                                                        &evd_command_export_screening,
@@ -291,6 +292,7 @@ static void import(void) {
     view(&evd_command_get_operation, ids, house.admin);
     view(&evd_command_list_operation_rows, ids, house.admin);
     view(&evd_command_list_citations, session_ids(&house), house.admin);
+    view(&evd_command_preview_import_undo, ids, house.admin);
     struct reply undone = imports_undo(&imports, house.admin, 131, ids.operation);
     ck_assert_int_eq(undone.code, EVD_OK);
     reply_done(&undone);

@@ -75,6 +75,13 @@ START_TEST(the_store_calls_around_an_operation_and_of_a_correction_are_these) {
     expect_view(&evd_command_list_operations, ids, "get membership 1\nscan operation 1\n");
     expect_view(&evd_command_list_operation_rows, ids,
                 "get membership 1\nget operation 1\nget importBatch 1\n"); /* a batch a call, at most eight a page */
+    expect_view(&evd_command_preview_import_undo, ids,
+                "get membership 1\nget operation 1\nget project 1\nscan study 0\n" /* then again, as a long read */
+                "get membership 1\nget operation 1\nget project 1\nscan study 0\n"
+                "scan operation 1\nget importSource 1\n"
+                "get importBatch 1\nget study 2\nget citation 2\nget studyIdentity 2\n"
+                "scan formSession 0\nscan citation 1\nscan formSession 0\nscan citation 1\n"
+                "get membership 1\n");
     calls_watch(&house);
     struct reply undo = imports_undo(&imports, house.admin, 2, ids.operation);
     expect_calls("UndoImport", "get membership 1\n"

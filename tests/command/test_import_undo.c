@@ -53,13 +53,29 @@ static evd_uuid imported(unsigned first, unsigned count) {
 }
 
 /* The undo, done. */
-static struct reply undone(evd_uuid import) {
+static struct reply run_undo(evd_uuid import) {
     struct reply begun = imports_undo(&imports, house.admin, next_id++, import);
     ck_assert_int_eq(begun.code, EVD_OK);
     evd_uuid undo = imports_id(&begun, "id");
     reply_done(&begun);
     imports_run(&imports);
     return imports_look(&imports, undo);
+}
+
+static long long planned(const struct reply *preview, const char *name) {
+    return json_integer_value(json_object_get(preview->body, name));
+}
+
+/* The undo, which must do what its preview said. */
+static struct reply undone(evd_uuid import) {
+    const struct evd_ids ids = {.project = house.project, .operation = import};
+    struct reply plan = ask_ok(&house, &evd_command_preview_import_undo, ids, house.admin, command_id(0), NULL);
+    struct reply done = run_undo(import);
+    ck_assert_int_eq(count_of(&done, "removed"), planned(&plan, "removed") + planned(&plan, "alreadyRemoved"));
+    ck_assert_int_eq(count_of(&done, "stayed"),
+                     planned(&plan, "workedOn") + planned(&plan, "matchedSince") + planned(&plan, "locked"));
+    reply_done(&plan);
+    return done;
 }
 
 static void refused_with(struct reply reply, const char *code) {
@@ -247,7 +263,7 @@ START_TEST(a_first_autosave_that_races_the_undo_keeps_its_study) {
     begin();
     evd_uuid import = imported(0, 3), study = study_of(import, 1);
     scripted_before_commit(house.script, type_meanwhile, &study);
-    struct reply undo = undone(import);
+    struct reply undo = run_undo(import);
     expect(&undo, "succeeded", 2, 1);
     ck_assert_int_eq(seen(study), EVD_OK);
     ck_assert_uint_eq(studies(), 1);

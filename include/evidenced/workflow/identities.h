@@ -47,10 +47,14 @@ void evd_identities_move(struct evd_identities *identities, const struct evd_stu
                          const struct evd_study *after);
 
 /**
- * The first release recorded matches on the identity instead of in citations. Drop those of `import` from the study's
- * identities, and return whether any others remain.
+ * The first release recorded matches on the identity instead of in citations. Do the study's identities have one
+ * that is not of `import`?
  */
-bool evd_identities_release_match(struct evd_identities *identities, const struct evd_study *study, evd_uuid import);
+bool evd_identities_has_other_match(const struct evd_identities *identities, const struct evd_study *study,
+                                    evd_uuid import);
+
+/** Drop those of `import`. */
+void evd_identities_release_match(struct evd_identities *identities, const struct evd_study *study, evd_uuid import);
 
 /** Write the changes. Call it once, in derive. */
 void evd_identities_write(const struct evd_identities *identities);

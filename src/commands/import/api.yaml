@@ -34,6 +34,13 @@ operations:
 
       The marks that its retraction notices put on other studies are removed too.
     response: {id: 6c7d8e9f-0011-8223-b4c5-d6e7f8091021, kind: importUndo, status: running, phase: undoing, progress: {done: 0, total: 1187}, requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, requestedAt: "2026-03-01T10:00:00.000Z", finishedAt: null, dryRun: false, skipRefused: false, source: null, counts: {rows: 1187, added: 0, matched: 0, refused: 0, removed: 0, stayed: 0}, undoes: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, undoneBy: null, refusal: null}
+  PreviewImportUndo:
+    tag: Imports
+    summary: Preview undoing an import
+    description: |
+      Says what UndoImport would do now, from the same plan and with the same refusals. It changes nothing, and is a long read.
+      The undo's `counts.removed` is `removed` plus `alreadyRemoved`. Its `counts.stayed` is the sum of `workedOn`, `matchedSince` and `locked`.
+    response: {removed: 1180, alreadyRemoved: 0, workedOn: 6, matchedSince: 1, locked: 0, unmatched: 13, stillCounted: 5, source: Embase}
   ListOperationRows:
     tag: Imports
     summary: List row results
@@ -69,6 +76,17 @@ members:
   concern: What a record says about an expression of concern.
 
 types:
+  undo_preview:
+    description: What undoing an import would do.
+    members:
+      removed: Studies that would be removed.
+      alreadyRemoved: Studies that an earlier undo of this import removed.
+      workedOn: Studies that would stay, because they were worked on, corrected, merged or linked.
+      matchedSince: Other studies that would stay, because another import or a batch matched them.
+      locked: Rows that would stay, because a bulk update holds their study.
+      unmatched: Matched records that their studies would lose, with the fields that they filled in.
+      stillCounted: The staying studies that no other search found. The PRISMA flow would still count them under `source`.
+      source: The import's source, as the PRISMA flow names it.
   citation_page:
     description: One page of citations.
   citation_view:

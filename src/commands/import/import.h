@@ -13,6 +13,7 @@
 #define EVIDENCED_SRC_COMMANDS_IMPORT_H
 
 #include "commands/support.h"
+#include "evidenced/domain/references/import_undo.h"
 #include "evidenced/operation/plan.h"
 #include "evidenced/workflow/study_rows.h"
 
@@ -66,6 +67,16 @@ evd_uuid evd_import_row_id(const struct evd_call *call, const struct evd_import_
 /** A changeable copy of the batch for the report, without the records' content. */
 struct evd_import_batch *evd_batch_results(struct evd_call *call, const struct evd_import_batch *batch);
 
+/* The import that a request wants to undo. */
+struct evd_undo_request {
+    const struct evd_operation *import, *undo; /* undo: the last, if it was undone before */
+};
+
+struct evd_undo_request evd_undo_request_read(struct evd_call *call);
+
+/** NotFound, ValidationFailed if it has nothing to undo now, or Fenced. Fetches. */
+struct evd_outcome evd_undo_refuse(struct evd_call *call, struct evd_undo_request request);
+
 /* Reversing one applied batch. */
 struct evd_batch_undo {
     const struct evd_import_batch *batch;
@@ -78,11 +89,30 @@ struct evd_batch_undo {
     struct evd_notice_marks marks;
 };
 
+/* Sets of studies from one pass over the project, for planning many batches without scanning each study. */
+struct evd_undo_survey {
+    const struct evd_uuid_map *with_session, *matched_by_others;
+};
+
+/** Reads the batch's studies, and decides what becomes of each. Writes nothing. survey: may be NULL. */
+void evd_batch_undo_plan(struct evd_call *call, struct evd_batch_undo *undo, const struct evd_import_batch *batch,
+                         const struct evd_undo_survey *survey);
+
+struct evd_undo_row {
+    const struct evd_study *study; /* as stored; NULL if it is missing */
+    enum evd_undo_action action;
+    bool is_added; /* the row added the study, or was split off since */
+};
+
+/** What the plan does with the row at this index. False if there is nothing to do. */
+bool evd_batch_undo_row(const struct evd_batch_undo *undo, size_t at, struct evd_undo_row *ret_row);
+
+/** Plans, and reads what writing needs besides. */
 void evd_batch_undo_read(struct evd_call *call, struct evd_batch_undo *undo, const struct evd_import_batch *batch);
 void evd_batch_undo_write(struct evd_call *call, struct evd_batch_undo *undo);
 
-/** After writing: mark a copy of a row as removed or stayed. False, and no change, when it is neither. */
-bool evd_batch_undo_report(const struct evd_batch_undo *undo, struct evd_import_row *row);
+/** Mark a copy of the row at this index as removed or stayed. False, and no change, when it is neither. */
+bool evd_batch_undo_report(const struct evd_batch_undo *undo, size_t at, struct evd_import_row *row);
 
 /** Has anybody a session on the study? One scan. */
 bool evd_study_has_session(struct evd_call *call, evd_uuid study);

@@ -9,6 +9,8 @@
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/workflow/unfill.h"
 
+#include <assert.h>
+
 enum { LATER_CITATIONS = 16 }; /* read beyond a batch's own, to see whether another import has matched the study */
 
 struct evd_undone_study {
@@ -16,12 +18,12 @@ struct evd_undone_study {
     struct evd_study *changed;
     const struct evd_study_update *update; /* of an added study, whose removal changes the pools */
     const struct evd_study_fingerprint *fingerprint;
-    const struct evd_citation *const *citations;
-    size_t citation_count, row_count;
+    size_t row_count;
     struct evd_unfill_sources sources;
     unsigned emptied; /* fields */
-    bool is_added, has_session, loses_others;
+    bool is_added, loses_others;
     bool names_locked; /* it is a notice about a study that is locked */
+    enum evd_undo_action action;
     struct evd_undone_study *next;
 };
 
@@ -55,18 +57,19 @@ static void want_row(struct evd_call *call, struct evd_batch_undo *undo, size_t 
     EVD_WANT(call, CITATION, evd_import_row_id(call, undo->batch, row), &undo->citations[at]);
 }
 
-static void scan_study(struct evd_call *call, struct evd_undone_study *study, evd_uuid import) {
+static bool has_other_match(struct evd_call *call, const struct evd_undone_study *study, evd_uuid import) {
     struct evd_value id = {.kind = EVD_VALUE_UUID, .uuid = study->stored->base.id};
     struct evd_scan scan = {.index = EVD_INDEX_citations_of_study,
                             .equal = &id,
                             .equal_count = 1,
                             .descending = true,
                             .limit = study->row_count + LATER_CITATIONS};
-    if (study->emptied != 0 || study->loses_others)
-        study->sources = evd_unfill_sources_read(call, study->stored, import);
-    if (!study->is_added) return;
-    study->has_session = evd_study_has_session(call, id.uuid);
-    evd_reader_scan(call, &scan, &study->citations, &study->citation_count);
+    const struct evd_citation *const *citations;
+    size_t count;
+    evd_reader_scan(call, &scan, &citations, &count);
+    for (size_t i = 0; i < count; i++)
+        if (evd_citation_is_other_match(citations[i], import)) return true;
+    return false;
 }
 
 static void read_updates(struct evd_call *call, const struct evd_batch_undo *undo) {
@@ -122,7 +125,22 @@ static void withdraw_marks(struct evd_call *call, struct evd_batch_undo *undo) {
         }
 }
 
-void evd_batch_undo_read(struct evd_call *call, struct evd_batch_undo *undo, const struct evd_import_batch *batch) {
+static struct evd_undo_facts read_facts(struct evd_call *call, const struct evd_batch_undo *undo,
+                                        const struct evd_undone_study *study, const struct evd_undo_survey *survey) {
+    struct evd_undo_facts facts = {
+        .study = study->stored, .is_added = study->is_added, .names_locked = study->names_locked};
+    if (study->changed == NULL || !study->is_added) return facts;
+    const evd_uuid id = study->stored->base.id, import = undo->batch->operation;
+    facts.has_session =
+        survey == NULL ? evd_study_has_session(call, id) : evd_uuid_map_get(survey->with_session, id) != NULL;
+    facts.is_matched =
+        survey == NULL ? has_other_match(call, study, import) : evd_uuid_map_get(survey->matched_by_others, id) != NULL;
+    facts.is_matched |= evd_identities_has_other_match(&undo->identities, study->stored, import);
+    return facts;
+}
+
+void evd_batch_undo_plan(struct evd_call *call, struct evd_batch_undo *undo, const struct evd_import_batch *batch,
+                         const struct evd_undo_survey *survey) {
     *undo = (struct evd_batch_undo){.batch = batch};
     undo->matches = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_citation *, batch->rows.count);
     undo->citations = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_citation *, batch->rows.count);
@@ -157,17 +175,15 @@ void evd_batch_undo_read(struct evd_call *call, struct evd_batch_undo *undo, con
     read_notices(call, undo);
     withdraw_marks(call, undo);
     for (struct evd_undone_study *study = undo->studies; study != NULL; study = study->next)
-        if (study->changed != NULL) scan_study(call, study, batch->operation);
+        study->action = evd_import_undo_plan(read_facts(call, undo, study, survey));
+}
+
+void evd_batch_undo_read(struct evd_call *call, struct evd_batch_undo *undo, const struct evd_import_batch *batch) {
+    evd_batch_undo_plan(call, undo, batch, NULL);
+    for (struct evd_undone_study *study = undo->studies; study != NULL; study = study->next)
+        if (study->changed != NULL && (study->emptied != 0 || study->loses_others))
+            study->sources = evd_unfill_sources_read(call, study->stored, batch->operation);
     read_updates(call, undo);
-}
-
-static bool is_other_match(const struct evd_batch_undo *undo, const struct evd_citation *citation) {
-    return !evd_uuid_equal(citation->base.id, citation->study) &&
-           !evd_uuid_equal(citation->import, undo->batch->operation);
-}
-
-static bool is_touched(const struct evd_undone_study *study) {
-    return study->has_session || evd_study_is_touched(study->stored);
 }
 
 static void remove_study(struct evd_call *call, struct evd_batch_undo *undo, const struct evd_undone_study *study) {
@@ -182,10 +198,8 @@ static void remove_study(struct evd_call *call, struct evd_batch_undo *undo, con
 }
 
 static void undo_study(struct evd_call *call, struct evd_batch_undo *undo, const struct evd_undone_study *study) {
-    bool is_matched = evd_identities_release_match(&undo->identities, study->stored, undo->batch->operation);
-    for (size_t i = 0; i < study->citation_count; i++)
-        is_matched |= is_other_match(undo, study->citations[i]);
-    bool is_removed = study->is_added && !is_matched && !is_touched(study);
+    const bool is_removed = study->action == EVD_UNDO_REMOVE;
+    evd_identities_release_match(&undo->identities, study->stored, undo->batch->operation);
     if (!is_removed && study->emptied == 0 && !study->loses_others) return;
     if (study->loses_others) study->changed->other_fields_from = evd_uuid_nil();
     if (study->emptied != 0 || study->loses_others)
@@ -201,7 +215,7 @@ static void undo_study(struct evd_call *call, struct evd_batch_undo *undo, const
 }
 
 static bool is_locked(const struct evd_undone_study *study) {
-    return study != NULL && study->changed != NULL && (study->changed->bulk_lock != NULL || study->names_locked);
+    return study != NULL && study->action == EVD_UNDO_KEEP_LOCKED;
 }
 
 void evd_batch_undo_write(struct evd_call *call, struct evd_batch_undo *undo) {
@@ -214,18 +228,35 @@ void evd_batch_undo_write(struct evd_call *call, struct evd_batch_undo *undo) {
     evd_identities_write(&undo->identities);
 }
 
-bool evd_batch_undo_report(const struct evd_batch_undo *undo, struct evd_import_row *row) {
-    const evd_uuid own = evd_import_row_id(undo->identities.call, undo->batch, row);
-    if (row->result.value == EVD_ROW_MATCHED && evd_uuid_map_get(&undo->by_id, own) != NULL) {
-        row->result = evd_name_of(EVD_ROW_ADDED);
-        row->study = own;
-    }
-    const struct evd_undone_study *study = evd_uuid_map_get(&undo->by_id, row->study);
-    if (study == NULL || (row->result.value != EVD_ROW_ADDED && !is_locked(study))) return false;
+bool evd_batch_undo_row(const struct evd_batch_undo *undo, size_t at, struct evd_undo_row *ret_row) {
+    const struct evd_import_row *row = &undo->batch->rows.items[at];
+    if (row->result.value != EVD_ROW_ADDED && row->result.value != EVD_ROW_MATCHED) return false;
+    const struct evd_undone_study *own = evd_uuid_map_get(&undo->by_id,
+                                                          evd_import_row_id(undo->identities.call, undo->batch, row)),
+                                  *study = own != NULL ? own : evd_uuid_map_get(&undo->by_id, row->study);
+    assert(study != NULL); /* want_row added it */
+    const bool is_added = row->result.value == EVD_ROW_ADDED || own != NULL;
+    if (!is_added && !is_locked(study) && undo->matches[at] == NULL) return false;
+    *ret_row = (struct evd_undo_row){.study = study->stored,
+                                     .action = is_added || is_locked(study) ? study->action : EVD_UNDO_UNMATCH,
+                                     .is_added = is_added};
+    return true;
+}
+
+static bool report_kept(struct evd_import_row *row, enum evd_error_code reason) {
+    row->result = evd_name_of(EVD_ROW_STAYED);
+    row->code = evd_text_from(evd_error_code_name(reason));
+    return true;
+}
+
+bool evd_batch_undo_report(const struct evd_batch_undo *undo, size_t at, struct evd_import_row *row) {
+    struct evd_undo_row planned;
+    if (!evd_batch_undo_row(undo, at, &planned) || planned.action == EVD_UNDO_UNMATCH) return false;
+    if (planned.study != NULL) row->study = planned.study->base.id;
     row->warnings.count = 0;
-    row->result = evd_name_of(evd_study_exists(study->changed) ? EVD_ROW_STAYED : EVD_ROW_REMOVED);
-    if (row->result.value == EVD_ROW_REMOVED) return true;
-    enum evd_error_code reason = is_touched(study) ? EVD_ERROR_TOUCHED : EVD_ERROR_MATCHED_SINCE;
-    row->code = evd_text_from(evd_error_code_name(is_locked(study) ? EVD_ERROR_STUDY_LOCKED : reason));
+    if (planned.action == EVD_UNDO_KEEP_LOCKED) return report_kept(row, EVD_ERROR_STUDY_LOCKED);
+    if (planned.action == EVD_UNDO_KEEP_WORKED_ON) return report_kept(row, EVD_ERROR_TOUCHED);
+    if (planned.action == EVD_UNDO_KEEP_MATCHED) return report_kept(row, EVD_ERROR_MATCHED_SINCE);
+    row->result = evd_name_of(EVD_ROW_REMOVED);
     return true;
 }

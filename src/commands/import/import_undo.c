@@ -13,16 +13,13 @@
 #include "evidenced/runtime/bulk_lock.h"
 #include "evidenced/workflow/operation_view.h"
 
-struct begin_undo {
-    const struct evd_operation *import, *undo; /* undo: the last, if it was undone before */
-};
-
-static void begin_read(struct evd_call *call) {
-    struct begin_undo *state = EVD_CALL_STATE(call, begin_undo);
-    EVD_WANT(call, OPERATION, call->ids.operation, &state->import);
+struct evd_undo_request evd_undo_request_read(struct evd_call *call) {
+    struct evd_undo_request request = {0};
+    EVD_WANT(call, OPERATION, call->ids.operation, &request.import);
     evd_reader_fetch(call);
-    if (state->import != NULL) EVD_WANT(call, OPERATION, state->import->undone_by, &state->undo);
+    if (request.import != NULL) EVD_WANT(call, OPERATION, request.import->undone_by, &request.undo);
     evd_reader_fetch(call);
+    return request;
 }
 
 /* What stayed may go now: whoever was matched to it may have been undone since. */
@@ -30,19 +27,27 @@ static bool is_undone(const struct evd_operation *undo) {
     return undo != NULL && (undo->status.value == EVD_OPERATION_RUNNING || undo->stayed == 0);
 }
 
-static struct evd_outcome begin_refuse(struct evd_call *call) {
-    const struct begin_undo *state = call->state;
-    const struct evd_operation *import = state->import;
+struct evd_outcome evd_undo_refuse(struct evd_call *call, struct evd_undo_request request) {
+    const struct evd_operation *import = request.import;
     if (import == NULL || import->kind.value != EVD_OPERATION_IMPORT) return evd_outcome_of(EVD_NOT_FOUND);
     if (import->status.value == EVD_OPERATION_RUNNING) return evd_invalid(call, "", EVD_ERROR_NOT_SETTLED);
     if (import->status.value != EVD_OPERATION_SUCCEEDED || import->dry_run)
         return evd_invalid(call, "", EVD_ERROR_NOTHING_TO_UNDO);
-    if (is_undone(state->undo)) return evd_invalid(call, "", EVD_ERROR_ALREADY_UNDONE);
+    if (is_undone(request.undo)) return evd_invalid(call, "", EVD_ERROR_ALREADY_UNDONE);
     return evd_bulk_lock_refuse_project(call);
 }
 
+static void begin_read(struct evd_call *call) {
+    struct evd_undo_request *state = EVD_CALL_STATE(call, evd_undo_request);
+    *state = evd_undo_request_read(call);
+}
+
+static struct evd_outcome begin_refuse(struct evd_call *call) {
+    return evd_undo_refuse(call, *(const struct evd_undo_request *)call->state);
+}
+
 static void begin_derive(struct evd_call *call) {
-    struct evd_operation *import = EVD_CHANGE(call, operation, ((const struct begin_undo *)call->state)->import);
+    struct evd_operation *import = EVD_CHANGE(call, operation, ((const struct evd_undo_request *)call->state)->import);
     struct evd_operation undo = {.base.id = call->made,
                                  .kind = evd_name_of(EVD_OPERATION_IMPORT_UNDO),
                                  .status = evd_name_of(EVD_OPERATION_RUNNING),
@@ -134,7 +139,7 @@ static void take_derive(struct evd_call *call) {
     for (size_t i = 0; i < state->reads.batch->rows.count; i++) {
         struct evd_import_row row = results->rows.items[i];
         /* An undo lists only what it removed or left; an import that rolls back keeps all its rows. */
-        if (evd_batch_undo_report(&state->undo, &row) || !is_undo(evd_step_of(call)))
+        if (evd_batch_undo_report(&state->undo, i, &row) || !is_undo(evd_step_of(call)))
             results->rows.items[results->rows.count++] = row;
         gone += row.result.value == EVD_ROW_REMOVED;
         operation->stayed += row.result.value == EVD_ROW_STAYED;

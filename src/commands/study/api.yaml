@@ -26,6 +26,7 @@ operations:
       gold: Only studies whose gold on the form of `stage` is in this state; `any` is every state. Not for those who only review or observe.
       tag: Only studies on which the caller sees this tag.
       import: Only studies with a record from this import.
+      source: Only studies that the PRISMA flow counts under a source of this name, in any of its imports. Case is ignored.
       removed: List the removed studies instead of the others. Merged ones are in neither list.
       q: Only studies that SearchStudies finds, in its order. Not with `sort` or `descending`.
       query: Only studies that match this query (docs/api/search.md), or whose identifier it is. Empty, it matches all. At most 4,000 bytes. Not with `q`.
@@ -48,6 +49,7 @@ operations:
       gold: As in ListStudies.
       tag: As in ListStudies.
       import: As in ListStudies.
+      source: As in ListStudies.
       removed: As in ListStudies.
     response: "studyId,title,tags\r\n8c1d2e3f-4a5b-8c6d-9e7f-8091a2b3c4d5,Aspirin and early recurrence,Check the dose\r\n"
   ExportStudyListXlsx:

@@ -6,6 +6,8 @@
 #include "evidenced/workflow/listing.h"
 #include "evidenced/workflow/study_update.h"
 
+static const struct evd_parameter with_sources = {.name = "withSources", .kind = EVD_PARAMETER_FLAG};
+
 struct exporting {
     struct evd_outcome refusal;
     struct evd_tagged_rows rows;
@@ -26,8 +28,12 @@ static void choose(struct evd_call *call, const struct evd_study_filter *filter,
         if (evd_text_filter_matches(text, rows.items[i].study, arena)) ids.items[i] = rows.items[i].study->base.id;
     const struct evd_study **studies = evd_study_filter_read(call, filter, ids);
     const struct evd_tags *tags = evd_tags_read(call, studies, rows.count);
+    const struct evd_source_imports *imports = filter->imports;
+    if (rows.has_sources && imports == NULL) imports = evd_source_imports_read(call, INT64_MAX);
     for (size_t i = 0; i < rows.count; i++) {
         if (studies[i] == NULL) continue;
+        if (rows.has_sources)
+            rows.items[i].sources = evd_found_records_sources(evd_found_records_read(call, imports, studies[i]), arena);
         rows.items[i].is_chosen = true;
         rows.items[i].tags = names_of(evd_tags_show(call, filter->workflow, studies[i], tags[i]), arena);
     }
@@ -38,6 +44,7 @@ static void export_read(struct evd_call *call) {
     struct evd_study_filter filter;
     struct evd_text_filter text;
     state->rows = evd_tagged_list_read(call);
+    state->rows.has_sources = evd_call_argument(call, &with_sources).number == 1;
     const struct evd_workflow *workflow = evd_workflow_read(call);
     for (size_t i = 0; i < state->rows.count; i++) {
         struct evd_tagged_row *row = &state->rows.items[i];
@@ -69,13 +76,13 @@ static void export_derive(struct evd_call *call) {
 const struct evd_command evd_command_export_study_list_csv = {
     LIST_EXPORT("ExportStudyListCsv", "csv"),
     .content_type = EVD_EXPORT_CSV_TYPE,
-    .query = EVD_QUERY(FILTERS, &evd_parameter_spreadsheet, &evd_parameter_bom),
+    .query = EVD_QUERY(FILTERS, &evd_parameter_spreadsheet, &evd_parameter_bom, &with_sources),
 };
 
 const struct evd_command evd_command_export_study_list_xlsx = {
     LIST_EXPORT("ExportStudyListXlsx", "xlsx"),
     .content_type = EVD_EXPORT_XLSX_TYPE,
-    .query = EVD_QUERY(FILTERS),
+    .query = EVD_QUERY(FILTERS, &with_sources),
 };
 
 const struct evd_command evd_command_export_study_list_ris = {

@@ -5,6 +5,7 @@
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/screening/blinding.h"
 #include "evidenced/domain/studies/study.h"
+#include "evidenced/records/list.h"
 #include "evidenced/workflow/listing.h"
 #include "evidenced/workflow/review.h"
 
@@ -23,6 +24,8 @@ const struct evd_parameter evd_parameter_vote = {.name = "vote", .kind = EVD_PAR
 const struct evd_parameter evd_parameter_gold_state = {.name = "gold", .kind = EVD_PARAMETER_CHOICE, .values = golds};
 const struct evd_parameter evd_parameter_tag = {.name = "tag", .kind = EVD_PARAMETER_TEXT, .max = EVD_TAG_NAME_BYTES};
 const struct evd_parameter evd_parameter_import = {.name = "import", .kind = EVD_PARAMETER_UUID};
+const struct evd_parameter evd_parameter_found_in = {
+    .name = "source", .kind = EVD_PARAMETER_TEXT, .max = EVD_LIMIT_NAME_BYTES};
 const struct evd_parameter evd_parameter_removed = {.name = "removed", .kind = EVD_PARAMETER_FLAG};
 
 struct evd_outcome evd_bad_parameter(struct evd_call *call, const char *name, const char *why) {
@@ -75,18 +78,32 @@ static void add_vote(const struct evd_call *call, struct evd_study_filter *filte
     add(filter, evd_facet_vote(call->page.stage, call->caller, EVD_VERDICT_EXCLUDE))->is_negated = vote != VOTE_EXCLUDE;
 }
 
-static void add_tag(const struct evd_call *call, struct evd_study_filter *filter, struct evd_text name) {
+static void add_tag(struct evd_call *call, struct evd_study_filter *filter, struct evd_text name) {
     filter->own_tag = evd_facet_tag(call->caller, name);
-    add(filter, filter->own_tag)->alternative = evd_facet_tag(evd_uuid_nil(), name);
+    const evd_uuid shared = evd_facet_tag(evd_uuid_nil(), name);
+    add(filter, filter->own_tag)->alternatives =
+        (struct evd_uuids){evd_arena_copy(evd_call_arena(call), &shared, sizeof shared), 1};
 }
 
 /* An undo deletes citations, and no feed shows a deletion. */
-static void add_import(struct evd_call *call, struct evd_study_filter *filter, evd_uuid id) {
-    const struct evd_operation *import;
-    EVD_WANT(call, OPERATION, id, &import);
-    evd_reader_fetch(call);
-    filter->needs_records |= import != NULL && (!evd_uuid_is_nil(import->undone_by) || import->is_partly_undone);
+static void add_import(struct evd_study_filter *filter, evd_uuid id) {
+    filter->needs_records |= evd_source_imports_get(filter->imports, id)->has_lost_records;
     add(filter, evd_facet_import(id));
+}
+
+/* The index knows imports and not their names, which can change. Nor does it know which records count. */
+static void add_source(struct evd_call *call, struct evd_study_filter *filter, struct evd_text name) {
+    struct evd_arena *arena = evd_call_arena(call);
+    struct evd_uuids *facets = &add(filter, evd_uuid_nil())->alternatives, *ids = &filter->source_imports;
+    facets->items = EVD_NEW_ARRAY(arena, evd_uuid, filter->imports->count);
+    ids->items = EVD_NEW_ARRAY(arena, evd_uuid, filter->imports->count);
+    for (size_t i = 0; i < filter->imports->count; i++) {
+        const struct evd_source_import *import = &filter->imports->items[i];
+        if (!evd_source_import_may_count(import) || !evd_source_names_agree(import->name, name, arena)) continue;
+        filter->needs_records |= !import->is_search || import->has_lost_records;
+        facets->items[facets->count++] = evd_facet_import(import->id);
+        ids->items[ids->count++] = import->id;
+    }
 }
 
 struct evd_outcome evd_study_filter_of(struct evd_call *call, const struct evd_workflow *workflow,
@@ -95,12 +112,13 @@ struct evd_outcome evd_study_filter_of(struct evd_call *call, const struct evd_w
                         gold = evd_call_argument(call, &evd_parameter_gold_state),
                         outcome = evd_call_argument(call, &evd_parameter_outcome),
                         vote = evd_call_argument(call, &evd_parameter_vote),
-                        import = evd_call_argument(call, &evd_parameter_import);
+                        import = evd_call_argument(call, &evd_parameter_import),
+                        source = evd_call_argument(call, &evd_parameter_found_in);
     evd_uuid stage = call->page.stage;
     struct evd_study_filter filter = {.workflow = workflow,
                                       .rules = evd_workflow_stage(workflow, stage),
                                       .by_tag = tag.count > 0,
-                                      .by_import = import.count > 0,
+                                      .by_source = source.count > 0,
                                       .by_gold = gold.count > 0};
     struct evd_outcome refusal = refuse(call, filter.rules);
     if (refusal.code != EVD_OK) return refusal;
@@ -117,21 +135,31 @@ struct evd_outcome evd_study_filter_of(struct evd_call *call, const struct evd_w
         add(&filter, evd_facet_outcome(stage, (enum evd_screening_result)result));
     }
     if (vote.count > 0) add_vote(call, &filter, vote.number);
-    if (filter.by_import) add_import(call, &filter, import.id);
+    if (import.count > 0 || filter.by_source) filter.imports = evd_source_imports_read(call, INT64_MAX);
+    if (import.count > 0) add_import(&filter, import.id);
+    if (filter.by_source) add_source(call, &filter, source.texts[0]);
     if (filter.rules != NULL) add(&filter, evd_facet_stage(stage));
     *ret_filter = filter;
     return evd_ok();
 }
 
+static bool has_counted(struct evd_found_records records, struct evd_uuids imports) {
+    for (size_t i = 0; i < records.count; i++)
+        if (records.items[i].is_counted && evd_uuids_contain(imports, records.items[i].import->id)) return true;
+    return false;
+}
+
 static bool matches(struct evd_call *call, const struct evd_study_filter *filter, const struct evd_study *study,
                     struct evd_tags tags) {
     struct evd_arena *arena = evd_call_arena(call);
-    struct evd_uuids imports = {0}, facets = {0};
+    struct evd_found_records records = {0};
+    struct evd_uuids facets = {0};
     if (!evd_study_exists(study) || evd_study_is_merged(study) || (study->removed != NULL) != filter->is_removed)
         return false;
-    if (filter->by_import) imports = evd_study_imports_read(call, study);
-    for (size_t i = 0; i < imports.count; i++)
-        evd_facets_add_import(&facets, imports.items[i], arena);
+    if (filter->imports != NULL) records = evd_found_records_read(call, filter->imports, study);
+    if (filter->by_source && !has_counted(records, filter->source_imports)) return false;
+    for (size_t i = 0; i < records.count; i++)
+        evd_facets_add_import(&facets, records.items[i].citation->import, arena);
     tags = evd_tags_visible(call->membership, call->caller, filter->workflow, study, tags, arena);
     evd_facets_add_tags(&facets, tags, arena);
     if (filter->rules != NULL) evd_facets_add_stages(&facets, filter->workflow, study, arena);

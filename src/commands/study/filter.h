@@ -6,20 +6,24 @@
 #include "evidenced/index/study_index.h"
 #include "evidenced/runtime/call.h"
 #include "evidenced/runtime/parameter.h"
+#include "evidenced/workflow/study_sources.h"
 
 extern const struct evd_parameter evd_parameter_outcome, evd_parameter_vote, evd_parameter_gold_state,
-    evd_parameter_tag, evd_parameter_import, evd_parameter_removed;
+    evd_parameter_tag, evd_parameter_import, evd_parameter_removed, evd_parameter_found_in;
 
 #define EVD_FILTER_PARAMETERS                                                                                          \
     &evd_parameter_outcome, &evd_parameter_vote, &evd_parameter_gold_state, &evd_parameter_tag, &evd_parameter_import, \
-        &evd_parameter_removed
+        &evd_parameter_removed, &evd_parameter_found_in
 
 struct evd_study_filter {
     const struct evd_workflow *workflow;
-    const struct evd_stage_rules *rules; /* NULL: no stage is named */
-    struct evd_facet_condition conditions[EVD_INDEX_CONDITIONS - 1];
+    const struct evd_stage_rules *rules;                             /* NULL: no stage is named */
+    struct evd_facet_condition conditions[EVD_INDEX_CONDITIONS - 2]; /* a count adds two */
     size_t condition_count;
-    bool is_removed, by_tag, by_import, by_gold;
+    bool is_removed, by_tag, by_gold;
+    const struct evd_source_imports *imports; /* NULL: it names neither an import nor a source */
+    struct evd_uuids source_imports;          /* those with the source's name */
+    bool by_source;
     bool needs_records;             /* the conditions select too much, even apart from blinded tags */
     evd_uuid own_tag;               /* the facet of the tag, if the caller set it */
     enum evd_gold_state gold_state; /* none: any */

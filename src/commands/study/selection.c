@@ -207,6 +207,17 @@ static int64_t count_by_reading(struct selecting *state, struct evd_index_query 
     }
 }
 
+/* How many of the query's hits the index has only from a record that was split off since. */
+static int64_t count_split_off(struct selecting *state, struct evd_index_query query) {
+    if (state->filter.imports == NULL) return 0;
+    query.conditions[query.condition_count++] = (struct evd_facet_condition){.facet = evd_facet_split()};
+    struct evd_index_query all = query;
+    all.counts = true;
+    all.limit = 1;
+    const int64_t total = evd_study_finder_find(&state->finder, state->call, &all).total;
+    return total == 0 ? 0 : total - count_by_reading(state, query);
+}
+
 /* For a filter that the index cannot decide. The caller's own tags are never blinded, so it can count those. */
 static int64_t count_checked(struct selecting *state) {
     struct evd_index_query own = state->query;
@@ -214,10 +225,11 @@ static int64_t count_checked(struct selecting *state) {
     own.conditions[own.condition_count++] = (struct evd_facet_condition){.facet = state->filter.own_tag};
     struct evd_index_query shared = own;
     shared.conditions[shared.condition_count - 1].is_negated = true;
+    const int64_t split_off = count_split_off(state, own);
     own.counts = true;
     own.limit = 1;
     int64_t total = evd_study_finder_find(&state->finder, state->call, &own).total;
-    return total + count_by_reading(state, shared);
+    return total - split_off + count_by_reading(state, shared);
 }
 
 /* As many hits as the query's limit that pass the filter. A cursor names a study, so it must be one of these. */
@@ -238,7 +250,9 @@ static struct evd_index_result find_checked(struct selecting *state) {
 static struct evd_index_result find(struct selecting *state) {
     if (!state->filter.needs_records && !state->filter.by_tag) {
         state->query.counts = state->result.has_total;
-        return evd_study_finder_find(&state->finder, state->call, &state->query);
+        struct evd_index_result page = evd_study_finder_find(&state->finder, state->call, &state->query);
+        if (state->result.has_total) page.total -= count_split_off(state, state->query);
+        return page;
     }
     struct evd_index_result page = find_checked(state);
     page.total = (int64_t)page.count;
@@ -276,7 +290,7 @@ static void use_filter(struct selecting *state) {
     if (is_search(state->call) && (filter->by_tag || filter->by_gold)) return;
     state->finder = (struct evd_study_finder){.workflow = filter->rules == NULL ? NULL : filter->workflow,
                                               .by_tag = filter->by_tag,
-                                              .by_import = filter->by_import};
+                                              .by_import = filter->imports != NULL};
     for (size_t i = 0; i < state->caveat_count; i++)
         state->finder.by_import |= state->caveats[i].needs_duplicate;
     state->query.condition_count = filter->condition_count;

@@ -17,7 +17,9 @@ static evd_uuid facet(const char *kind, evd_uuid subject, evd_uuid person, struc
 }
 
 bool evd_facet_condition_holds(const struct evd_facet_condition *condition, struct evd_uuids facets) {
-    bool has = evd_uuids_contain(facets, condition->facet) || evd_uuids_contain(facets, condition->alternative);
+    bool has = evd_uuids_contain(facets, condition->facet);
+    for (size_t i = 0; !has && i < condition->alternatives.count; i++)
+        has = evd_uuids_contain(facets, condition->alternatives.items[i]);
     return has != condition->is_negated;
 }
 
@@ -53,6 +55,10 @@ evd_uuid evd_facet_duplicated(void) {
     return facet("duplicated", evd_uuid_nil(), evd_uuid_nil(), EVD_TEXT(""));
 }
 
+evd_uuid evd_facet_split(void) {
+    return facet("split", evd_uuid_nil(), evd_uuid_nil(), EVD_TEXT(""));
+}
+
 evd_uuid evd_facet_import(evd_uuid import) {
     return facet("import", import, evd_uuid_nil(), EVD_TEXT(""));
 }
@@ -83,7 +89,11 @@ void evd_facets_add_tags(struct evd_uuids *facets, struct evd_tags tags, struct 
 }
 
 void evd_facets_add_import(struct evd_uuids *facets, evd_uuid import, struct evd_arena *arena) {
-    if (!evd_uuid_is_nil(import)) add(facets, evd_facet_import(import), arena);
+    add(facets, evd_facet_import(import), arena);
+}
+
+void evd_facets_add_split(struct evd_uuids *facets, struct evd_arena *arena) {
+    add(facets, evd_facet_split(), arena);
 }
 
 static bool has_headings_or_types(const struct evd_study *study) {

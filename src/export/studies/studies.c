@@ -90,7 +90,7 @@ static struct evd_text write_start(struct evd_sheet_writer *writer, const char *
 }
 
 void evd_export_reference_row(struct evd_sheet_writer *writer, const struct evd_study *study, size_t columns,
-                              const struct evd_texts *tags) {
+                              const struct evd_texts *lists, size_t list_count) {
     assert(columns <= EVD_REFERENCE_COLUMNS);
     struct evd_text continuations[EVD_REFERENCE_COLUMNS] = {{0}};
     writer->csv.is_reversible = true;
@@ -101,7 +101,8 @@ void evd_export_reference_row(struct evd_sheet_writer *writer, const struct evd_
         else
             continuations[i] = write_start(writer, evd_reference_column_name(i), cell);
     }
-    if (tags != NULL) evd_sheet_list(writer, *tags);
+    for (size_t i = 0; i < list_count; i++)
+        evd_sheet_list(writer, lists[i]);
     for (size_t i = 0; i < columns; i++)
         while (continuations[i].size_bytes > 0)
             continuations[i] = write_start(writer, evd_reference_column_name(i), continuations[i]);
@@ -109,7 +110,7 @@ void evd_export_reference_row(struct evd_sheet_writer *writer, const struct evd_
 }
 
 static size_t reference_row(struct evd_study_export_page *page, const struct evd_study_entry *entry) {
-    evd_export_reference_row(&page->writer, entry->study, reference_columns(page), NULL);
+    evd_export_reference_row(&page->writer, entry->study, reference_columns(page), NULL, 0);
     return 1;
 }
 

@@ -10,7 +10,7 @@
 struct tagged_list {
     struct evd_export_sheet sheet;
     struct evd_study_cursor after;
-    bool is_ris, has_started;
+    bool is_ris, has_started, has_sources;
 };
 
 struct evd_tagged_rows evd_tagged_list_read(struct evd_call *call) {
@@ -44,19 +44,20 @@ static void write_start(const struct tagged_list *list, struct evd_sheet_writer 
     if (list->is_ris) return;
     for (size_t i = 0; i < EVD_REFERENCE_COLUMNS; i++)
         evd_sheet_header(writer, evd_reference_column_name(i));
-    evd_sheet_header(writer, "tags");
+    evd_sheet_header(writer, list->has_sources ? "tags,sources" : "tags");
     evd_sheet_end_row(writer);
 }
 
 static void write_row(const struct tagged_list *list, struct evd_sheet_writer *writer,
                       const struct evd_tagged_row *row) {
     const struct evd_answer_value tags = {.kind = EVD_ANSWER_TEXTS, .texts = row->tags};
+    const struct evd_texts lists[] = {row->tags, row->sources};
     struct evd_buffer *out = writer->csv.buffer;
     if (list->is_ris)
         evd_reference_write_ris(row->study, evd_other_fields_of(row->citation, row->shows_notes, out->arena),
                                 evd_dataset_value_text(&tags, out->arena), out);
     else
-        evd_export_reference_row(writer, row->study, EVD_REFERENCE_COLUMNS, &row->tags);
+        evd_export_reference_row(writer, row->study, EVD_REFERENCE_COLUMNS, lists, list->has_sources ? 2 : 1);
 }
 
 void evd_tagged_list_send(struct evd_call *call, struct evd_tagged_rows rows) {
@@ -65,6 +66,7 @@ void evd_tagged_list_send(struct evd_call *call, struct evd_tagged_rows rows) {
     assert(list != NULL);
     evd_buffer_init(&out, evd_call_arena(call), 64 * EVD_KIB);
     struct evd_sheet_writer writer = evd_sheet_writer(&list->sheet, &out);
+    list->has_sources = rows.has_sources;
     if (!list->has_started) write_start(list, &writer);
     list->has_started = true;
     size_t done = 0;

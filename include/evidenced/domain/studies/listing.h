@@ -10,15 +10,16 @@
 #include "evidenced/domain/studies/tag.h"
 
 /* Change this name when facets, sort keys or the index's schema change: every project is then indexed again. */
-#define EVD_LISTING_RULES "listing2"
+#define EVD_LISTING_RULES "listing3"
 
 enum { EVD_SORT_KEY_BYTES = 64 };
 
 enum evd_study_sort { EVD_SORT_TITLE, EVD_SORT_AUTHOR, EVD_SORT_YEAR, EVD_SORT_ADDED, EVD_SORT_ID };
 
-/* A study has the facet or the alternative, which may be nil; or, if negated, neither. */
+/* A study has the facet, which may be nil, or one of the alternatives; or, if negated, none of them. */
 struct evd_facet_condition {
-    evd_uuid facet, alternative;
+    evd_uuid facet;
+    struct evd_uuids alternatives; /* borrowed */
     bool is_negated;
 };
 
@@ -37,14 +38,16 @@ evd_uuid evd_facet_gold(evd_uuid stage, bool has_gold);
 
 /** A tag of this author, or with a nil author, one that anybody shared. */
 evd_uuid evd_facet_tag(evd_uuid author, struct evd_text name);
-evd_uuid evd_facet_import(evd_uuid import);
-evd_uuid evd_facet_duplicated(void); /* a matched or merged record had its own headings or types */
+evd_uuid evd_facet_import(evd_uuid import); /* nil: a record that came without an import */
+evd_uuid evd_facet_split(void);             /* a record was split off, whose import's facet the index may still have */
+evd_uuid evd_facet_duplicated(void);        /* a matched or merged record had its own headings or types */
 
-/** These add the facets that the list lacks. A study that is gone has none in stages, and a nil import has none. */
+/** These add the facets that the list lacks. A study that is gone has none in stages. */
 void evd_facets_add_stages(struct evd_uuids *facets, const struct evd_workflow *workflow, const struct evd_study *study,
                            struct evd_arena *arena);
 void evd_facets_add_tags(struct evd_uuids *facets, struct evd_tags tags, struct evd_arena *arena);
 void evd_facets_add_import(struct evd_uuids *facets, evd_uuid import, struct evd_arena *arena);
+void evd_facets_add_split(struct evd_uuids *facets, struct evd_arena *arena);
 void evd_facets_add_match(struct evd_uuids *facets, const struct evd_citation *citation, struct evd_arena *arena);
 void evd_facets_add_merge(struct evd_uuids *facets, const struct evd_study *study, struct evd_arena *arena);
 

@@ -12,7 +12,7 @@
 struct evd_tagged_row {
     const struct evd_study *study;
     const struct evd_citation *citation; /* for RIS: the one with its other fields, if any */
-    struct evd_texts tags;
+    struct evd_texts tags, sources;
     bool shows_notes;
     bool is_chosen;
 };
@@ -21,6 +21,7 @@ struct evd_tagged_rows {
     struct evd_tagged_row *items;
     size_t count;
     bool has_more;
+    bool has_sources; /* a table gets a column for them; the same in every run */
 };
 
 /** For read: the next studies, none of them chosen. Empty while a finished workbook is being sent. Fetches. */

@@ -2,7 +2,7 @@
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/flow/flow.h"
 #include "evidenced/domain/protocol/protocol.h"
-#include "evidenced/workflow/batch.h"
+#include "evidenced/workflow/study_sources.h"
 #include "synthesis/reports/stored/protocol_parts.h"
 
 #include <stdlib.h>
@@ -28,42 +28,37 @@ static void set_source(const struct evd_protocol_reading *reading, struct evd_pr
     item->source_type = evd_name_of(type.value == 0 ? EVD_FROM_DATABASE : type.value);
 }
 
-static void add_imports(struct evd_protocol_reading *reading, const struct evd_batch *batch, struct evd_buffer *items) {
-    int64_t end_ms = evd_stamp_ms(reading->cut);
-    struct {
-        const struct evd_operation *undo;
-        const struct evd_import_source *source;
-    } reads[EVD_BATCH_RECORDS];
-    for (size_t i = 0; i < batch->count; i++) {
-        const struct evd_operation *import = batch->records[i];
-        EVD_WANT(reading->call, IMPORT_SOURCE, import->base.id, &reads[i].source);
-        EVD_WANT(reading->call, OPERATION, import->undone_by, &reads[i].undo);
-    }
-    evd_reader_fetch(reading->call);
-    for (size_t i = 0; i < batch->count; i++) {
-        struct evd_operation import = *(const struct evd_operation *)batch->records[i];
-        const struct evd_import_source *source = reads[i].source;
-        if (reads[i].undo != NULL && reads[i].undo->requested_at > end_ms) import.undone_by = evd_uuid_nil();
-        if (import.requested_at > end_ms || !evd_flow_counts_import(&import) || !evd_flow_counts_source(source))
-            continue;
-        struct evd_protocol_search item = item_of(reading, import.base.id, EVD_SEARCH_OF_IMPORT, import.requested_at);
-        set_source(reading, &item, source != NULL && source->name.size_bytes > 0 ? source->name : import.source,
-                   source == NULL ? ((struct evd_name){0}) : source->type);
-        item.imports = (struct evd_uuids){evd_arena_copy(reading->kept, &item.id, sizeof item.id), 1};
-        evd_buffer_add(items, &item, sizeof item);
-    }
+static void add_import(struct evd_protocol_reading *reading, const struct evd_source_import *import,
+                       struct evd_buffer *items) {
+    struct evd_protocol_search item = item_of(reading, import->id, EVD_SEARCH_OF_IMPORT, import->requested_at);
+    set_source(reading, &item, import->is_named ? import->name : (struct evd_text){0}, import->type);
+    item.imports = (struct evd_uuids){evd_arena_copy(reading->kept, &item.id, sizeof item.id), 1};
+    evd_buffer_add(items, &item, sizeof item);
+}
+
+static bool is_searched(const struct evd_source_imports *imports, struct evd_text name) {
+    for (size_t i = 1; i < imports->count; i++)
+        if (imports->items[i].is_search && evd_text_equal(imports->items[i].name, name)) return true;
+    return false;
+}
+
+/* An undone import is listed while the flow has its source only from the studies that the undo kept. */
+static bool is_listed(const struct evd_protocol_reading *reading, struct evd_source_imports *imports,
+                      const struct evd_source_import *import) {
+    if (import->is_search) return true;
+    if (import->kept_by == NULL || import->type.value == EVD_FROM_UPDATE || is_searched(imports, import->name))
+        return false;
+    return evd_undone_import_counts(reading->call, imports, import, reading->kept);
 }
 
 static void read_imports(struct evd_protocol_reading *reading, struct evd_buffer *items) {
-    const struct evd_value kind = {.kind = EVD_VALUE_TEXT,
-                                   .text = evd_name_text(&evd_names_operation_kind, evd_name_of(EVD_OPERATION_IMPORT))};
-    struct evd_batch batch = evd_batch_of(EVD_INDEX_operations_of_kind);
-    batch.scan.equal = &kind;
-    batch.scan.equal_count = 1;
-    while (evd_batch_next(reading->call, &batch)) {
-        evd_protocol_count(reading, batch.count);
-        add_imports(reading, &batch, items);
-    }
+    const struct evd_reader_scope scope = evd_reader_scope_begin(reading->call);
+    struct evd_source_imports *imports =
+        evd_source_imports_read(reading->call, reading->cut == UINT64_MAX ? INT64_MAX : evd_stamp_ms(reading->cut));
+    evd_protocol_count(reading, imports->count);
+    for (size_t i = 1; i < imports->count; i++)
+        if (is_listed(reading, imports, &imports->items[i])) add_import(reading, &imports->items[i], items);
+    evd_reader_scope_end(reading->call, &scope);
 }
 
 static int compare_stamps(const void *left, const void *right) {

@@ -1,0 +1,63 @@
+/*
+ * The sources that found a study. Pure.
+ *
+ * This is the PRISMA flow's rule for one study: every record of a search counts. A record of an update or of an undone
+ * import does not, unless it added the study and no search found that.
+ */
+#ifndef EVIDENCED_DOMAIN_FLOW_SOURCES_H
+#define EVIDENCED_DOMAIN_FLOW_SOURCES_H
+
+#include "evidenced/records/dictionary.h"
+
+/* An import as a source of records. */
+struct evd_source_import {
+    evd_uuid id;          /* nil: it stands for the studies that were added without an import */
+    struct evd_text name; /* as the flow prints it */
+    struct evd_name type; /* a source_type */
+    int64_t requested_at;
+    bool is_named, is_search;
+    bool is_undone;        /* or rolled back */
+    bool has_lost_records; /* an undo has deleted at least some */
+    /* The undo or rollback whose rows list the studies that it kept. NULL if it kept none. */
+    const struct evd_operation *kept_by;
+};
+
+/**
+ * The import as it was at `end_ms`. Borrows all three records.
+ *
+ * import   NULL for the studies that were added without one
+ * source   NULL unless its source was given a type or changed
+ * undo     NULL unless it was undone
+ */
+struct evd_source_import evd_source_import_of(const struct evd_operation *import,
+                                              const struct evd_import_source *source, const struct evd_operation *undo,
+                                              int64_t end_ms);
+
+/** False for an import whose undo has ended and kept nothing. */
+bool evd_source_import_may_count(const struct evd_source_import *import);
+
+/** Do two names mean one source? Case and spacing are ignored. */
+bool evd_source_names_agree(struct evd_text a, struct evd_text b, struct evd_arena *scratch);
+
+/* One imported record of a study, or of a duplicate that was merged into it. */
+struct evd_found_record {
+    const struct evd_citation *citation;
+    const struct evd_source_import *import;
+    bool is_counted;
+};
+
+struct evd_found_records {
+    struct evd_found_record *items;
+    size_t count;
+};
+
+/** Sets `is_counted` in all the records of a study that is not merged into another. */
+void evd_found_records_mark(struct evd_found_records records, evd_uuid study);
+
+/** Is the study counted under this import only because no search found it? */
+bool evd_found_records_rest_on(struct evd_found_records records, evd_uuid import);
+
+/** The names of the sources of the counted records, each once and sorted. In the arena. */
+struct evd_texts evd_found_records_sources(struct evd_found_records records, struct evd_arena *arena);
+
+#endif

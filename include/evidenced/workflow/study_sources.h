@@ -1,0 +1,44 @@
+/* Reads the imports that found a study. Every function fetches, and its result is in the attempt's arena. */
+#ifndef EVIDENCED_WORKFLOW_STUDY_SOURCES_H
+#define EVIDENCED_WORKFLOW_STUDY_SOURCES_H
+
+#include "evidenced/base/uuid_map.h"
+#include "evidenced/domain/flow/sources.h"
+#include "evidenced/runtime/reader.h"
+
+/* A project's imports as they were at a time. */
+struct evd_source_imports {
+    struct evd_source_import *items; /* the first stands for the studies that were added without an import */
+    size_t count;
+    struct evd_uuid_map by_id;
+    int64_t end_ms;
+    struct evd_uuid_map *searched; /* after a survey: the studies that have a record of a search */
+};
+
+/** Without dry runs. One scan and one get. end_ms: INT64_MAX for now. */
+struct evd_source_imports *evd_source_imports_read(struct evd_call *call, int64_t end_ms);
+
+/** The first item for a nil or unknown id. */
+struct evd_source_import *evd_source_imports_get(const struct evd_source_imports *imports, evd_uuid id);
+
+/**
+ * Reads all the project's records in batches, in a long read, so that evd_study_rests_on_import needs no more scans.
+ * Returns the studies that a record from outside `import` matched. Both sets are in `kept`, which must not be the
+ * attempt's arena.
+ */
+struct evd_uuid_map *evd_source_imports_survey(struct evd_call *call, struct evd_source_imports *imports,
+                                               evd_uuid import, struct evd_arena *kept);
+
+/** The records of a study that is not merged into another, then those of its aliases. One scan for each study. */
+struct evd_found_records evd_found_records_read(struct evd_call *call, const struct evd_source_imports *imports,
+                                                const struct evd_study *study);
+
+/** Does the flow count the study (NULL is fine) under this import, only because no search found it? */
+bool evd_study_rests_on_import(struct evd_call *call, const struct evd_source_imports *imports,
+                               const struct evd_study *study, evd_uuid import);
+
+/** Does that hold for any study that the import's undo kept? If it has to examine many, it makes a survey in `kept`. */
+bool evd_undone_import_counts(struct evd_call *call, struct evd_source_imports *imports,
+                              const struct evd_source_import *import, struct evd_arena *kept);
+
+#endif

@@ -1,0 +1,75 @@
+#include "evidenced/domain/flow/sources.h"
+
+#include "evidenced/domain/flow/flow.h"
+#include "evidenced/domain/identity/glossary.h"
+
+#include <stdlib.h>
+
+struct evd_source_import evd_source_import_of(const struct evd_operation *import,
+                                              const struct evd_import_source *source, const struct evd_operation *undo,
+                                              int64_t end_ms) {
+    struct evd_operation past = import == NULL ? (struct evd_operation){0} : *import;
+    if (undo != NULL && undo->requested_at > end_ms) past.undone_by = evd_uuid_nil();
+    const bool is_undone = !evd_flow_counts_import(&past);
+    const struct evd_operation *remover = evd_uuid_is_nil(past.undone_by) ? import : undo;
+    const bool has_kept =
+        is_undone && remover != NULL && (remover->stayed > 0 || remover->status.value == EVD_OPERATION_RUNNING);
+    const struct evd_text name = source != NULL && source->name.size_bytes > 0 ? source->name : past.source;
+    return (struct evd_source_import){.id = past.base.id,
+                                      .name = evd_flow_label(name),
+                                      .type = source == NULL || source->type.value == 0 ? evd_name_of(EVD_FROM_DATABASE)
+                                                                                        : source->type,
+                                      .requested_at = past.requested_at,
+                                      .is_named = evd_text_trim(name).size_bytes > 0,
+                                      .is_search = !is_undone && evd_flow_counts_source(source),
+                                      .is_undone = is_undone,
+                                      .has_lost_records = is_undone || past.is_partly_undone,
+                                      .kept_by = has_kept ? remover : NULL};
+}
+
+bool evd_source_import_may_count(const struct evd_source_import *import) {
+    return !import->is_undone || import->kept_by != NULL;
+}
+
+/* The list of searched sources shortens a name in the same way. */
+static evd_uuid key_of(struct evd_text name, struct evd_arena *scratch) {
+    return evd_name_key(evd_text_trim(evd_text_cut(evd_text_trim(name), EVD_LIMIT_RESULT_NAME_BYTES)), scratch);
+}
+
+bool evd_source_names_agree(struct evd_text a, struct evd_text b, struct evd_arena *scratch) {
+    return evd_text_equal(a, b) || evd_uuid_equal(key_of(a, scratch), key_of(b, scratch));
+}
+
+void evd_found_records_mark(struct evd_found_records records, evd_uuid study) {
+    bool is_found = false;
+    for (size_t i = 0; i < records.count; i++)
+        is_found |= records.items[i].import->is_search;
+    for (size_t i = 0; i < records.count; i++) {
+        struct evd_found_record *record = &records.items[i];
+        record->is_counted = is_found ? record->import->is_search : evd_uuid_equal(record->citation->base.id, study);
+    }
+}
+
+bool evd_found_records_rest_on(struct evd_found_records records, evd_uuid import) {
+    for (size_t i = 0; i < records.count; i++) {
+        const struct evd_found_record *record = &records.items[i];
+        if (record->is_counted) return !record->import->is_search && evd_uuid_equal(record->import->id, import);
+    }
+    return false;
+}
+
+static int by_name(const void *a, const void *b) {
+    return evd_text_compare(*(const struct evd_text *)a, *(const struct evd_text *)b);
+}
+
+struct evd_texts evd_found_records_sources(struct evd_found_records records, struct evd_arena *arena) {
+    struct evd_texts names = {.items = EVD_NEW_ARRAY(arena, struct evd_text, records.count + 1)};
+    for (size_t i = 0; i < records.count; i++) {
+        bool is_new = records.items[i].is_counted;
+        for (size_t at = 0; is_new && at < names.count; at++)
+            is_new = !evd_text_equal(names.items[at], records.items[i].import->name);
+        if (is_new) names.items[names.count++] = records.items[i].import->name;
+    }
+    qsort(names.items, names.count, sizeof *names.items, by_name);
+    return names;
+}

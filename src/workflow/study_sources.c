@@ -1,0 +1,155 @@
+#include "evidenced/workflow/study_sources.h"
+
+#include "evidenced/domain/references/import_undo.h"
+#include "evidenced/domain/studies/study.h"
+#include "evidenced/records/keys.h"
+#include "evidenced/workflow/batch.h"
+
+enum { USUAL_IMPORTS = 100, USUAL_CITATIONS = 8, IMPORTS_PER_FETCH = 1000, SHORT_READ_CALLS = 50 };
+enum { EXPECTED_STUDIES = 32768 };
+
+struct evd_source_imports *evd_source_imports_read(struct evd_call *call, int64_t end_ms) {
+    struct evd_arena *arena = evd_call_arena(call);
+    const struct evd_value kind = {.kind = EVD_VALUE_TEXT,
+                                   .text = evd_name_text(&evd_names_operation_kind, evd_name_of(EVD_OPERATION_IMPORT))};
+    const struct evd_scan scan = {
+        .index = EVD_INDEX_operations_of_kind, .equal = &kind, .equal_count = 1, .limit = USUAL_IMPORTS};
+    const struct evd_operation *const *found;
+    const size_t count = evd_reader_scan_all(call, scan, &found);
+    const struct evd_import_source **sources = EVD_NEW_ARRAY(arena, const struct evd_import_source *, count);
+    const struct evd_operation **undos = EVD_NEW_ARRAY(arena, const struct evd_operation *, count);
+    for (size_t i = 0; i < count; i++) {
+        if (!found[i]->dry_run) EVD_WANT(call, IMPORT_SOURCE, found[i]->base.id, &sources[i]);
+        EVD_WANT(call, OPERATION, found[i]->undone_by, &undos[i]);
+        if ((i + 1) % IMPORTS_PER_FETCH == 0) evd_reader_fetch(call);
+    }
+    evd_reader_fetch(call);
+    struct evd_source_imports *imports = EVD_NEW(arena, struct evd_source_imports);
+    imports->items = EVD_NEW_ARRAY(arena, struct evd_source_import, count + 1);
+    imports->items[imports->count++] = evd_source_import_of(NULL, NULL, NULL, end_ms);
+    imports->end_ms = end_ms;
+    evd_uuid_map_init(&imports->by_id, arena, count + 1);
+    for (size_t i = 0; i < count; i++) {
+        if (found[i]->dry_run || found[i]->requested_at > end_ms) continue;
+        struct evd_source_import *import = &imports->items[imports->count++];
+        *import = evd_source_import_of(found[i], sources[i], undos[i], end_ms);
+        evd_uuid_map_put(&imports->by_id, import->id, import);
+    }
+    return imports;
+}
+
+struct evd_source_import *evd_source_imports_get(const struct evd_source_imports *imports, evd_uuid id) {
+    struct evd_source_import *import = evd_uuid_map_get(&imports->by_id, id);
+    return import == NULL ? &imports->items[0] : import;
+}
+
+struct evd_uuid_map *evd_source_imports_survey(struct evd_call *call, struct evd_source_imports *imports,
+                                               evd_uuid import, struct evd_arena *kept) {
+    evd_reader_begin_long(call);
+    struct evd_uuid_map *searched = EVD_NEW(kept, struct evd_uuid_map), *matched = EVD_NEW(kept, struct evd_uuid_map);
+    evd_uuid_map_init(searched, kept, EXPECTED_STUDIES);
+    evd_uuid_map_init(matched, kept, EXPECTED_STUDIES);
+    for (struct evd_batch batch = evd_batch_of(EVD_INDEX_citations_of_study); evd_batch_next(call, &batch);)
+        for (size_t i = 0; i < batch.count; i++) {
+            const struct evd_citation *citation = batch.records[i];
+            if (citation->added_at > imports->end_ms) continue;
+            if (evd_source_imports_get(imports, citation->import)->is_search)
+                evd_uuid_map_put(searched, citation->study, searched);
+            if (evd_citation_is_other_match(citation, import)) evd_uuid_map_put(matched, citation->study, matched);
+        }
+    imports->searched = searched;
+    return matched;
+}
+
+static void add_records(struct evd_call *call, const struct evd_source_imports *imports, evd_uuid study,
+                        struct evd_found_records *records) {
+    const struct evd_value id = {.kind = EVD_VALUE_UUID, .uuid = study};
+    const struct evd_scan scan = {
+        .index = EVD_INDEX_citations_of_study, .equal = &id, .equal_count = 1, .limit = USUAL_CITATIONS};
+    const struct evd_citation *const *citations;
+    const size_t count = evd_reader_scan_all(call, scan, &citations);
+    struct evd_found_record *items =
+        EVD_NEW_ARRAY(evd_call_arena(call), struct evd_found_record, records->count + count);
+    if (records->count > 0) memcpy(items, records->items, records->count * sizeof *items);
+    records->items = items;
+    for (size_t i = 0; i < count && citations[i]->added_at <= imports->end_ms; i++)
+        items[records->count++] = (struct evd_found_record){
+            .citation = citations[i], .import = evd_source_imports_get(imports, citations[i]->import)};
+}
+
+static bool was_merged(const struct evd_study *study, int64_t end_ms) {
+    return evd_study_is_merged(study) && study->removed->at <= end_ms;
+}
+
+/* The study and the aliases that it had then. */
+static struct evd_uuids covered_read(struct evd_call *call, const struct evd_study *study, int64_t end_ms) {
+    struct evd_arena *arena = evd_call_arena(call);
+    const bool is_past = end_ms != INT64_MAX;
+    const struct evd_study **aliases = EVD_NEW_ARRAY(arena, const struct evd_study *, study->aliases.count);
+    struct evd_uuids ids = {.items = EVD_NEW_ARRAY(arena, evd_uuid, study->aliases.count + 1)};
+    for (size_t i = 0; is_past && i < study->aliases.count; i++)
+        EVD_WANT(call, STUDY, study->aliases.items[i], &aliases[i]);
+    evd_reader_fetch(call);
+    ids.items[ids.count++] = study->base.id;
+    for (size_t i = 0; i < study->aliases.count; i++)
+        if (!is_past || was_merged(aliases[i], end_ms)) ids.items[ids.count++] = study->aliases.items[i];
+    return ids;
+}
+
+struct evd_found_records evd_found_records_read(struct evd_call *call, const struct evd_source_imports *imports,
+                                                const struct evd_study *study) {
+    const struct evd_uuids covered = covered_read(call, study, imports->end_ms);
+    struct evd_found_records records = {0};
+    for (size_t i = 0; i < covered.count; i++)
+        add_records(call, imports, covered.items[i], &records);
+    evd_found_records_mark(records, study->base.id);
+    return records;
+}
+
+bool evd_study_rests_on_import(struct evd_call *call, const struct evd_source_imports *imports,
+                               const struct evd_study *study, evd_uuid import) {
+    if (!evd_study_exists(study) || was_merged(study, imports->end_ms)) return false;
+    if (imports->searched == NULL)
+        return evd_found_records_rest_on(evd_found_records_read(call, imports, study), import);
+    const struct evd_uuids covered = covered_read(call, study, imports->end_ms);
+    for (size_t i = 0; i < covered.count; i++)
+        if (evd_uuid_map_get(imports->searched, covered.items[i]) != NULL) return false;
+    return evd_uuid_equal(study->imported_by, import);
+}
+
+static bool batch_counts(struct evd_call *call, struct evd_source_imports *imports,
+                         const struct evd_import_batch *batch, evd_uuid import, size_t *calls, struct evd_arena *kept) {
+    const struct evd_study **studies = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_study *, batch->rows.count);
+    size_t count = 0;
+    for (size_t i = 0; i < batch->rows.count; i++) {
+        if (batch->rows.items[i].result.value != EVD_ROW_STAYED) continue;
+        EVD_WANT(call, STUDY, batch->rows.items[i].study, &studies[count]);
+        count++;
+    }
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++) {
+        if (++*calls > SHORT_READ_CALLS && imports->searched == NULL)
+            (void)evd_source_imports_survey(call, imports, import, kept);
+        if (evd_study_rests_on_import(call, imports, studies[i], import)) return true;
+    }
+    return false;
+}
+
+bool evd_undone_import_counts(struct evd_call *call, struct evd_source_imports *imports,
+                              const struct evd_source_import *import, struct evd_arena *kept) {
+    const struct evd_operation *undo = import->kept_by;
+    if (undo == NULL) return false;
+    if (undo->status.value == EVD_OPERATION_RUNNING) return true; /* it has not reached every study yet */
+    bool counts = false;
+    size_t calls = 0;
+    for (int64_t number = 0; number < undo->batch_count && !counts; number++) {
+        if (++calls > SHORT_READ_CALLS) evd_reader_begin_long(call);
+        const struct evd_reader_scope scope = evd_reader_scope_begin(call);
+        const struct evd_import_batch *batch;
+        EVD_WANT(call, IMPORT_BATCH, evd_import_batch_id(undo->base.id, (uint64_t)number), &batch);
+        evd_reader_fetch(call);
+        counts = batch != NULL && batch_counts(call, imports, batch, import->id, &calls, kept);
+        evd_reader_scope_end(call, &scope);
+    }
+    return counts;
+}
