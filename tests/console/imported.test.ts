@@ -3,7 +3,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { Caller } from '../http/support/caller.js';
 import { Review } from '../http/support/review.js';
-import { body } from '../http/support/screening.js';
+import { Screening, body } from '../http/support/screening.js';
+import { search, studyIds } from '../http/support/sources.js';
 import { audit, card, click, sees, visit } from './browser.js';
 import { daemon, open, setUpStories, story } from './stories.js';
 import { studyTab } from './study_page.js';
@@ -33,7 +34,7 @@ story('overlapping files promise no exact number, Undo says what it removes, and
 
   await card(page, 'History').getByRole('listitem').filter({ hasText: 'b.csv' }).getByText('Undo').click();
   const question = page.getByRole('alertdialog', { name: 'Undo the import of “b.csv (Embase)”?' });
-  await sees(question, 'removes the 1 study that it added');
+  await sees(question, 'This removes 1 study.');
   await sees(question, 'It matched 2 records');
   await audit(page, 'import-undo');
   await click(question, 'Undo');
@@ -43,6 +44,42 @@ story('overlapping files promise no exact number, Undo says what it removes, and
   const doi = card(page, 'Studies without a full text').getByRole('link', { name: 'DOI 10.5555/2' });
   assert.equal(await doi.getAttribute('href'), 'https://doi.org/10.5555/2');
   await audit(page, 'full-texts-missing');
+});
+
+story('Undo promises no study that stays, and Sources, the list and History say what was kept', async () => {
+  const review = await Review.create(daemon);
+  const screening = await Screening.add(review, { agreement: { mode: 'single' } });
+  await search(review, 'Embase', [1, 2, 3]);
+  await search(review, 'Scopus', [2, 3]);
+  await body(screening.decide(await review.member('reviewer'), (await studyIds(review))(1), 'include'));
+  const page = await open(review.admin, `/projects/${review.project}/import`);
+  const row = (source: string) => card(page, 'History').getByRole('listitem').filter({ hasText: source });
+  const question = page.getByRole('alertdialog');
+
+  await row('Embase').getByRole('button', { name: 'Undo' }).click();
+  await sees(question, 'This removes no study.');
+  await sees(question, '1 study stays, because somebody has worked on it.');
+  await sees(question, '2 studies stay, because another import also found them.');
+  await sees(question, '“Embase” remains a source in PRISMA and the manuscript, with 1 study');
+  await click(question, 'Undo');
+  await sees(row('Embase'), 'Undone, 3 studies kept');
+  await sees(card(page, 'Sources'), 'Embase');
+
+  await row('Scopus').getByRole('button', { name: 'Undo' }).click();
+  await click(question, 'Undo');
+  await sees(row('Scopus'), 'Undone');
+  await row('Embase').getByRole('button', { name: 'Undo again' }).click();
+  await sees(question, 'This removes 2 studies.');
+  await click(question, 'Undo');
+  await sees(row('Embase'), 'Undone, 1 study kept');
+
+  await search(review, 'CINAHL', [4]);
+  await visit(page, 'Studies');
+  await sees(page, 'Study 4');
+  await page.getByRole('combobox', { name: 'Source' }).selectOption('Embase');
+  await page.getByText('Study 4').waitFor({ state: 'detached' });
+  await sees(page, 'Study 1');
+  await audit(page, 'studies-by-source');
 });
 
 story('an imported review’s data are not shown as the importer’s work, and need no PDFs', async () => {

@@ -108,6 +108,11 @@ export const PROJECT_DOWNLOADS: DownloadRow<ProjectScope>[] = [
     })),
   },
   {
+    title: 'Sources of the studies',
+    about: 'Every search that found each study, for reporting inclusions by database.',
+    files: [{ name: 'study-sources.csv', load: ({ api }) => api.file('/exports/study-sources.csv', {}) }],
+  },
+  {
     title: 'Screening results',
     about: 'One row per study, with its result at each screening stage.',
     files: [

@@ -13,6 +13,7 @@ export const NO_FILTERS: Filters = {
   vote: '',
   gold: '',
   tag: '',
+  source: '',
   import: '',
   removed: '',
   query: '',

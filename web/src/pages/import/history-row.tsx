@@ -1,6 +1,10 @@
 import type { OperationView } from '@evidenced/client';
+import { useProject } from '../../api/context';
+import { useGet } from '../../api/query';
 import { count, dateTime, words } from '../../rules/format';
+import { consequencesOfUndo } from '../../rules/import-undo';
 import { Button } from '../../ui/controls';
+import { askToConfirm } from '../../ui/dialog';
 import type { Action } from '../../ui/hooks';
 import { Badge } from '../../ui/layout';
 import { LoadedStage } from './loaded-stage';
@@ -11,21 +15,6 @@ export const statusOf = ({ status, undoneBy }: OperationView) =>
 function nameOf({ source, report, kind, result }: OperationView): string {
   if (report?.fileName) return source ? `${report.fileName} (${source})` : report.fileName;
   return source ?? (result?.bulkUpdate?.reviewers?.length ? 'Decisions from another tool' : words(kind));
-}
-
-const studies = (n: number) => count(n, 'study', 'studies');
-
-function effectsOfUndo({ kind, counts: { rows, added, matched }, requestedAt, result }: OperationView): string[] {
-  const when = dateTime(requestedAt);
-  if (kind !== 'import') return [`This file changed ${studies(result?.bulkUpdate?.changed ?? 0)} on ${when}.`];
-  return [
-    `This file had ${count(rows, 'record')}, and was imported on ${when}.`,
-    added > 0
-      ? `Undoing it removes the ${studies(added)} that it added. A study stays if somebody has worked on it, or another import also found it.`
-      : 'It added no study, so none is removed.',
-    matched > 0 &&
-      `It matched ${count(matched, 'record')} to existing studies, which lose the fields that it filled in.`,
-  ].filter((text) => text !== false);
 }
 
 type Props = {
@@ -41,7 +30,35 @@ type Props = {
 export function HistoryRow({ operation, action, undoQuestion, onReport, onUndo }: Props) {
   const { id, kind, status, undoes, undoneBy, requestedAt } = operation;
   const name = nameOf(operation);
-  const question = kind === 'import' ? `Undo the import of “${name}”?` : 'Undo the changes that this file made?';
+  const { api } = useProject();
+  const isImport = kind === 'import';
+  const undo = useGet('/operations/{operation}', { operation: undoneBy ?? '' }, undefined, {
+    enabled: isImport && Boolean(undoneBy),
+  }).value;
+  const kept = undoneBy && undo?.status === 'succeeded' ? undo.counts.stayed : 0;
+
+  async function consequences(): Promise<string[]> {
+    const when = dateTime(requestedAt);
+    const changed = count(operation.result?.bulkUpdate?.changed ?? 0, 'study', 'studies');
+    if (!isImport) return undoQuestion ? [] : [`This file changed ${changed} on ${when}.`];
+    const plan = await api.get('/imports/{operation}/undo-preview', { operation: id });
+    return [
+      `This file had ${count(operation.counts.rows, 'record')}, and was imported on ${when}.`,
+      ...consequencesOfUndo(plan),
+    ];
+  }
+
+  async function ask() {
+    const { hash } = location;
+    const question = isImport ? `Undo the import of “${name}”?` : 'Undo the changes that this file made?';
+    const texts = await consequences();
+    if (location.hash !== hash) return;
+    // Not awaited, so that the page is not busy while the question is open.
+    void askToConfirm(undoQuestion ?? question, 'Undo', texts).then((agreed) =>
+      agreed ? action.run(onUndo) : undefined,
+    );
+  }
+
   return (
     <>
       <div class="grow">
@@ -54,18 +71,15 @@ export function HistoryRow({ operation, action, undoQuestion, onReport, onUndo }
       <Button action={action} kind="quiet" onClick={onReport}>
         Report
       </Button>
-      {status === 'succeeded' && !undoneBy && !undoes && (
-        <Button
-          action={action}
-          kind="quiet"
-          confirm={undoQuestion ?? question}
-          consequences={undoQuestion ? [] : effectsOfUndo(operation)}
-          onClick={onUndo}
-        >
-          Undo
+      {status === 'succeeded' && (!undoneBy || kept > 0) && !undoes && (
+        <Button action={action} kind="quiet" onClick={ask}>
+          {undoneBy ? 'Undo again' : 'Undo'}
         </Button>
       )}
-      <Badge>{statusOf(operation)}</Badge>
+      <Badge>
+        {statusOf(operation)}
+        {kept > 0 && `, ${count(kept, 'study', 'studies')} kept`}
+      </Badge>
     </>
   );
 }

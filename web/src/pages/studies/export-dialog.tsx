@@ -8,14 +8,20 @@ export function ExportDialog({ filters, onClose }: { filters: Filters; onClose: 
   const selection = selectionOf(filters);
   return (
     <Dialog title="Export this list" onClose={onClose}>
-      <p>The file holds every matching study with the tags that you see, including your private ones.</p>
+      <p>
+        The file holds every matching study with the tags that you see, including your private ones. Excel and CSV also
+        name the sources that found each study.
+      </p>
       <div class="row">
-        <Download name="study-list.xlsx" load={() => api.file('/exports/study-list.xlsx', {}, selection)}>
+        <Download
+          name="study-list.xlsx"
+          load={() => api.file('/exports/study-list.xlsx', {}, { ...selection, withSources: true })}
+        >
           Excel
         </Download>
         <Download
           name="study-list.csv"
-          load={() => api.file('/exports/study-list.csv', {}, { ...selection, bom: true })}
+          load={() => api.file('/exports/study-list.csv', {}, { ...selection, bom: true, withSources: true })}
         >
           CSV
         </Download>

@@ -22,10 +22,12 @@ export function FilterBar({ filters, stage, onChange }: Props) {
   const { stages, hasRole } = useProject();
   const tags = useGet('/tags', {}).value?.tags.map(({ name }) => name) ?? [];
   const operations = useAll('/operations', {}, undefined, { enabled: hasRole('admin') }).value ?? [];
-  const sources = operations
+  const searched = useGet('/update/sources', {}, undefined, { enabled: hasRole('admin', 'reconciler') }).value?.items;
+  const sources = searched?.filter(({ imported }) => !imported).map(({ source }) => source) ?? [];
+  const imports = operations
     .filter(({ kind, status, dryRun, undoneBy }) => kind === 'import' && status === 'succeeded' && !dryRun && !undoneBy)
     .map(({ id, source, requestedAt }): [string, string] => [id, `${source ?? 'A file'}, ${dateTime(requestedAt)}`]);
-  const { tag, sort = 'title', descending = '' } = filters;
+  const { tag, source, sort = 'title', descending = '' } = filters;
   const order = `${sort} ${descending}`;
   const bound = (name: string) => ({ value: filters[name], onChange: (value: string) => onChange({ [name]: value }) });
   const show = (choice: string) =>
@@ -57,7 +59,13 @@ export function FilterBar({ filters, stage, onChange }: Props) {
         options={[...new Set(tag ? [...tags, tag] : tags)].map((name) => [name, name])}
         {...bound('tag')}
       />
-      <FilterSelect label="Source" any="Any" options={sources} {...bound('import')} />
+      <FilterSelect
+        label="Source"
+        any="Any"
+        options={[...new Set(source ? [...sources, source] : sources)].map((name) => [name, name])}
+        {...bound('source')}
+      />
+      <FilterSelect label="Import" any="Any" options={imports} {...bound('import')} />
       <FilterSelect
         label="Order"
         any="Title, A to Z"
