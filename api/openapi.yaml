@@ -20610,8 +20610,8 @@ paths:
         - Reconciliation
       summary: Approve studies without differences
       description: |-
-        Publishes gold for open tasks that nobody works on and whose candidates all agree. In a study that was
-        reconciled before it finalises only additions, and keeps the earlier choices. Counts are in the operation's `result.approval`.
+        Publishes gold for open tasks that nobody works on and whose candidates all agree. A study that was
+        reconciled before is published only if it has additions, with the earlier choices and under their reconciler's name. Counts are in the operation's `result.approval`.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:

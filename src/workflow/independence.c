@@ -2,26 +2,17 @@
 
 #include "evidenced/domain/screening/independence.h"
 #include "evidenced/domain/sessions/additions.h"
+#include "evidenced/domain/stages/visible_totals.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/effects/statistics.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/study_update.h"
 
 bool evd_stage_hides_votes(struct evd_call *call, const struct evd_stage_rules *rules) {
-    if (rules->profile == NULL || evd_totals_are_visible(call->membership, EVD_SLOT_PROFILE, rules->settings->profile))
-        return false;
+    if (!evd_totals_hide_votes(call->membership, NULL, rules)) return false;
     bool is_complete;
     const struct evd_stage_totals *totals = evd_statistics_read(call, rules, &is_complete);
-    return !is_complete || evd_totals_have_pending_votes(totals, call->caller);
-}
-
-bool evd_stage_hides_sessions(struct evd_call *call, const struct evd_stage_rules *rules) {
-    for (size_t i = 0; i < rules->workflow->count; i++) {
-        const struct evd_stage_rules *other = &rules->workflow->stages[i];
-        if (evd_totals_reveal_votes(rules, other, evd_call_arena(call)) && evd_stage_hides_votes(call, other))
-            return true;
-    }
-    return false;
+    return evd_totals_hide_votes(call->membership, is_complete ? totals : NULL, rules);
 }
 
 bool evd_answers_are_visible_on(struct evd_call *call, const struct evd_study *study, evd_uuid form,

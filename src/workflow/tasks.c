@@ -66,23 +66,38 @@ static struct sessions read_qualifying(struct evd_call *call, const struct evd_s
     return sessions;
 }
 
-bool evd_additions_under_way_read(struct evd_call *call, const struct evd_study *study, evd_uuid form) {
-    if (!evd_summary_owes_additions(evd_summary_find(study->summary, form))) return false;
+int64_t evd_additions_under_way_read(struct evd_call *call, const struct evd_study *study, evd_uuid form) {
+    if (!evd_summary_owes_additions(evd_summary_find(study->summary, form))) return 0;
     const struct evd_form *head;
     EVD_WANT(call, FORM, form, &head);
     const struct sessions sessions = read_qualifying(call, study, form);
-    return head != NULL && evd_additions_are_under_way(head, sessions.items, sessions.count);
+    return head == NULL ? 0 : evd_additions_under_way(head, sessions.items, sessions.count);
+}
+
+/* Nil if there is none. */
+static evd_uuid read_candidate_before(struct evd_call *call, const struct evd_form_session *session,
+                                      int64_t form_version_seq) {
+    if (session->pinned_form_version < form_version_seq)
+        return evd_candidate_version(session->current_version, session->repeats);
+    const struct evd_value id = {.kind = EVD_VALUE_UUID, .uuid = session->base.id};
+    const struct evd_scan scan = {
+        .index = EVD_INDEX_versions_of_session, .equal = &id, .equal_count = 1, .limit = EVD_LIMIT_PAGE_DEFAULT};
+    const struct evd_form_session_version *const *versions;
+    for (size_t i = evd_reader_scan_all(call, scan, &versions); i-- > 0;)
+        if (versions[i]->form_version_seq < form_version_seq && versions[i]->kind.value == EVD_VERSION_COMPLETE)
+            return evd_candidate_version(versions[i]->base.id, versions[i]->repeats);
+    return evd_uuid_nil();
 }
 
 struct evd_uuids evd_task_inputs_read(struct evd_call *call, const struct evd_study *study, evd_uuid form) {
-    const struct evd_gold_snapshot *gold = NULL;
-    if (evd_additions_under_way_read(call, study, form))
-        EVD_WANT(call, GOLD_SNAPSHOT, evd_task_find(study, form)->gold, &gold);
+    int64_t added_in = evd_additions_under_way_read(call, study, form);
+    if (added_in == 0 || evd_call_level(call) < EVD_LEVEL_IDS) added_in = INT64_MAX;
     const struct sessions sessions = read_qualifying(call, study, form);
-    if (gold != NULL) return (struct evd_uuids){gold->inputs.items, gold->inputs.count};
-    struct evd_uuids inputs = {EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, sessions.count + 1), sessions.count};
-    for (size_t i = 0; i < sessions.count; i++)
-        inputs.items[i] = evd_candidate_version(sessions.items[i]->current_version, sessions.items[i]->repeats);
+    struct evd_uuids inputs = {EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, sessions.count + 1), 0};
+    for (size_t i = 0; i < sessions.count; i++) {
+        const evd_uuid candidate = read_candidate_before(call, sessions.items[i], added_in);
+        if (!evd_uuid_is_nil(candidate)) inputs.items[inputs.count++] = candidate;
+    }
     evd_uuids_sort(inputs);
     return inputs;
 }

@@ -113,9 +113,10 @@ test('a study without final answers is not compared while a reviewer owes what a
 
 /** Changes the treated arm's mean in the final answers, as somebody who clicked it in the plot. */
 async function correctMean(review: Review, person: Caller, value: string) {
-  const { rows } = (await start(person, taskPath(review))).view;
-  const { question, path } = rows.find((row) => row.question === 'mean' && row.values[0]!.value === '30')!;
-  await reconcile(person, taskPath(review), { answers: [{ question, path, value, baseRevision: null }] });
+  const { view, bases } = await start(person, taskPath(review));
+  const { question, path } = view.rows.find((row) => row.question === 'mean' && row.values[0]!.value === '30')!;
+  const resolution = { answers: [{ question, path, value, baseRevision: null }] };
+  await body(person.post(`${taskPath(review)}/task/complete`, { ...bases, resolution, reason: 'A typing error' }));
 }
 
 test('owed additions hide no earlier answer, cost no progress and block no correction', async () => {
@@ -145,6 +146,7 @@ test('owed additions hide no earlier answer, cost no progress and block no corre
   assert.match((await ben.get(`${taskPath(review)}/gold`)).text, /A charity/);
   assert.deepEqual(await waiting(review, ben), []);
   await verified(review);
+  assert.equal((await body(ben.get(`${taskPath(review)}/gold`))).publishedBy, ben.id, 'the choices stay his');
 });
 
 test('a correction does not settle additions that only one reviewer has answered', async () => {
@@ -154,6 +156,33 @@ test('a correction does not settle additions that only one reviewer has answered
   await correctMean(review, review.admin, '31');
   await operate(review, `members/${ben.id}/release`, {});
   assert.equal(await stateOfTask(review), 'open');
+});
+
+test('beside additions under way, the comparison has a reviewer’s earlier correction', async () => {
+  const { review, ada, ben } = await finished();
+  const { versionId: baseVersion, answers: own }: Schemas['SessionView'] = await body(ada.get(review.session()));
+  const { question, path, revision } = own.find(({ value }) => value === '30')!;
+  const answers = [{ question, path, value: '33', baseRevision: revision }];
+  await body(ada.post(`${review.session()}/complete`, review.body({}, { answers, baseVersion })));
+  await ask(review);
+  await answer(review, ada, { funder: 'A charity' });
+  const { rows } = (await start(review.admin, taskPath(review))).view;
+  const differing = rows.filter(({ agreed }) => !agreed).map(({ values }) => values.map(({ value }) => value).sort());
+  assert.deepEqual(differing, [['30', '33']]);
+  assert.deepEqual(await owed(review, ben), [true]);
+});
+
+test('a second request for additions does not show the history of the first', async () => {
+  const { review, ada, ben } = await finished({ strict: true });
+  const reviewers = async () => {
+    const { items } = await body(ben.get(`${review.path}/studies/${review.studies[0]}/history`));
+    return new Set(items.map(({ reviewerId }: Schemas['HistoryRow']) => reviewerId)).size;
+  };
+  await ask(review);
+  assert.equal(await reviewers(), 2);
+  await answer(review, ada, { funder: 'A charity' });
+  await republish(review, [...QUESTIONS, FUNDER, COUNTRY], { policy: ASK });
+  assert.equal(await reviewers(), 1);
 });
 
 test('approval leaves a corrected study to a reconciler if its additions differ', async () => {
@@ -177,6 +206,9 @@ test('a successor who joins later is asked for the studies whose additions the l
   await operate(review, release, { successorId: ada.id });
   assert.deepEqual(await waiting(review, ada), ['additions 1 0']);
   await operate(review, release, { successorId: cy.id });
+  assert.deepEqual(await waiting(review, cy), ['unfinished 1 0', 'additions 0 1']);
+
+  await correctMean(review, review.admin, '31');
   assert.deepEqual(await waiting(review, cy), ['unfinished 1 0', 'additions 0 1']);
 
   await answer(review, ada, { funder: 'None' });

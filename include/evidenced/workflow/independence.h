@@ -8,9 +8,6 @@
 /** Does strict blinding hide votes in this stage from the caller? Also true while its totals are being recounted. */
 bool evd_stage_hides_votes(struct evd_call *call, const struct evd_stage_rules *rules);
 
-/** Would counts of this stage's sessions reveal votes that are hidden in another? */
-bool evd_stage_hides_sessions(struct evd_call *call, const struct evd_stage_rules *rules);
-
 /** May the caller read colleagues' answers on this version of the study's form? Reads only if she owes additions. */
 bool evd_answers_are_visible_on(struct evd_call *call, const struct evd_study *study, evd_uuid form,
                                 int64_t form_version_seq);

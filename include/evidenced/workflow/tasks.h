@@ -13,12 +13,13 @@
 /** For evd_study_update_write, before the Study is written: queue entries, returned reviews and their notices. */
 void evd_tasks_update(struct evd_call *call, const struct evd_study_update *update);
 
-/** See evd_additions_are_under_way. Reads only if somebody owes additions. */
-bool evd_additions_under_way_read(struct evd_call *call, const struct evd_study *study, evd_uuid form);
+/** See evd_additions_under_way. Reads only if somebody owes additions. */
+int64_t evd_additions_under_way_read(struct evd_call *call, const struct evd_study *study, evd_uuid form);
 
 /**
  * The versions that the task compares, sorted: the current ones of the qualifying sessions. While additions are under
- * way they are those that the gold was made from, so that it can be corrected without showing any addition.
+ * way they are the last that were completed before those, so that gold can be corrected without showing any addition.
+ * A session that began with them then has none.
  */
 struct evd_uuids evd_task_inputs_read(struct evd_call *call, const struct evd_study *study, evd_uuid form);
 

@@ -12,6 +12,15 @@ struct progress {
     bool complete;
 };
 
+static bool hides_sessions(struct evd_call *call, const struct evd_stage_rules *rules) {
+    for (size_t i = 0; i < rules->workflow->count; i++) {
+        const struct evd_stage_rules *other = &rules->workflow->stages[i];
+        if (evd_totals_reveal_votes(rules, other, evd_call_arena(call)) && evd_stage_hides_votes(call, other))
+            return true;
+    }
+    return false;
+}
+
 static void progress_read(struct evd_call *call) {
     struct progress *state = EVD_CALL_STATE(call, progress);
     const struct evd_stage_totals *stored;
@@ -21,7 +30,7 @@ static void progress_read(struct evd_call *call) {
     if (state->rules == NULL || call->membership == NULL) return;
     const struct evd_stage_totals *totals = evd_statistics_read(call, state->rules, &state->complete);
     const struct evd_totals_viewer viewer = {.member = call->membership,
-                                             .hides_sessions = evd_stage_hides_sessions(call, state->rules)};
+                                             .hides_sessions = hides_sessions(call, state->rules)};
     state->totals = evd_totals_visible_to(&viewer, totals, state->rules, evd_call_arena(call));
 }
 

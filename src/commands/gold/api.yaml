@@ -96,8 +96,8 @@ operations:
     summary: Approve studies without differences
     audit: Finalised the extractions that agree
     description: |
-      Publishes gold for open tasks that nobody works on and whose candidates all agree. In a study that was
-      reconciled before it finalises only additions, and keeps the earlier choices. Counts are in the operation's `result.approval`.
+      Publishes gold for open tasks that nobody works on and whose candidates all agree. A study that was
+      reconciled before is published only if it has additions, with the earlier choices and under their reconciler's name. Counts are in the operation's `result.approval`.
     request: {dryRun: false}
     response: {id: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, kind: goldApproval, status: running, phase: sweeping, progress: {done: 0, total: 0}, requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, requestedAt: "2026-03-01T09:40:00.000Z", finishedAt: null, dryRun: false, skipRefused: false, source: null, counts: {rows: 0, added: 0, matched: 0, refused: 0, removed: 0, stayed: 0}, undoes: null, undoneBy: null, refusal: null}
   GetGold:

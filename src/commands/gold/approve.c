@@ -11,6 +11,7 @@ struct batch {
     struct evd_task_reads reads[BATCH];
     struct evd_gold_publication *publications[BATCH]; /* NULL: not approved */
     struct evd_based_resolution *choices[BATCH];      /* NULL: no reconciler has made any */
+    evd_uuid reconcilers[BATCH];                      /* who made them */
     struct evd_comparison comparison;                 /* of the latest study */
     size_t answers, differing, dormant;
     struct evd_outcome outcome;
@@ -79,6 +80,7 @@ static void prepare_additions(struct evd_call *call, struct batch *batch, size_t
         evd_resolution_read(call, (struct evd_resolution_source){.study = read->study, .form = read->form}, basis);
     snapshot.saved = evd_reconciliation_version_id(read, call->command_id);
     snapshot.by_consensus = gold->by_consensus;
+    snapshot.published_by = batch->reconcilers[at] = gold->published_by; /* a withdrawal of her work retracts it */
     batch->publications[at] = read_settled(call, read, &batch->comparison, choices, snapshot);
     batch->choices[at] = choices;
     batch->differing += batch->publications[at] == NULL;
@@ -142,7 +144,8 @@ static bool batch_derive(struct evd_call *call, struct evd_phase_step *step) {
     for (size_t i = 0; i < step->count; i++) {
         approved += batch->publications[i] != NULL;
         if (batch->publications[i] == NULL || step->operation->dry_run) continue;
-        if (batch->choices[i] != NULL) evd_reconciliation_version_write(call, &batch->reads[i], batch->choices[i]);
+        if (batch->choices[i] != NULL)
+            evd_reconciliation_version_write(call, &batch->reads[i], batch->choices[i], batch->reconcilers[i]);
         evd_gold_write(call, &batch->reads[i], batch->publications[i]);
         evd_study_update_write(call, batch->reads[i].update);
     }

@@ -54,9 +54,9 @@ void evd_task_write(struct evd_call *call, const struct evd_task_reads *read, in
 
 evd_uuid evd_reconciliation_version_id(const struct evd_task_reads *read, evd_uuid command_id);
 
-/** Store the choices as the task's next Save, by the caller. The caller writes the Study. */
+/** Store the choices as the task's next Save. The caller writes the Study. */
 void evd_reconciliation_version_write(struct evd_call *call, const struct evd_task_reads *read,
-                                      const struct evd_based_resolution *choices);
+                                      const struct evd_based_resolution *choices, evd_uuid author);
 
 struct evd_gold_publication;
 

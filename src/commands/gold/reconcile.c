@@ -145,11 +145,11 @@ evd_uuid evd_reconciliation_version_id(const struct evd_task_reads *read, evd_uu
 }
 
 void evd_reconciliation_version_write(struct evd_call *call, const struct evd_task_reads *read,
-                                      const struct evd_based_resolution *choices) {
+                                      const struct evd_based_resolution *choices, evd_uuid author) {
     struct evd_reconciliation_version version = {.base.id = evd_reconciliation_version_id(read, call->command_id),
                                                  .study = read->study->base.id,
                                                  .form = read->task->form,
-                                                 .author = call->caller,
+                                                 .author = author,
                                                  .previous = read->task->saved,
                                                  .inputs = choices->basis.inputs,
                                                  .resolution = EVD_CHANGE(call, resolution, &choices->resolution),
@@ -251,7 +251,7 @@ static void save_keep(struct evd_call *call) {
 static void save_derive(struct evd_call *call) {
     const struct reconciling *state = call->state;
     struct evd_gold_task *task = state->read.task;
-    evd_reconciliation_version_write(call, &state->read, &state->based);
+    evd_reconciliation_version_write(call, &state->read, &state->based, call->caller);
     state->draft->base_version = state->version;
     task->settled_for = evd_uuid_nil();
     state->draft->resolution = NULL;

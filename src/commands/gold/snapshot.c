@@ -55,12 +55,12 @@ static void read_lineage(struct evd_call *call, struct evd_gold_publication *pub
     publication->snapshot.has_instances = true;
 }
 
-/* A correction settles no additions that are under way. The form's id is the fingerprint of no sessions. */
+/* A correction settles no additions that are under way. Nil would mean a reopened task. */
 static evd_uuid read_settled(struct evd_call *call, const struct evd_task_reads *read) {
     const struct evd_gold_task *task = read->task;
-    if (!evd_additions_under_way_read(call, read->study, task->form))
+    if (evd_additions_under_way_read(call, read->study, task->form) == 0)
         return evd_task_fingerprint(read->study, task->form);
-    return evd_uuid_is_nil(task->settled_for) ? task->form : task->settled_for;
+    return evd_uuid_is_nil(task->settled_for) ? evd_made_id("unsettled", task->form, task->form, 0) : task->settled_for;
 }
 
 struct evd_gold_publication *evd_gold_read(struct evd_call *call, const struct evd_task_reads *read,
@@ -199,6 +199,7 @@ void evd_gold_write(struct evd_call *call, const struct evd_task_reads *read,
     }
     task->claim = NULL;
     task->assignment = NULL;
-    task->review = NULL;
+    /* Correcting one number is no decision to do without a review that was requested. */
+    if (publication->previous == NULL || snapshot->reason.size_bytes == 0) task->review = NULL;
     task->generation++;
 }

@@ -92,7 +92,7 @@ void evd_task_write(struct evd_call *call, const struct evd_task_reads *read, in
 struct tasking {
     struct evd_task_reads read;
     struct evd_uuids inputs;
-    bool would_show_additions;               /* to somebody who owes them, since there is no earlier gold to correct */
+    bool awaits_additions;                   /* that are under way, and the earlier step cannot be compared by itself */
     evd_uuid person;                         /* the assignee or the requested reviewer */
     const struct evd_membership *membership; /* theirs */
     const struct evd_form *form;             /* of Next */
@@ -111,8 +111,10 @@ static void start_read(struct evd_call *call) {
     state->read = evd_task_read(call);
     if (state->read.study == NULL) return;
     state->inputs = evd_task_inputs_read(call, state->read.study, call->ids.form);
-    state->would_show_additions = evd_uuid_is_nil(state->read.task->gold) &&
-                                  evd_additions_under_way_read(call, state->read.study, call->ids.form);
+    /* An older daemon would take such a correction for a comparison of the additions. */
+    const bool may_correct = !evd_uuid_is_nil(state->read.task->gold) && evd_call_level(call) >= EVD_LEVEL_IDS &&
+                             (int64_t)state->inputs.count >= state->read.form->capacity->target;
+    state->awaits_additions = !may_correct && evd_additions_under_way_read(call, state->read.study, call->ids.form) > 0;
 }
 
 static struct evd_outcome start_refuse(struct evd_call *call) {
@@ -121,7 +123,7 @@ static struct evd_outcome start_refuse(struct evd_call *call) {
     if (read->outcome.code != EVD_OK || renewed_generation(call) != 0)
         return evd_task_refuse_unclaimed(call, read, renewed_generation(call));
     const struct evd_outcome editor = evd_task_refuse_editor(read->study, read->form, call->caller, call->now_ms);
-    if (editor.code != EVD_OK || !state->would_show_additions) return editor;
+    if (editor.code != EVD_OK || !state->awaits_additions) return editor;
     return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("A reviewer has yet to answer what was added to the form."));
 }
 

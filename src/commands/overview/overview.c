@@ -11,7 +11,6 @@
 #include "evidenced/synthesis/reports/reader/open_findings.h"
 #include "evidenced/synthesis/reports/stored/analysis_plan.h"
 #include "evidenced/workflow/duplicate_search.h"
-#include "evidenced/workflow/independence.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/study_update.h"
 
@@ -58,20 +57,34 @@ static int64_t count_change_requests(struct evd_call *call, const struct evd_sta
     return (int64_t)count;
 }
 
+/* `totals` are those of the workflow's stages. */
+static bool hides_sessions(struct evd_call *call, const struct evd_stage_rules *rules,
+                           const struct evd_stage_totals *const *totals) {
+    for (size_t i = 0; i < rules->workflow->count; i++) {
+        const struct evd_stage_rules *other = &rules->workflow->stages[i];
+        if (evd_totals_hide_votes(call->membership, totals[i], other) &&
+            evd_totals_reveal_votes(rules, other, evd_call_arena(call)))
+            return true;
+    }
+    return false;
+}
+
 static void read_stages(struct evd_call *call, struct evd_overview_facts *facts) {
     const struct evd_workflow *workflow = evd_workflow_read(call);
     struct evd_overview_stage *stages = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_overview_stage, workflow->count);
-    const struct evd_stage_totals **stored =
+    const struct evd_stage_totals **totals =
         EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_stage_totals *, workflow->count);
     for (size_t i = 0; i < workflow->count; i++)
-        EVD_WANT(call, STAGE_TOTALS, workflow->stages[i].stage->base.id, &stored[i]);
+        EVD_WANT(call, STAGE_TOTALS, workflow->stages[i].stage->base.id, &totals[i]);
     const struct evd_pending pending = evd_statistics_pending(call, EVD_PENDING_READ);
+    for (size_t i = 0; i < workflow->count; i++)
+        totals[i] = read_totals(call, &workflow->stages[i], totals[i], pending);
     struct evd_totals_viewer viewer = {.member = call->membership, .team = read_team(call)};
     for (size_t i = 0; i < workflow->count; i++) {
         const struct evd_stage_rules *rules = stages[i].rules = &workflow->stages[i];
-        const struct evd_stage_totals *totals = read_totals(call, rules, stored[i], pending);
-        stages[i].hides_sessions = viewer.hides_sessions = evd_stage_hides_sessions(call, rules);
-        if (totals != NULL) stages[i].totals = evd_totals_visible_to(&viewer, totals, rules, evd_call_arena(call));
+        stages[i].hides_sessions = viewer.hides_sessions = hides_sessions(call, rules, totals);
+        if (totals[i] != NULL)
+            stages[i].totals = evd_totals_visible_to(&viewer, totals[i], rules, evd_call_arena(call));
         stages[i].change_requests = count_change_requests(call, stages[i].rules->stage);
         facts->has_studies |= stages[i].totals != NULL && stages[i].totals->studies > 0;
     }

@@ -4,8 +4,10 @@
  */
 #include "commands/support.h"
 #include "evidenced/domain/sessions/session.h"
+#include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/workflow/review.h"
+#include "evidenced/workflow/tasks.h"
 
 /* Two kinds of records in one order, by stamp and then by id: each is read a page from the cursor on. */
 struct history {
@@ -79,13 +81,26 @@ static void merge(struct evd_call *call, struct history *state) {
     state->page.more = v + e < all || versions->more || events->more;
 }
 
+/* The number of changed answers would tell whether a colleague found a new outcome in the paper. */
+static bool hides_answers(struct evd_call *call, const struct evd_study *study) {
+    const struct evd_canonical_summary *summary = evd_summary_of(study);
+    for (size_t i = 0; i < summary->forms.count; i++) {
+        const evd_uuid form = summary->forms.items[i].form;
+        if (evd_form_blinds(call->membership, study, form) ||
+            (!evd_answers_are_visible(call->membership, study, form, EVD_ANY_ANSWERS) &&
+             evd_additions_under_way_read(call, study, form) > 0))
+            return true;
+    }
+    return false;
+}
+
 static void history_read(struct evd_call *call) {
     struct history *state = EVD_CALL_STATE(call, history);
     EVD_WANT(call, STUDY, call->ids.study, &state->study);
     evd_reader_fetch(call);
     if (!evd_study_exists(state->study)) state->study = NULL;
     if (state->study == NULL) return;
-    bool all = evd_view_sees_others(call) && !evd_any_form_blinds(call->membership, state->study) &&
+    bool all = evd_view_sees_others(call) && !hides_answers(call, state->study) &&
                evd_all_form_work_is_visible(call->membership, evd_blinding_read(call, state->study), state->study);
     struct evd_value equal[] = {{.kind = EVD_VALUE_UUID, .uuid = call->ids.study},
                                 {.kind = EVD_VALUE_UUID, .uuid = call->caller}};

@@ -181,7 +181,8 @@ static uint32_t listed_work(const struct evd_overview *view) {
 
 bool evd_finding_is_of_work(struct evd_text kind) {
     for (size_t i = 0; i < EVD_CHECKLIST_KINDS; i++)
-        if (evd_text_equal(kind, evd_text_from(evd_checklist_kinds[i].name))) return settled_by[i] != 0;
+        if (evd_text_equal(kind, evd_text_from(evd_checklist_kinds[i].name)))
+            return (settled_by[i] & ~(WORK(CORRECTIONS) | WORK(CHANGE_REQUESTS))) != 0;
     return false;
 }
 

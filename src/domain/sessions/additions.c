@@ -33,14 +33,17 @@ bool evd_additions_are_answered_on(struct evd_lacked_additions lacked, int64_t f
     return evd_additions_are_owed(lacked) && form_version_seq >= lacked.first_seq;
 }
 
-bool evd_additions_are_under_way(const struct evd_form *form, const struct evd_form_session *const *sessions,
-                                 size_t count) {
-    int64_t newest_seq = 0;
+int64_t evd_additions_under_way(const struct evd_form *form, const struct evd_form_session *const *sessions,
+                                size_t count) {
+    int64_t newest_seq = 0, first_seq = 0;
     for (size_t i = 0; i < count; i++)
         if (sessions[i]->pinned_form_version > newest_seq) newest_seq = sessions[i]->pinned_form_version;
-    for (size_t i = 0; i < count; i++)
-        if (evd_additions_are_answered_on(evd_session_lacked_additions(form, sessions[i]), newest_seq)) return true;
-    return false;
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_lacked_additions lacked = evd_session_lacked_additions(form, sessions[i]);
+        if (evd_additions_are_answered_on(lacked, newest_seq) && (first_seq == 0 || lacked.first_seq < first_seq))
+            first_seq = lacked.first_seq;
+    }
+    return first_seq;
 }
 
 bool evd_member_owes_additions(const struct evd_summary_member *member) {

@@ -9,6 +9,13 @@ bool evd_stage_takes_forms(const struct evd_stage_rules *rules) {
            evd_stage_refuse_external(rules->stage).code == EVD_OK;
 }
 
+bool evd_totals_hide_votes(const struct evd_membership *member, const struct evd_stage_totals *totals,
+                           const struct evd_stage_rules *rules) {
+    if (rules->profile == NULL || evd_totals_are_visible(member, EVD_SLOT_PROFILE, rules->settings->profile))
+        return false;
+    return totals == NULL || evd_totals_have_pending_votes(totals, member->investigator);
+}
+
 /* In a stage with a form too, work on the form shows that its author included the study. */
 static void hide_pending(struct evd_visible_reviewer *row, const struct evd_pending_totals *pending) {
     row->hidden_votes = pending->included + pending->excluded;

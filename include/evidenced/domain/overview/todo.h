@@ -15,7 +15,7 @@ int64_t evd_frozen_count(const struct evd_step_totals *totals, const struct evd_
  */
 void evd_todo_list(struct evd_overview *view, const struct evd_overview_facts *facts, struct evd_arena *arena);
 
-/** Do findings of this kind stand for studies that await work, and not for a problem in finished work? */
+/** Do findings of this kind stand for studies that await work? The steps count those in studies. */
 bool evd_finding_is_of_work(struct evd_text kind);
 
 /*

@@ -29,9 +29,12 @@ bool evd_additions_are_owed(struct evd_lacked_additions lacked);
 /** Could work on this version of the form answer additions that are owed? */
 bool evd_additions_are_answered_on(struct evd_lacked_additions lacked, int64_t form_version_seq);
 
-/** Has one of a study's sessions answered additions that another still owes? Gold would show them to the other. */
-bool evd_additions_are_under_way(const struct evd_form *form, const struct evd_form_session *const *sessions,
-                                 size_t count);
+/**
+ * The oldest form version whose additions one of a study's sessions has answered, and another still owes; 0: none.
+ * Gold would show them to the other.
+ */
+int64_t evd_additions_under_way(const struct evd_form *form, const struct evd_form_session *const *sessions,
+                                size_t count);
 
 bool evd_member_owes_additions(const struct evd_summary_member *member);
 

@@ -42,6 +42,10 @@ struct evd_visible_totals {
     } reviewers; /* for anybody but an administrator, only the viewer */
 };
 
+/** Does strict blinding hide votes in this stage from the member? `totals`: NULL if they are not complete. */
+bool evd_totals_hide_votes(const struct evd_membership *member, const struct evd_stage_totals *totals,
+                           const struct evd_stage_rules *rules);
+
 /** Borrows from `totals`. */
 struct evd_visible_totals *evd_totals_visible_to(const struct evd_totals_viewer *viewer,
                                                  const struct evd_stage_totals *totals,

@@ -50,9 +50,10 @@ START_TEST(additions_are_under_way_once_a_session_has_reached_a_version_that_ano
     const struct evd_form form = {.published_seq = 4, .policies = {policies, EVD_COUNT_OF(policies)}};
     const struct {
         int64_t behind, ahead;
-        bool is_excused, is_under_way;
-    } table[] = {{1, 1, false, false}, {1, 2, false, false}, {1, 3, false, true}, {3, 3, false, false},
-                 {3, 4, false, true},  {4, 4, false, false}, {1, 4, true, false}};
+        bool is_excused;
+        int64_t first_seq;
+    } table[] = {{1, 1, false, 0}, {1, 2, false, 0}, {1, 3, false, 3}, {3, 3, false, 0},
+                 {3, 4, false, 4}, {4, 4, false, 0}, {1, 4, true, 0}};
     for (size_t i = 0; i < EVD_COUNT_OF(table); i++) {
         const struct evd_form_session ahead = {
             .author = {{1}}, .state = evd_name_of(EVD_SESSION_COMPLETED), .pinned_form_version = table[i].ahead};
@@ -60,7 +61,7 @@ START_TEST(additions_are_under_way_once_a_session_has_reached_a_version_that_ano
                                                 .state = ahead.state,
                                                 .pinned_form_version = table[i].behind};
         const struct evd_form_session *sessions[] = {&behind, &ahead};
-        ck_assert_msg(evd_additions_are_under_way(&form, sessions, 2) == table[i].is_under_way, "row %zu", i);
+        ck_assert_msg(evd_additions_under_way(&form, sessions, 2) == table[i].first_seq, "row %zu", i);
     }
 }
 END_TEST

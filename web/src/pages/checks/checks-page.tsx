@@ -3,7 +3,7 @@ import { Button } from '../../ui/controls';
 import { Card, Loaded, Note, Page } from '../../ui/layout';
 import { FindingRow } from './finding-row';
 import { backlogOf, backlogText, byKind, withoutRepeats, type FoldedFinding } from '../../rules/findings';
-import { stepTitle, waitingText } from '../../rules/overview';
+import { stepTitle, waitingText, WORK } from '../../rules/overview';
 import { useChecks } from '../../components/checks/use-checks';
 import { useOverview } from '../../components/overview/use-overview';
 import { UpdateNote } from '../../components/versions/update-note';
@@ -24,7 +24,8 @@ const cards = (findings: FoldedFinding[]) =>
     </Card>
   ));
 
-function UnfinishedWork({ steps }: Schemas['Overview']) {
+function UnfinishedWork({ steps, todo }: Schemas['Overview']) {
+  const ratings = todo.find(({ kind }) => kind === 'ratings');
   const open = steps.filter(({ kind, waiting }) => kind !== 'checks' && kind !== 'analyses' && waiting.length > 0);
   return (
     <Note>
@@ -36,6 +37,7 @@ function UnfinishedWork({ steps }: Schemas['Overview']) {
               {stepTitle(step, steps)}: {waitingText(step, 'all')}
             </li>
           ))}
+          {ratings && <li>Summary of findings: {WORK.ratings(ratings.count, { kind: ratings.step })}</li>}
         </ul>
       </div>
     </Note>

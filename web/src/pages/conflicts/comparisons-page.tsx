@@ -29,7 +29,7 @@ function Tasks({ stage, form }: { stage: Schemas['StageView']; form: string }) {
             confirm={
               solo
                 ? 'Make every completed form its study’s final answers? A study whose final answers you edited is skipped, unless it has additions: choose Compare for it.'
-                : 'Finalise the answers of every study whose reviewers agree completely? In a study that was compared before, this finalises only additions, and keeps the earlier choices.'
+                : 'Finalise the answers of every study whose reviewers agree completely? A study that was compared before is finalised only if it has additions, and keeps the earlier choices.'
             }
             onClick={approve}
           >

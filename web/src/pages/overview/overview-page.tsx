@@ -52,7 +52,7 @@ function Steps({ overview, facts: { statements, origin, tables, synthesisCount }
   return (
     <>
       {!archived && !isFinished && <TodoList items={todo} overview={overview} />}
-      {mayEdit && <StuckWork steps={steps} />}
+      {mayEdit && <StuckWork steps={steps} todo={todo} />}
       {isFinished && (
         <Note tone="good">
           <span class="grow">Nothing is waiting, and the checks are clean.</span>

@@ -60,7 +60,7 @@ function Work({ kind, overview, ownForms }: { kind: Kind; overview: Overview; ow
         </Note>
       )}
       {todo.length > 0 && <TodoList items={todo} overview={overview} />}
-      {isAdmin && <StuckWork steps={steps.filter((step) => SHOWN[kind].includes(step.kind))} />}
+      {isAdmin && <StuckWork steps={steps.filter((step) => SHOWN[kind].includes(step.kind))} todo={todo} />}
       <ol class="card steps">
         {steps
           .filter((step) => SHOWN[kind].includes(step.kind))
