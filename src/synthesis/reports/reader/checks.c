@@ -257,7 +257,8 @@ static void account(const void *report, size_t at, const struct evd_pooling *poo
 
 /* At least. Without screening, a form has studies that the flow does not include. */
 static size_t count_cited(const struct evd_report *report) {
-    size_t count = (size_t)evd_flow_n(report->counted.flow, EVD_FLOW_TOTAL_REPORTS);
+    const struct evd_flow *flow = report->counted.flow; /* NULL: the stages have no order */
+    size_t count = flow == NULL ? 0 : (size_t)evd_flow_n(flow, EVD_FLOW_TOTAL_REPORTS);
     for (size_t i = 0; i < report->form_count; i++) {
         const size_t included = evd_report_form_included_count(&report->forms[i]);
         if (included > count) count = included;
