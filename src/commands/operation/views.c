@@ -6,11 +6,18 @@
 #include "commands/support.h"
 #include "evidenced/workflow/independence.h"
 
+/* These sweep the sessions of every form, whoever began them, and their progress is the number of those. */
+static bool counts_sessions(const struct evd_call *call, const struct evd_operation *operation) {
+    return operation != NULL &&
+           (operation->kind.value == EVD_OPERATION_PUBLICATION ||
+            operation->kind.value == EVD_OPERATION_WORK_WITHDRAWAL || evd_operation_shows_sessions(call, operation));
+}
+
 static struct evd_operation_view view_of(struct evd_call *call, const struct evd_operation *operation,
                                          bool hides_votes) {
     struct evd_operation_view view = evd_operation_view_of(call, operation);
-    if (!hides_votes || !evd_operation_shows_sessions(call, operation)) return view;
-    view.result = NULL;
+    if (!hides_votes || !counts_sessions(call, operation)) return view;
+    if (evd_operation_shows_sessions(call, operation)) view.result = NULL;
     *view.progress = (struct evd_operation_progress){0};
     view.counts->rows = 0;
     return view;
@@ -27,7 +34,7 @@ static void get_read(struct evd_call *call) {
     EVD_WANT(call, OPERATION, call->ids.operation, &state->operation);
     EVD_WANT(call, OPEN_OPERATION, call->ids.operation, &state->open);
     evd_reader_fetch(call);
-    state->hides_votes = evd_operation_shows_sessions(call, state->operation) && evd_any_form_hides_votes(call);
+    state->hides_votes = counts_sessions(call, state->operation) && evd_any_form_hides_votes(call);
 }
 
 static void get_derive(struct evd_call *call) {
