@@ -10,7 +10,7 @@
 
 /* A progressive file is decoded in memory, and each scan is a pass over all of it. Encoders write about ten. */
 enum { MOST_COEFFICIENT_BYTES = 256 * EVD_MIB, MOST_SCANS = 64 };
-enum { EXIF_MARKER = JPEG_APP0 + 1, MOST_MARKER_BYTES = 0xffff, DRAWN_BITS = 8 };
+enum { EXIF_MARKER = JPEG_APP0 + 1, LENGTH_BYTES = 2, DRAWN_BITS = 8 };
 
 /* Exif data. */
 
@@ -50,6 +50,7 @@ struct reader {
     struct jpeg_progress_mgr progress;
     jmp_buf escape;
     enum evd_picture_fault fault;
+    bool is_turned;
 };
 
 static _Noreturn void stop(struct reader *reader, enum evd_picture_fault fault) {
@@ -75,6 +76,18 @@ static void limit_scans(j_common_ptr jpeg) {
     if (reader->jpeg.input_scan_number > MOST_SCANS) stop(reader, EVD_PICTURE_COSTLY_JPEG);
 }
 
+/* Reads the segment in place, since the source holds the whole file. jpeg_save_markers takes quadratic time. */
+static boolean read_exif(j_decompress_ptr jpeg) {
+    struct reader *reader = jpeg->client_data;
+    const uint8_t *segment = jpeg->src->next_input_byte;
+    const size_t left_bytes = jpeg->src->bytes_in_buffer;
+    const size_t size_bytes = left_bytes < LENGTH_BYTES ? 0 : number_at(segment, LENGTH_BYTES);
+    if (size_bytes < LENGTH_BYTES || size_bytes > left_bytes) stop(reader, EVD_PICTURE_DAMAGED);
+    reader->is_turned |= is_on_its_side(segment + LENGTH_BYTES, size_bytes - LENGTH_BYTES);
+    jpeg->src->skip_input_data(jpeg, (long)size_bytes);
+    return TRUE;
+}
+
 /* Reading. */
 
 static size_t coefficient_bytes(struct jpeg_decompress_struct *jpeg) {
@@ -86,16 +99,13 @@ static size_t coefficient_bytes(struct jpeg_decompress_struct *jpeg) {
 
 static void read_header(struct reader *reader, struct evd_picture *picture) {
     struct jpeg_decompress_struct *jpeg = &reader->jpeg;
-    bool is_turned = false;
     jpeg_mem_src(jpeg, (const unsigned char *)picture->bytes.bytes, picture->bytes.size_bytes);
-    jpeg_save_markers(jpeg, EXIF_MARKER, MOST_MARKER_BYTES);
+    jpeg_set_marker_processor(jpeg, EXIF_MARKER, read_exif);
     (void)jpeg_read_header(jpeg, TRUE);
     if (jpeg->arith_code || jpeg->data_precision != DRAWN_BITS) stop(reader, EVD_PICTURE_RARE_JPEG);
     if (coefficient_bytes(jpeg) > MOST_COEFFICIENT_BYTES) stop(reader, EVD_PICTURE_COSTLY_JPEG);
-    for (jpeg_saved_marker_ptr marker = jpeg->marker_list; marker != NULL; marker = marker->next)
-        is_turned |= is_on_its_side(marker->data, marker->data_length);
-    picture->width = is_turned ? jpeg->image_height : jpeg->image_width;
-    picture->height = is_turned ? jpeg->image_width : jpeg->image_height;
+    picture->width = reader->is_turned ? jpeg->image_height : jpeg->image_width;
+    picture->height = reader->is_turned ? jpeg->image_width : jpeg->image_height;
     picture->decoding_bytes = coefficient_bytes(jpeg) + EVD_MIB;
 }
 
