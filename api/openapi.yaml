@@ -26298,7 +26298,8 @@ paths:
         The body is a PNG or JPEG file of at most 16,000 pixels a side and 100 million in all, whose content shows its
         format. It is decoded, and anything else is `ValidationFailed`. The receipt's id is the `figureId`, and is the same
         for the same bytes. A project holds at most 200 figures, and 64 MiB of them. A manuscript shows 24 MiB of them.
-        While a store of 0.7.0 awaits its activation, a file above 2 MiB or 6,000 pixels a side is `Refused`.
+        While a store of 0.7.0 awaits its activation, a file above 2 MiB or 6,000 pixels a side is `Refused`. So is a
+        JPEG file with stray markers between its segments.
 
         Needs the role `admin` or `reconciler`. The body has at most 7 MiB.
       parameters:
@@ -32858,7 +32859,8 @@ paths:
         figures, and each figure has its pages as SVG. What the records lack is a run of the kind `gap`, whose `place` says
         where to fill it. `checklist` maps PRISMA 2020's items to the sections. The wording may change between releases.
 
-        A manuscript has at most 5,000 included reports, and 32 MiB of text and figures.
+        A manuscript has at most 5,000 included reports. Beyond 32 MiB of tables, plots and text, or 24 MiB of uploaded
+        figures, it leaves parts out and names them in gaps.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -33350,7 +33352,7 @@ paths:
         with its quote, and the data as CSV. It names no member, and holds no abstract, private note or query.
         `docs/api/reader-page.md` lists its contents.
 
-        It has the limits of the manuscript, and at most 96 MiB.
+        It has the limits of the manuscript, and at most 128 MiB. To fit, it leaves out and names its data and sources.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -33455,7 +33457,7 @@ paths:
       summary: Export a version's reader's page
       description: |-
         The page of ExportReaderPage, from what the version stored. It also marks the reports that were retracted since.
-        A recomputed version's page has no manuscript. The limit is 96 MiB.
+        A recomputed version's page has no manuscript. The limit is 128 MiB.
 
         Needs the role `admin` or `reconciler`.
       parameters:
@@ -60093,6 +60095,10 @@ components:
             maxLength: 80000
             x-max-bytes: 80000
           description: A sentence or two for each difference of a changed synthesis.
+        notCompared:
+          type: boolean
+          description: It was left out at one of the two times, so nobody knows whether its result changed. The status is then
+            `changed`.
     SynthesisDefinition:
       type: object
       description: A synthesis that pools nothing. It has a name and exactly one other member.

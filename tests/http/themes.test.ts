@@ -200,9 +200,16 @@ test('a synthesis with too many statements is left out and named, and hides no o
   assert.deepEqual(await problems(), []);
 
   const reason = 'The limit is 5000 statements in a synthesis of themes.';
-  assert.deepEqual(await leftOutOf(review), everywhere(`the synthesis “Why patients stop treatment”. ${reason}`));
+  const named = `“Why patients stop treatment”. ${reason}`;
+  assert.deepEqual(await leftOutOf(review), everywhere(`the methods of ${named}`, `the synthesis ${named}`));
+  const { checklist } = await manuscriptOf(review);
+  const statuses = [13, 20].map((number) => checklist[number - 1]!.status);
+  assert.deepEqual(statuses, ['missing', 'missing']);
   const { syntheses } = await get(`versions/${(await get('versions')).items[0].id}/changes`);
   assert.deepEqual(syntheses[0].details, ['It cannot be compared, because it is too large.']);
+  assert.equal(syntheses[0].notCompared, true);
+  await post('update', { versionId: (await get('versions')).items[0].id });
+  assert.match(textOf(await manuscriptOf(review), 'changes'), /stop treatment” was too large to be compared\./);
 });
 
 test('a corrected statement that stays in its theme is a change', async () => {

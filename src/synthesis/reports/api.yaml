@@ -136,7 +136,8 @@ operations:
       figures, and each figure has its pages as SVG. What the records lack is a run of the kind `gap`, whose `place` says
       where to fill it. `checklist` maps PRISMA 2020's items to the sections. The wording may change between releases.
 
-      A manuscript has at most 5,000 included reports, and 32 MiB of text and figures.
+      A manuscript has at most 5,000 included reports. Beyond 32 MiB of tables, plots and text, or 24 MiB of uploaded
+      figures, it leaves parts out and names them in gaps.
     response:
       title: Honey for coughs
       softwareVersion: 0.6.0
@@ -194,14 +195,14 @@ operations:
       with its quote, and the data as CSV. It names no member, and holds no abstract, private note or query.
       `docs/api/reader-page.md` lists its contents.
 
-      It has the limits of the manuscript, and at most 96 MiB.
+      It has the limits of the manuscript, and at most 128 MiB. To fit, it leaves out and names its data and sources.
     response: "<!doctype html>\n"
   ExportVersionReaderPage:
     tag: Versions
     summary: Export a version's reader's page
     description: |
       The page of ExportReaderPage, from what the version stored. It also marks the reports that were retracted since.
-      A recomputed version's page has no manuscript. The limit is 96 MiB.
+      A recomputed version's page has no manuscript. The limit is 128 MiB.
     response: "<!doctype html>\n"
   ExportPaper:
     tag: Exports

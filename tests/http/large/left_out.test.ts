@@ -30,12 +30,12 @@ test('24 MiB of figures are shown, and one more is named everywhere until it fit
   assert.deepEqual(await findingsOfKind(review, 'figureLeftOut'), []);
 
   const last = await withFigure(review, 'Last', png(2, 2));
-  const reason = 'A manuscript shows at most 24 MiB of uploaded figures. Replace some with smaller files.';
+  const reason = 'A manuscript shows at most 24 MiB of uploaded figures.';
   assert.deepEqual(await leftOutOf(review), everywhere(`the figure of “Last”. ${reason}`));
   const findings = await findingsOfKind(review, 'figureLeftOut');
   assert.deepEqual(
     findings.map(({ analysisId, detail }) => [analysisId, detail]),
-    [[last, `Last: ${reason}`]],
+    [[last, `Last: ${reason} Replace some with smaller files.`]],
   );
   assert.equal((await outsideResult(review, last)).figurePages?.length, 1);
 
@@ -78,7 +78,10 @@ test('a table of characteristics that is too large for the manuscript, or only f
   const table = 'the table “Characteristics of the included studies”.';
   assert.deepEqual(
     await leftOutOf(review),
-    everywhere(`${table} A manuscript holds at most 32 MiB of tables, plots and text.`),
+    everywhere(
+      `${table} A manuscript holds at most 32 MiB of tables, plots and text.`,
+      'the references that only this table cites. The export of the included studies (included.ris) has them all.',
+    ),
   );
 
   for (const study of review.studies.slice(0, 12))

@@ -13,6 +13,7 @@ import {
   withFigure,
 } from '../support/outside.js';
 import { body } from '../support/screening.js';
+import { Interviews } from '../support/themes.js';
 import { replace, since, testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
 const MIB = 2 ** 20;
@@ -21,9 +22,12 @@ testUpgrade('a figure that cannot be decoded is left out and named', { from: sin
   const review = await reviewOf(daemon, NETWORK);
   const id = await withFigure(review, 'Damaged', undecodablePng());
   await upgrade(daemon);
-  const reason = 'This image is damaged or cut short. Save the figure again.';
+  const reason = 'This image is damaged or cut short.';
   assert.deepEqual(await leftOutOf(review), everywhere(`the figure of “Damaged”. ${reason}`));
-  assert.equal((await findingsOfKind(review, 'figureLeftOut'))[0]?.detail, `Damaged: ${reason}`);
+  assert.equal(
+    (await findingsOfKind(review, 'figureLeftOut'))[0]?.detail,
+    `Damaged: ${reason} Save the figure again, as PNG.`,
+  );
   assert.equal((await outsideResult(review, id)).outside!.figureLeftOut, reason);
   await verified(review);
 });
@@ -53,4 +57,20 @@ testUpgrade('a larger figure waits for the activation', { from: since('0.7.0') }
 
   await activate(daemon);
   for (const file of files) await body(uploadFigure(review, file));
+});
+
+testUpgrade('a version without a synthesis waits for the activation', { from: since('0.7.0') }, async ({ daemon }) => {
+  const many = Array.from({ length: 455 }, (_, at) => `Statement ${at}`);
+  const { review, post } = await Interviews.of(
+    daemon,
+    Array.from({ length: 11 }, () => many),
+  );
+  const themes = { formId: review.form, questionId: 'statement', themes: [], statements: [] };
+  await post('syntheses', { definition: { name: 'Reasons', themes } });
+  const save = () => review.admin.post(`${review.path}/versions`, { name: 'Published' });
+  await replace(daemon, null, { activation: 'hold' });
+  assert.match((await save()).text, /notActivated/);
+
+  await activate(daemon);
+  await body(save());
 });

@@ -57,7 +57,8 @@ operations:
       The body is a PNG or JPEG file of at most 16,000 pixels a side and 100 million in all, whose content shows its
       format. It is decoded, and anything else is `ValidationFailed`. The receipt's id is the `figureId`, and is the same
       for the same bytes. A project holds at most 200 figures, and 64 MiB of them. A manuscript shows 24 MiB of them.
-      While a store of 0.7.0 awaits its activation, a file above 2 MiB or 6,000 pixels a side is `Refused`.
+      While a store of 0.7.0 awaits its activation, a file above 2 MiB or 6,000 pixels a side is `Refused`. So is a
+      JPEG file with stray markers between its segments.
     request: "PNG …"
     response: *stored
   ExportSynthesisTable:
@@ -125,6 +126,7 @@ types:
       name: Its latest name.
       status: Whether it changed.
       details: A sentence or two for each difference of a changed synthesis.
+      notCompared: It was left out at one of the two times, so nobody knows whether its result changed. The status is then `changed`.
   synthesis_result:
     description: A synthesis with the result of its kind.
     members:

@@ -36,9 +36,9 @@ static struct evd_synthesis_head next_head(const struct evd_call *call, const st
     return head;
 }
 
-static bool is_large(const struct evd_picture *picture) {
+static bool needs_level(const struct evd_picture *picture) {
     return picture->bytes.size_bytes > EARLIER_FIGURE_BYTES || picture->width > EARLIER_SIDE_PIXELS ||
-           picture->height > EARLIER_SIDE_PIXELS;
+           picture->height > EARLIER_SIDE_PIXELS || evd_picture_has_bare_marker(picture);
 }
 
 static struct evd_outcome upload_refuse(struct evd_call *call) {
@@ -50,9 +50,11 @@ static struct evd_outcome upload_refuse(struct evd_call *call) {
         return evd_size_exceeded(evd_call_arena(call), MOST_FIGURES_BYTES, "bytes of uploaded figures in a project");
     const struct evd_picture picture = evd_picture_decoded(call->body, evd_call_arena(call));
     if (picture.fault == EVD_PICTURE_SOUND)
-        return is_large(&picture) ? evd_call_require_level(call, EVD_LEVEL_LARGE_FIGURES) : evd_ok();
+        return needs_level(&picture) ? evd_call_require_level(call, EVD_LEVEL_LARGE_FIGURES) : evd_ok();
     struct evd_errors *errors = EVD_NEW(evd_call_arena(call), struct evd_errors);
-    const struct evd_text sentence = evd_picture_fault_sentence(&picture, evd_call_arena(call));
+    const struct evd_text fault = evd_picture_fault_sentence(&picture, evd_call_arena(call));
+    const struct evd_text sentence = evd_text_print(evd_call_arena(call), EVD_TEXT_FMT " %s", EVD_TEXT_ARG(fault),
+                                                    evd_picture_fault_advice(picture.fault));
     evd_errors_init(errors, evd_call_arena(call));
     evd_errors_add(errors, EVD_TEXT(""), evd_error_code_name(EVD_ERROR_INVALID_FIGURE), sentence);
     struct evd_outcome outcome = evd_errors_outcome(errors);

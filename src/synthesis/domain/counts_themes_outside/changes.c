@@ -94,6 +94,10 @@ static evd_uuid earlier_id(const struct evd_synthesis_summary *before, const str
     return group_id(group);
 }
 
+static bool is_comparable(const struct evd_synthesis_summary *before, const struct evd_synthesis_summary *after) {
+    return before->left_out.size_bytes == 0 && after->left_out.size_bytes == 0;
+}
+
 static struct evd_texts details_of(const struct evd_synthesis_summary *before,
                                    const struct evd_synthesis_summary *after, struct evd_arena *arena) {
     struct evd_texts details = {
@@ -101,7 +105,7 @@ static struct evd_texts details_of(const struct evd_synthesis_summary *before,
     struct evd_uuid_map unmatched;
     if (!evd_text_equal(before->name, after->name))
         details.items[details.count++] = evd_text_print(arena, "It was called " QUOTED ".", EVD_TEXT_ARG(before->name));
-    if (before->left_out.size_bytes > 0 || after->left_out.size_bytes > 0) {
+    if (!is_comparable(before, after)) {
         details.items[details.count++] = evd_text_print(arena, "It cannot be compared, because it %s too large.",
                                                         after->left_out.size_bytes > 0 ? "is" : "was");
         return details;
@@ -144,6 +148,7 @@ struct evd_synthesis_change *evd_synthesis_changes_of(struct evd_synthesis_summa
         *change = (struct evd_synthesis_change){
             .synthesis = later->id, .name = later->name, .status = evd_name_of(EVD_ANALYSIS_ADDED)};
         if (earlier == NULL) continue;
+        change->is_not_compared = !is_comparable(earlier, later);
         change->details = details_of(earlier, later, arena);
         change->status = evd_name_of(change->details.count > 0 ? EVD_ANALYSIS_CHANGED : EVD_ANALYSIS_UNCHANGED);
     }

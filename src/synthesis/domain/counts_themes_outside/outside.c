@@ -138,13 +138,16 @@ int64_t evd_outside_study_count(const struct evd_synthesis_result *result) {
 }
 
 static void note_figure_left_out(const struct evd_synthesis_result *result, struct evd_checks *checks) {
-    evd_checklist_add(checks->checklist, (struct evd_checklist_case){
-                                             .kind = EVD_CHECKLIST_FIGURE_LEFT_OUT,
-                                             .analysis = result->synthesis->id,
-                                             .detail = evd_text_print(checks->scratch, EVD_TEXT_FMT ": " EVD_TEXT_FMT,
-                                                                      EVD_TEXT_ARG(result->summary->name),
-                                                                      EVD_TEXT_ARG(result->outside->figure_left_out)),
-                                             .facts = result->synthesis->definition->outside->figure});
+    const struct evd_text reason = result->outside->figure_left_out;
+    const char *advice = evd_text_equal(reason, EVD_TEXT(EVD_FIGURES_ARE_FULL)) ? "Replace some with smaller files."
+                                                                                : "Save the figure again, as PNG.";
+    evd_checklist_add(checks->checklist,
+                      (struct evd_checklist_case){
+                          .kind = EVD_CHECKLIST_FIGURE_LEFT_OUT,
+                          .analysis = result->synthesis->id,
+                          .detail = evd_text_print(checks->scratch, EVD_TEXT_FMT ": " EVD_TEXT_FMT " %s",
+                                                   EVD_TEXT_ARG(result->summary->name), EVD_TEXT_ARG(reason), advice),
+                          .facts = result->synthesis->definition->outside->figure});
 }
 
 void evd_outside_add_findings(const struct evd_synthesis_result *result, struct evd_checks *checks) {

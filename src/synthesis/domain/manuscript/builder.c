@@ -10,7 +10,10 @@
 
 enum { EXPECTED_SOURCES = 1024, LETTERS = 26 };
 
-_Static_assert(EVD_MANUSCRIPT_BYTES / EVD_MIB == 32, "EVD_MANUSCRIPT_IS_FULL names this limit");
+#define TOO_MUCH_DISCARDED "Once 32 MiB were left out, a manuscript takes no further part above 64 KiB."
+
+_Static_assert(EVD_MANUSCRIPT_BYTES / EVD_MIB == 32, "EVD_MANUSCRIPT_IS_FULL and TOO_MUCH_DISCARDED name this limit");
+_Static_assert(EVD_SMALL_BLOCK_BYTES / EVD_KIB == 64, "TOO_MUCH_DISCARDED names this limit");
 
 /* A list grows whenever its count is a power of two, so it needs no capacity. */
 #define APPEND(arena, list)                                                                                            \
@@ -45,7 +48,7 @@ struct evd_builder {
     bool is_supplement;
     size_t table_count, figure_count, size_bytes;
     struct block_start start;
-    bool has_overflowed;               /* the present block takes no more text, and will be left out */
+    const char *overflow;              /* why the present block takes no more text and will be left out, or NULL */
     bool has_lost_text;                /* the section says so already */
     size_t discarded_bytes;            /* of blocks that were left out; the arena still holds them */
     struct evd_manuscript_run ignored; /* stands for the runs after an overflow */
@@ -58,11 +61,13 @@ static void *grow(struct evd_arena *arena, void *items, size_t count, size_t ite
     return larger;
 }
 
-static bool has_room(const struct evd_builder *builder, size_t more_bytes) {
+/* Why the present block cannot take that much more, or NULL. */
+static const char *overflow_of(const struct evd_builder *builder, size_t more_bytes) {
     const size_t total_bytes = builder->size_bytes + more_bytes;
     if (total_bytes - builder->start.size_bytes <= EVD_SMALL_BLOCK_BYTES)
-        return total_bytes <= EVD_MANUSCRIPT_BYTES + EVD_MANUSCRIPT_RESERVE_BYTES;
-    return total_bytes <= EVD_MANUSCRIPT_BYTES && builder->discarded_bytes <= EVD_MANUSCRIPT_BYTES;
+        return total_bytes <= EVD_MANUSCRIPT_BYTES + EVD_MANUSCRIPT_RESERVE_BYTES ? NULL : EVD_MANUSCRIPT_IS_FULL;
+    if (total_bytes > EVD_MANUSCRIPT_BYTES) return EVD_MANUSCRIPT_IS_FULL;
+    return builder->discarded_bytes <= EVD_MANUSCRIPT_BYTES ? NULL : TOO_MUCH_DISCARDED;
 }
 
 static bool is_in_caption(const struct evd_builder *builder) {
@@ -71,13 +76,13 @@ static bool is_in_caption(const struct evd_builder *builder) {
 }
 
 static bool fits(struct evd_builder *builder, size_t more_bytes) {
-    builder->has_overflowed |= !has_room(builder, more_bytes);
-    return !builder->has_overflowed;
+    if (builder->overflow == NULL) builder->overflow = overflow_of(builder, more_bytes);
+    return builder->overflow == NULL;
 }
 
 static bool admit(struct evd_builder *builder, size_t more_bytes) {
     if (fits(builder, more_bytes)) builder->size_bytes += more_bytes;
-    return !builder->has_overflowed;
+    return builder->overflow == NULL;
 }
 
 static struct evd_text copy_line(const struct evd_builder *builder, struct evd_text text) {
@@ -90,7 +95,7 @@ static struct evd_text line_of(struct evd_builder *builder, struct evd_text text
 
 /* A caption is kept after an overflow, because it names what is left out. */
 static bool is_discarding(const struct evd_builder *builder) {
-    return builder->has_overflowed && !is_in_caption(builder);
+    return builder->overflow != NULL && !is_in_caption(builder);
 }
 
 static struct evd_text format_text(struct evd_arena *arena, const char *format, va_list arguments)
@@ -307,7 +312,7 @@ static void pad_rows(struct evd_arena *arena, struct evd_manuscript_row *rows, s
 }
 
 static void begin_block(struct evd_builder *builder) {
-    builder->has_overflowed = false;
+    builder->overflow = NULL;
     builder->start = (struct block_start){.block_count = builder->section == NULL ? 0 : builder->section->blocks.count,
                                           .reference_count = builder->manuscript->references.count,
                                           .size_bytes = builder->size_bytes};
@@ -342,13 +347,13 @@ static void leave_out_block(struct evd_builder *builder) {
     if (is_text && builder->has_lost_text) return;
     builder->has_lost_text |= is_text;
     const struct evd_text what = is_text ? EVD_TEXT("text of this section") : evd_left_out_name(&block, builder->arena);
-    add_left_out(builder, evd_left_out_gap(what, EVD_TEXT(EVD_MANUSCRIPT_IS_FULL), builder->arena));
+    add_left_out(builder, evd_left_out_gap(what, evd_text_from(builder->overflow), builder->arena));
 }
 
 static void end_block(struct evd_builder *builder) {
     struct evd_manuscript_table *table = builder->table;
     end_runs(builder);
-    if (builder->has_overflowed) {
+    if (builder->overflow != NULL) {
         leave_out_block(builder);
     } else if (table != NULL) {
         pad_rows(builder->arena, table->head.items, table->head.count, (size_t)table->column_count);
@@ -371,7 +376,7 @@ void evd_builder_left_out(struct evd_builder *builder, evd_uuid analysis, struct
 
 void evd_builder_overflow(struct evd_builder *builder) {
     assert(builder->table != NULL || builder->figure != NULL);
-    builder->has_overflowed = true;
+    builder->overflow = EVD_MANUSCRIPT_IS_FULL;
 }
 
 struct evd_manuscript_table *evd_builder_table(struct evd_builder *builder, const char *id) {

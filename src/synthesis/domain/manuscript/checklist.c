@@ -5,13 +5,14 @@
 #include "evidenced/synthesis/domain/manuscript/prose.h"
 #include "evidenced/synthesis/domain/manuscript/works.h"
 
-enum { MOST_SECTIONS = 4 };
+enum { MOST_SECTIONS = 5 };
 
 struct item {
     const char *topic, *sections[MOST_SECTIONS];
 };
 
-#define SYNTHESES "analyses", "counts", "themes", "outside-results"
+#define TABLE_ID  "checklist-table"
+#define SYNTHESES "analyses", "counts", "themes", "outside-results", "left-out"
 
 static const struct item review_items[] = {
     {"A title that names the kind of review", {NULL}},
@@ -85,12 +86,12 @@ static const struct item scoping_items[] = {
     {"How their data were charted", {"collection"}},
     {"Which data were sought", {"items"}},
     {"How they were appraised, if they were", {"bias-methods"}},
-    {"How the data were summarised", {"synthesis"}},
+    {"How the data were summarised", {"synthesis", "other-syntheses"}},
     {"Which records were included and excluded", {"flow", "excluded"}},
     {"What the included sources were like", {"characteristics"}},
     {"Each source's appraisal, if there was one", {"bias"}},
     {"Each source's charted data", {"characteristics"}},
-    {"The data in summary", {"counts", "themes", "analyses", "outside-results"}},
+    {"The data in summary", {"counts", "themes", "analyses", "outside-results", "left-out"}},
     {"The main findings", {NULL}},
     {"The limits of the review", {NULL}},
     {"What the findings mean", {NULL}},
@@ -154,6 +155,11 @@ static bool survey_section(struct survey *survey, const struct evd_manuscript *m
     return first != NULL;
 }
 
+static enum evd_checklist_status status_of(struct survey survey) {
+    if (!survey.has_content) return EVD_CHECKLIST_MISSING;
+    return survey.has_gap ? EVD_CHECKLIST_PARTIAL : EVD_CHECKLIST_FILLED;
+}
+
 /* The caller gives it its letter, if it has one. */
 static struct evd_checklist_part row_of(const struct evd_manuscript *manuscript, const struct item *item,
                                         struct evd_arena *arena) {
@@ -168,20 +174,19 @@ static struct evd_checklist_part row_of(const struct evd_manuscript *manuscript,
         row.status.value = EVD_CHECKLIST_AUTHORS;
     else if (row.sections.count == 0)
         row.status.value = EVD_CHECKLIST_NOT_APPLICABLE;
-    else if (!survey.has_content)
-        row.status.value = EVD_CHECKLIST_MISSING;
     else
-        row.status.value = survey.has_gap ? EVD_CHECKLIST_PARTIAL : EVD_CHECKLIST_FILLED;
+        row.status.value = (int)status_of(survey);
     return row;
 }
 
+static const char *const remarks[EVD_END_OF_checklist_status] = {[EVD_CHECKLIST_FILLED] = "",
+                                                                 [EVD_CHECKLIST_PARTIAL] = " (incomplete)",
+                                                                 [EVD_CHECKLIST_MISSING] = " (still to be written)",
+                                                                 [EVD_CHECKLIST_AUTHORS] = "For the authors to write",
+                                                                 [EVD_CHECKLIST_NOT_APPLICABLE] =
+                                                                     "For the authors to write, if it applies"};
+
 static void add_row(int64_t number, const struct evd_checklist_part *item, struct evd_builder *builder) {
-    static const char *const remarks[EVD_END_OF_checklist_status] = {
-        [EVD_CHECKLIST_FILLED] = "",
-        [EVD_CHECKLIST_PARTIAL] = " (incomplete)",
-        [EVD_CHECKLIST_MISSING] = " (still to be written)",
-        [EVD_CHECKLIST_AUTHORS] = "For the authors to write",
-        [EVD_CHECKLIST_NOT_APPLICABLE] = "For the authors to write, if it applies"};
     evd_builder_row(builder);
     evd_builder_cell(builder);
     evd_builder_print(builder, "%lld" EVD_TEXT_FMT, (long long)number, EVD_TEXT_ARG(item->letter));
@@ -228,11 +233,53 @@ void evd_checklist_write(unsigned done, struct evd_builder *builder) {
     evd_prose_section(builder, 1, "checklist", guideline->heading);
     manuscript->checklist.items = EVD_NEW_ARRAY(arena, struct evd_checklist_item, guideline->count);
     manuscript->checklist.count = guideline->count;
-    evd_builder_table(builder, "checklist-table");
+    evd_builder_table(builder, TABLE_ID);
     evd_builder_print(builder, "Where the items of %s", guideline->name);
     evd_work_cite(guideline->paper, builder);
     evd_builder_print(builder, " are reported");
     evd_builder_headings(builder, (const char *const[]){"Item", "Topic", "Section", NULL});
     for (size_t i = 0; i < guideline->count; i++)
         manuscript->checklist.items[i] = add_item(guideline, i, done, builder);
+}
+
+/* Judging a finished manuscript again. */
+
+/* NULL if it was left out. */
+static struct evd_manuscript_row *rows_of(const struct evd_manuscript *manuscript) {
+    for (size_t i = 0; i < manuscript->sections.count; i++)
+        for (size_t at = 0; at < manuscript->sections.items[i].blocks.count; at++) {
+            const struct evd_manuscript_table *table = manuscript->sections.items[i].blocks.items[at].table;
+            if (table != NULL && evd_text_equal(table->id, EVD_TEXT(TABLE_ID))) return table->rows.items;
+        }
+    return NULL;
+}
+
+/* Returns the new status. The remark of `row`, which may be NULL, is its last run. */
+static int refresh(const struct evd_manuscript *manuscript, struct evd_texts sections, int before,
+                   struct evd_manuscript_row *row, struct evd_arena *arena) {
+    struct survey survey = {0};
+    for (size_t i = 0; i < sections.count; i++)
+        (void)survey_section(&survey, manuscript, sections.items[i]);
+    const int status = sections.count == 0 ? before : (int)status_of(survey);
+    if (row == NULL || status == before) return status;
+    struct evd_manuscript_cell *cell = &row->cells.items[row->cells.count - 1];
+    const struct evd_manuscript_run remark = {.kind = evd_name_of(EVD_RUN_TEXT),
+                                              .text = evd_text_from(remarks[status])};
+    if (before != EVD_CHECKLIST_FILLED) cell->runs.count--;
+    if (status != EVD_CHECKLIST_FILLED) EVD_LIST_PUT(arena, cell->runs, NULL, &remark);
+    return status;
+}
+
+void evd_checklist_refresh(struct evd_manuscript *manuscript, struct evd_arena *arena) {
+    struct evd_manuscript_row *row = rows_of(manuscript);
+    for (size_t i = 0; i < manuscript->checklist.count; i++) {
+        struct evd_checklist_item *item = &manuscript->checklist.items[i];
+        item->status.value = refresh(manuscript, (struct evd_texts){item->sections.items, item->sections.count},
+                                     item->status.value, row == NULL || item->parts.count > 0 ? NULL : row++, arena);
+        for (size_t at = 0; at < item->parts.count; at++) {
+            struct evd_checklist_part *part = &item->parts.items[at];
+            part->status.value = refresh(manuscript, (struct evd_texts){part->sections.items, part->sections.count},
+                                         part->status.value, row == NULL ? NULL : row++, arena);
+        }
+    }
 }

@@ -2,6 +2,7 @@
 
 #include "evidenced/base/printable.h"
 #include "evidenced/synthesis/domain/manuscript/builder.h"
+#include "evidenced/synthesis/domain/manuscript/checklist.h"
 
 #include <assert.h>
 
@@ -53,6 +54,7 @@ void evd_manuscript_leave_out_table(struct evd_manuscript *manuscript, struct ev
                                            .is_supplement = block->is_supplement};
     number_tables(manuscript, arena);
     evd_manuscript_resolve(manuscript);
+    evd_checklist_refresh(manuscript, arena);
 }
 
 void evd_manuscript_list_left_out(const struct evd_manuscript *manuscript, const char *lead, struct evd_buffer *out) {

@@ -37,18 +37,47 @@ enum evd_picture_fault evd_picture_decode(const struct evd_picture *picture) {
 
 struct evd_text evd_picture_fault_sentence(const struct evd_picture *picture, struct evd_arena *arena) {
     switch (picture->fault) {
-    case EVD_PICTURE_OTHER_FORMAT: return EVD_TEXT("This is not a PNG or JPEG file. Save the figure in one of these.");
-    case EVD_PICTURE_DAMAGED: return EVD_TEXT("This image is damaged or cut short. Save the figure again.");
-    case EVD_PICTURE_RARE_JPEG: return EVD_TEXT("Browsers cannot show this kind of JPEG file. Save the figure as PNG.");
+    case EVD_PICTURE_OTHER_FORMAT: return EVD_TEXT("This is not a PNG or JPEG file.");
+    case EVD_PICTURE_DAMAGED: return EVD_TEXT("This image is damaged or cut short.");
+    case EVD_PICTURE_RARE_JPEG: return EVD_TEXT("Browsers cannot show this kind of JPEG file.");
     case EVD_PICTURE_TOO_MANY_PIXELS:
         return evd_text_print(arena,
                               "This image has %" PRIu32 " × %" PRIu32 " pixels. A figure has at most %d a side, and %d "
-                              "million in all. Save it at a lower resolution.",
+                              "million in all.",
                               picture->width, picture->height, EVD_LIMIT_FIGURE_SIDE_PIXELS,
                               EVD_LIMIT_FIGURE_PIXELS / 1000000);
-    case EVD_PICTURE_COSTLY_JPEG:
-        return EVD_TEXT("This progressive JPEG file is too large to decode. Save the figure as PNG or baseline JPEG.");
+    case EVD_PICTURE_COSTLY_JPEG: return EVD_TEXT("This progressive JPEG file is too large to decode.");
     case EVD_PICTURE_SOUND: break;
     }
     return EVD_TEXT("");
+}
+
+const char *evd_picture_fault_advice(enum evd_picture_fault fault) {
+    switch (fault) {
+    case EVD_PICTURE_OTHER_FORMAT: return "Save the figure in one of these.";
+    case EVD_PICTURE_DAMAGED: return "Save the figure again.";
+    case EVD_PICTURE_RARE_JPEG: return "Save the figure as PNG.";
+    case EVD_PICTURE_TOO_MANY_PIXELS: return "Save it at a lower resolution.";
+    case EVD_PICTURE_COSTLY_JPEG: return "Save the figure as PNG or baseline JPEG.";
+    case EVD_PICTURE_SOUND: break;
+    }
+    return "";
+}
+
+bool evd_picture_has_bare_marker(const struct evd_picture *picture) {
+    enum { MARK = 0xff, TEMPORARY = 0x01, FIRST_RESTART = 0xd0, LAST_RESTART = 0xd7, SCAN = 0xda };
+    const uint8_t *bytes = (const uint8_t *)picture->bytes.bytes;
+    if (!evd_text_starts_with(picture->bytes, jpeg_signature)) return false;
+    for (size_t at = 2; at + 4 <= picture->bytes.size_bytes;) {
+        const uint8_t marker = bytes[at + 1];
+        const size_t length = (size_t)bytes[at + 2] << 8 | bytes[at + 3];
+        if (bytes[at] != MARK || marker == MARK) {
+            at++;
+            continue;
+        }
+        if (marker == SCAN) break;
+        if (marker <= TEMPORARY || (marker >= FIRST_RESTART && marker <= LAST_RESTART) || length < 2) return true;
+        at += 2 + length;
+    }
+    return false;
 }

@@ -2,11 +2,18 @@
 #ifndef SYNTHESIS_REPORTS_COUNTS_THEMES_OUTSIDE_KIND_H
 #define SYNTHESIS_REPORTS_COUNTS_THEMES_OUTSIDE_KIND_H
 
+#include "evidenced/base/uuid_map.h"
 #include "evidenced/synthesis/domain/checks/checks.h"
 #include "evidenced/synthesis/domain/counts_themes_outside/set.h"
 #include "evidenced/synthesis/domain/manuscript/figures.h"
 #include "export/stream/sheet.h"
 #include "synthesis/reports/reader/report.h"
+
+/* The uploaded figures of a report's syntheses that were finished so far. */
+struct evd_report_figures {
+    size_t shown_bytes;
+    struct evd_uuid_map inspected; /* struct evd_picture by the figure's id, in the report's totals */
+};
 
 /* One synthesis while a report is read. */
 struct evd_synthesis_reading {
@@ -16,7 +23,7 @@ struct evd_synthesis_reading {
     struct evd_arena *arena;               /* lasts as long as the report's totals */
     void *state;                           /* the kind's own; NULL at first */
     struct evd_buffer retracted;           /* of struct evd_synthesis_study */
-    size_t *shown_figures_bytes;           /* of the report's syntheses that were finished so far */
+    struct evd_report_figures *figures;
 };
 
 /** Notes a study with a retracted report, and copies its label. Those that `add_study` gets are noted already. */

@@ -127,6 +127,8 @@ static const char *read_analysis(struct evd_synthesis_reading *reading, struct e
 
 /* The figure. */
 
+_Static_assert(EVD_LIMIT_SHOWN_FIGURES_BYTES / EVD_MIB == 24, "EVD_FIGURES_ARE_FULL names this limit");
+
 /* Only a manuscript and the synthesis's own routes show it. */
 static bool needs_page(const struct evd_synthesis_reading *reading) {
     return (reading->report->request.parts & EVD_REPORT_METHODS) != 0 || !evd_uuid_is_nil(reading->call->ids.synthesis);
@@ -137,7 +139,7 @@ static bool needs_figure(const struct evd_synthesis_reading *reading) {
 }
 
 static bool has_room(const struct evd_synthesis_reading *reading, size_t size_bytes) {
-    return *reading->shown_figures_bytes + size_bytes <= EVD_LIMIT_SHOWN_FIGURES_BYTES;
+    return reading->figures->shown_bytes + size_bytes <= EVD_LIMIT_SHOWN_FIGURES_BYTES;
 }
 
 /* NULL if it is missing. */
@@ -149,32 +151,48 @@ static const struct evd_outside_figure *fetch_figure(const struct evd_synthesis_
 }
 
 /* Releases up to 0.7.0 stored figures without decoding them. A figure never changes, so the outcome is cached. Of the
- * picture's bytes, only the size is set. NULL if the figure is missing. */
-static const struct evd_picture *inspect_figure(const struct evd_synthesis_reading *reading) {
+ * picture's bytes, only the size is set, and one without room has nothing else. False if the figure is missing. */
+static bool inspect_figure(const struct evd_synthesis_reading *reading, struct evd_picture *ret_picture) {
     struct evd_call *call = reading->call;
     const evd_uuid stored = reading->synthesis->definition->outside->figure,
                    id = evd_uuid_derive("decodedFigure", (struct evd_text[]){evd_uuid_part(&stored)}, 1);
     const bool is_cached = evd_result_cache_serves(call);
     const struct evd_picture *known = is_cached ? evd_cached_part_borrow(call, id, reading->arena) : NULL;
-    if (known != NULL) return known;
+    if (known != NULL) {
+        *ret_picture = *known;
+        return true;
+    }
     const struct evd_outside_figure *figure = fetch_figure(reading);
-    if (figure == NULL) return NULL;
-    struct evd_picture picture = evd_picture_decoded(figure->bytes, evd_call_arena(call));
+    if (figure == NULL) return false;
+    if (!has_room(reading, figure->bytes.size_bytes)) {
+        *ret_picture = (struct evd_picture){.bytes.size_bytes = figure->bytes.size_bytes};
+        return true;
+    }
+    struct evd_picture picture = evd_stored_picture_decoded(figure->bytes, evd_call_arena(call));
     picture.bytes.bytes = NULL;
     struct evd_cached_part *part = is_cached ? evd_cached_part_new(call, reading->arena) : NULL;
-    known = evd_arena_copy(part == NULL ? reading->arena : evd_cached_part_arena(part), &picture, sizeof picture);
-    if (part != NULL) evd_cached_part_share(call, id, part, known);
+    if (part != NULL)
+        evd_cached_part_share(call, id, part, evd_arena_copy(evd_cached_part_arena(part), &picture, sizeof picture));
+    *ret_picture = picture;
+    return true;
+}
+
+/* Inspects it once in a report, where the room only shrinks. NULL if the figure is missing. */
+static const struct evd_picture *picture_of(const struct evd_synthesis_reading *reading) {
+    const evd_uuid id = reading->synthesis->definition->outside->figure;
+    struct evd_picture picture, *known = evd_uuid_map_get(&reading->figures->inspected, id);
+    if (known != NULL || !inspect_figure(reading, &picture)) return known;
+    known = evd_arena_copy(reading->report->totals, &picture, sizeof picture);
+    evd_uuid_map_put(&reading->figures->inspected, id, known);
     return known;
 }
 
-/* Empty if it is shown. */
+/* Empty if it is shown. Readers see it, so it has no advice. */
 static struct evd_text reason_to_leave_out(const struct evd_synthesis_reading *reading,
                                            const struct evd_picture *picture) {
-    if (picture->fault != EVD_PICTURE_SOUND) return evd_picture_fault_sentence(picture, reading->arena);
-    if (has_room(reading, picture->bytes.size_bytes)) return (struct evd_text){0};
-    return evd_text_print(reading->arena,
-                          "A manuscript shows at most %zu MiB of uploaded figures. Replace some with smaller files.",
-                          EVD_LIMIT_SHOWN_FIGURES_BYTES / EVD_MIB);
+    if (!has_room(reading, picture->bytes.size_bytes)) return EVD_TEXT(EVD_FIGURES_ARE_FULL);
+    return picture->fault == EVD_PICTURE_SOUND ? (struct evd_text){0}
+                                               : evd_picture_fault_sentence(picture, reading->arena);
 }
 
 static bool add_page(const struct evd_synthesis_reading *reading, struct evd_picture picture,
@@ -192,11 +210,11 @@ static bool add_page(const struct evd_synthesis_reading *reading, struct evd_pic
 static struct evd_outcome read_figure(const struct evd_synthesis_reading *reading,
                                       struct evd_synthesis_result *result) {
     struct evd_reader_scope scope = evd_reader_scope_begin(reading->call);
-    const struct evd_picture *picture = inspect_figure(reading);
+    const struct evd_picture *picture = picture_of(reading);
     bool is_stored = picture != NULL;
     if (is_stored) result->outside->figure_left_out = reason_to_leave_out(reading, picture);
     if (is_stored && result->outside->figure_left_out.size_bytes == 0) {
-        *reading->shown_figures_bytes += picture->bytes.size_bytes;
+        reading->figures->shown_bytes += picture->bytes.size_bytes;
         if (needs_page(reading)) is_stored = add_page(reading, *picture, result);
     }
     evd_reader_scope_end(reading->call, &scope);

@@ -29,7 +29,8 @@ struct entry {
 struct evd_report_syntheses {
     struct entry *entries;
     struct evd_synthesis_result *results; /* parallel */
-    size_t count, shown_figures_bytes;
+    size_t count;
+    struct evd_report_figures figures;
 };
 
 struct evd_outcome evd_report_syntheses_read(struct evd_call *call, struct evd_report *report) {
@@ -44,6 +45,7 @@ struct evd_outcome evd_report_syntheses_read(struct evd_call *call, struct evd_r
     struct evd_errors errors;
     evd_errors_init(&errors, evd_call_arena(call));
     all->count = is_one ? 1 : set->syntheses.count;
+    evd_uuid_map_init(&all->figures.inspected, report->totals, all->count + 1);
     all->entries = EVD_NEW_ARRAY(report->totals, struct entry, all->count);
     all->results = EVD_NEW_ARRAY(report->totals, struct evd_synthesis_result, all->count);
     for (size_t i = 0; i < all->count; i++) {
@@ -51,11 +53,8 @@ struct evd_outcome evd_report_syntheses_read(struct evd_call *call, struct evd_r
         struct entry *entry = &all->entries[i];
         entry->kind = evd_synthesis_kind_of(items[i].definition);
         evd_arena_init_child(&entry->arena, report->totals, EVD_LIMIT_IMPORT_ARENA_BYTES);
-        entry->reading = (struct evd_synthesis_reading){.call = call,
-                                                        .report = report,
-                                                        .synthesis = &items[i],
-                                                        .arena = &entry->arena,
-                                                        .shown_figures_bytes = &all->shown_figures_bytes};
+        entry->reading = (struct evd_synthesis_reading){
+            .call = call, .report = report, .synthesis = &items[i], .arena = &entry->arena, .figures = &all->figures};
         evd_buffer_init(&entry->reading.retracted, &entry->arena, sizeof(struct evd_synthesis_study));
         all->results[i].synthesis = evd_arena_copy(report->totals, &items[i], sizeof *items);
     }
@@ -213,6 +212,23 @@ static struct evd_synthesis_results of_kind(struct evd_synthesis_results all, co
     return (struct evd_synthesis_results){items, count};
 }
 
+static bool is_any_left_out(struct evd_synthesis_results results) {
+    for (size_t i = 0; i < results.count; i++)
+        if (results.items[i].summary->left_out.size_bytes > 0) return true;
+    return false;
+}
+
+static void name_left_out(struct evd_synthesis_results results, const char *what, struct evd_builder *builder) {
+    for (size_t i = 0; i < results.count; i++) {
+        const struct evd_synthesis_summary *summary = results.items[i].summary;
+        if (summary->left_out.size_bytes == 0) continue;
+        evd_builder_left_out(
+            builder, summary->id,
+            evd_text_print(evd_builder_arena(builder), "%s “" EVD_TEXT_FMT "”", what, EVD_TEXT_ARG(summary->name)),
+            summary->left_out);
+    }
+}
+
 void evd_syntheses_write_methods(struct evd_synthesis_results results, struct evd_builder *builder) {
     for (const struct evd_synthesis_kind *const *kind = evd_synthesis_kinds; *kind != NULL; kind++) {
         const struct evd_synthesis_results own = of_kind(results, *kind, evd_builder_arena(builder));
@@ -220,6 +236,7 @@ void evd_syntheses_write_methods(struct evd_synthesis_results results, struct ev
         evd_builder_paragraph(builder);
         (*kind)->write_methods(own, builder);
     }
+    name_left_out(results, "the methods of", builder);
 }
 
 void evd_syntheses_write_results(struct evd_synthesis_results results, struct evd_builder *builder,
@@ -228,12 +245,7 @@ void evd_syntheses_write_results(struct evd_synthesis_results results, struct ev
         const struct evd_synthesis_results own = of_kind(results, *kind, evd_builder_arena(builder));
         if (own.count > 0) (*kind)->write_results(own, builder, scratch);
     }
-    for (size_t i = 0; i < results.count; i++) {
-        const struct evd_synthesis_summary *summary = results.items[i].summary;
-        if (summary->left_out.size_bytes == 0) continue;
-        evd_builder_section(builder, 2, evd_builder_id(builder, "left-out", summary->id), summary->name);
-        evd_builder_left_out(builder, summary->id,
-                             evd_text_print(scratch, "the synthesis “" EVD_TEXT_FMT "”", EVD_TEXT_ARG(summary->name)),
-                             summary->left_out);
-    }
+    if (!is_any_left_out(results)) return;
+    evd_builder_section(builder, 2, "left-out", EVD_TEXT("Syntheses that are left out"));
+    name_left_out(results, "the synthesis", builder);
 }

@@ -147,6 +147,12 @@ static struct evd_manuscript_block *largest_table(struct evd_manuscript *manuscr
     return largest;
 }
 
+static bool leaves_out_synthesis(const struct evd_version_content *content) {
+    for (size_t i = 0; i < content->syntheses.count; i++)
+        if (content->syntheses.items[i].left_out.size_bytes > 0) return true;
+    return false;
+}
+
 /* A table is stored twice, as data and as Markdown. So one that fits the manuscript may have to be left out here. */
 static struct evd_outcome write_files(struct evd_call *call, const struct evd_version_content *content,
                                       struct evd_arena *manuscript_arena, struct evd_version_draft *draft) {
@@ -169,8 +175,9 @@ static struct evd_outcome write_files(struct evd_call *call, const struct evd_ve
         evd_manuscript_leave_out_table(content->manuscript, table, EVD_TEXT("A version holds at most 64 MiB."),
                                        manuscript_arena);
     }
-    return draft->content.size_bytes > EVD_LIMIT_VERSION_BYTES ? evd_call_require_level(call, EVD_LEVEL_LARGE_FIGURES)
-                                                               : evd_ok();
+    /* Below this level, a daemon would compare a synthesis that is left out as one without studies. */
+    const bool needs_level = draft->content.size_bytes > EVD_LIMIT_VERSION_BYTES || leaves_out_synthesis(content);
+    return needs_level ? evd_call_require_level(call, EVD_LEVEL_LARGE_FIGURES) : evd_ok();
 }
 
 struct evd_outcome evd_version_draft_read(struct evd_call *call, struct evd_text name, int64_t as_of_ms,

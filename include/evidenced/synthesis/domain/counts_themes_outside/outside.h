@@ -55,4 +55,7 @@ int64_t evd_outside_study_count(const struct evd_synthesis_result *result);
 /** A finding if it is outdated. */
 void evd_outside_add_findings(const struct evd_synthesis_result *result, struct evd_checks *checks);
 
+/* Why a sound figure is left out. */
+#define EVD_FIGURES_ARE_FULL "A manuscript shows at most 24 MiB of uploaded figures."
+
 #endif

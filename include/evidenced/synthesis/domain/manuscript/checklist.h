@@ -16,4 +16,7 @@ enum evd_checklist_work { EVD_EXPLORED_HETEROGENEITY = 1, EVD_TESTED_SENSITIVITY
  */
 void evd_checklist_write(unsigned done, struct evd_builder *builder);
 
+/** Updates the statuses and the checklist's table, after a block of a finished manuscript was replaced. */
+void evd_checklist_refresh(struct evd_manuscript *manuscript, struct evd_arena *arena);
+
 #endif

@@ -30,7 +30,13 @@ struct evd_picture evd_picture_of(struct evd_text bytes);
 /** Decodes every row of a picture whose header is sound, and keeps none. Returns what is wrong with them. */
 enum evd_picture_fault evd_picture_decode(const struct evd_picture *picture);
 
-/** What is wrong, and what to do about it. In the arena. */
+/** Is it a JPEG file with a marker that has no length, before its first scan? Decoders skip these. */
+bool evd_picture_has_bare_marker(const struct evd_picture *picture);
+
+/** What to do about it, as a sentence. */
+const char *evd_picture_fault_advice(enum evd_picture_fault fault);
+
+/** What is wrong. In the arena. */
 struct evd_text evd_picture_fault_sentence(const struct evd_picture *picture, struct evd_arena *arena);
 
 /** A standalone SVG in the arena, which holds the sound picture, shrunk to fit one page of a figure. */

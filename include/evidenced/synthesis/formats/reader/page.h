@@ -19,8 +19,8 @@ struct evd_reader_page {
 };
 
 /**
- * Writes only what is meant for readers: no member's id, no gap's text, no finding of the checks and no reason for a
- * correction. Working memory comes from the buffer's arena.
+ * Writes only what is meant for readers: no member's id, no finding of the checks and no reason for a correction. A gap
+ * keeps its text only if it names a part that is left out. Working memory comes from the buffer's arena.
  *
  * To stay within EVD_READER_PAGE_BYTES it leaves out and names the data, and then the sources. False if that is not
  * enough.

@@ -2,7 +2,11 @@
 
 #include "evidenced/synthesis/domain/wording/lists.h"
 
-enum { MOST_DETAILS = 100 };
+enum { MOST_DETAILS = 100, NOT_COMPARED = -1 };
+
+static int status_of(const struct evd_synthesis_change *change) {
+    return change->is_not_compared ? NOT_COMPARED : change->status.value;
+}
 
 /* Returns the number of syntheses that it named. */
 static size_t write_status(const struct evd_review_changes *changes, int status, const char *one, const char *many,
@@ -10,9 +14,9 @@ static size_t write_status(const struct evd_review_changes *changes, int status,
     const struct evd_synthesis_change *items = changes->syntheses.items;
     size_t count = 0;
     for (size_t i = 0; i < changes->syntheses.count; i++)
-        count += items[i].status.value == status;
+        count += status_of(&items[i]) == status;
     for (size_t i = 0, at = 0; i < changes->syntheses.count; i++)
-        if (items[i].status.value == status)
+        if (status_of(&items[i]) == status)
             evd_builder_print(builder, "%s“" EVD_TEXT_FMT "”", evd_list_separator(at++, count),
                               EVD_TEXT_ARG(items[i].name));
     if (count > 0) evd_builder_print(builder, " %s", count == 1 ? one : many);
@@ -36,6 +40,7 @@ void evd_changes_write_syntheses(const struct evd_review_changes *changes, struc
     write_status(changes, EVD_ANALYSIS_UNCHANGED, "is unchanged. ", "are unchanged. ", builder);
     write_status(changes, EVD_ANALYSIS_ADDED, "is new. ", "are new. ", builder);
     write_status(changes, EVD_ANALYSIS_DELETED, "is no longer reported. ", "are no longer reported. ", builder);
+    write_status(changes, NOT_COMPARED, "was too large to be compared. ", "were too large to be compared. ", builder);
     if (write_status(changes, EVD_ANALYSIS_CHANGED, "has changed (", "have changed (", builder) == 0) return;
     evd_builder_refer(builder, "synthesis-changes");
     evd_builder_print(builder, "). ");
@@ -44,7 +49,7 @@ void evd_changes_write_syntheses(const struct evd_review_changes *changes, struc
     evd_builder_print(builder, "Changes in the syntheses without pooling since the previous version.");
     evd_builder_headings(builder, (const char *const[]){"Synthesis", "Changes", NULL});
     for (size_t i = 0; i < changes->syntheses.count; i++)
-        if (changes->syntheses.items[i].status.value == EVD_ANALYSIS_CHANGED)
+        if (status_of(&changes->syntheses.items[i]) == EVD_ANALYSIS_CHANGED)
             write_row(&changes->syntheses.items[i], builder);
     evd_builder_end_supplement(builder);
 }

@@ -290,6 +290,16 @@ static void add_table(const struct evd_cited_studies *included, const struct evd
     if (has_blank) evd_builder_print(builder, "A dash means that nothing was recorded.");
 }
 
+/* Ends the table. If it is left out, so are its citations. */
+static void end_table(struct evd_builder *builder) {
+    evd_builder_paragraph(builder);
+    const struct evd_manuscript *manuscript = evd_builder_so_far(builder);
+    const struct evd_manuscript_section *section = &manuscript->sections.items[manuscript->sections.count - 1];
+    if (section->blocks.items[section->blocks.count - 1].table != NULL) return;
+    evd_builder_left_out(builder, evd_uuid_nil(), EVD_TEXT("the references that only this table cites"),
+                         EVD_TEXT("The export of the included studies (included.ris) has them all."));
+}
+
 static bool fits_paper(const struct evd_described_form *described) {
     size_t row_count = 0, size_bytes = 0;
     for (const struct evd_described_study *study = described->studies; study != NULL; study = study->next) {
@@ -406,6 +416,7 @@ void evd_studies_write_characteristics(const struct evd_cited_studies *included,
         if (count_answered(&forms[i]) == 0) continue;
         (fits_paper(&forms[i]) ? evd_builder_end_supplement : evd_builder_begin_supplement)(builder);
         add_table(included, &forms[i], table_count > 1, builder);
+        end_table(builder);
     }
 }
 

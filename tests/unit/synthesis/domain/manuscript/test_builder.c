@@ -180,10 +180,51 @@ START_TEST(a_gap_in_a_cell_of_a_subsection_keeps_an_item_from_being_filled) {
 }
 END_TEST
 
+START_TEST(the_checklist_follows_a_table_that_is_left_out_later) {
+    enum { CHARACTERISTICS = 17, ROW = 23 };
+    struct evd_builder *builder = start("characteristics");
+    evd_builder_table(builder, "first");
+    evd_builder_table(builder, "second");
+    evd_checklist_write(0, builder);
+    struct evd_manuscript *manuscript = evd_builder_document(builder);
+    struct evd_manuscript_block *blocks = manuscript->sections.items->blocks.items;
+    const struct evd_checklist_item *item = &manuscript->checklist.items[CHARACTERISTICS - 1];
+    const struct evd_manuscript_cell *cells =
+        manuscript->sections.items[1].blocks.items->table->rows.items[ROW].cells.items;
+    ck_assert_str_eq(RUNS(cells[0].runs), "17");
+    ck_assert_int_eq(item->status.value, EVD_CHECKLIST_FILLED);
+    evd_manuscript_leave_out_table(manuscript, &blocks[0], EVD_TEXT("No room."), evd_builder_arena(builder));
+    ck_assert_int_eq(item->status.value, EVD_CHECKLIST_PARTIAL);
+    ck_assert_str_eq(cells[2].runs.items[1].text.bytes, " (incomplete)");
+    evd_manuscript_leave_out_table(manuscript, &blocks[1], EVD_TEXT("No room."), evd_builder_arena(builder));
+    ck_assert_int_eq(item->status.value, EVD_CHECKLIST_MISSING);
+    ck_assert_str_eq(cells[2].runs.items[1].text.bytes, " (still to be written)");
+    ck_assert_uint_eq(cells[2].runs.count, 2);
+    end();
+}
+END_TEST
+
+START_TEST(a_block_after_too_many_discarded_ones_gives_that_reason) {
+    struct evd_builder *builder = start("a");
+    evd_builder_arena(builder)->cap_bytes = 256 * EVD_MIB;
+    const struct evd_text page = letters(builder, EVD_MANUSCRIPT_BYTES / 2 + 1);
+    for (size_t i = 0; i < 3; i++) {
+        evd_builder_figure(builder, "large", EVD_FIGURE_FLOW, EVD_TEXT("Flow"));
+        evd_builder_page(builder, page);
+        evd_builder_page(builder, page);
+    }
+    const struct evd_manuscript_block *blocks = evd_builder_document(builder)->sections.items->blocks.items;
+    ck_assert_ptr_nonnull(strstr(RUNS(blocks[1].runs), EVD_MANUSCRIPT_IS_FULL));
+    ck_assert_ptr_nonnull(strstr(RUNS(blocks[2].runs), "Once 32 MiB were left out"));
+    end();
+}
+END_TEST
+
 EVD_TEST_MAIN("domain: the manuscript's builder", a_paragraph_has_no_control_character_and_no_last_space,
               works_are_numbered_as_they_are_first_cited, a_table_is_rectangular_and_can_be_named_before_it_comes,
               a_figure_past_the_limit_is_named_and_the_next_takes_its_number,
               a_table_that_is_left_out_takes_its_gaps_and_citations_along,
               small_blocks_use_the_reserve_and_a_section_names_its_lost_text_once,
-              a_finished_manuscript_can_leave_out_a_table,
+              a_finished_manuscript_can_leave_out_a_table, the_checklist_follows_a_table_that_is_left_out_later,
+              a_block_after_too_many_discarded_ones_gives_that_reason,
               a_gap_in_a_cell_of_a_subsection_keeps_an_item_from_being_filled)

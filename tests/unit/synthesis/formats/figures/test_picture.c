@@ -2,13 +2,15 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/base/array.h"
+#include "evidenced/base/budget.h"
 #include "evidenced/base/limits.h"
 #include "evidenced/synthesis/formats/figures/picture.h"
+#include "evidenced/synthesis/reports/counts_themes_outside/decoded_picture.h"
 
 #include <endian.h>
 #include <zlib.h>
 
-static struct evd_arena arena = {.cap_bytes = 1 << 20};
+static struct evd_arena arena = {.cap_bytes = 64 << 20};
 
 /* One grey pixel. */
 static const struct evd_text png =
@@ -147,6 +149,83 @@ START_TEST(a_jpeg_has_the_size_that_a_browser_shows) {
 }
 END_TEST
 
+/* In quadratic time this would exceed any time limit. */
+START_TEST(a_jpeg_may_have_a_million_exif_segments) {
+    struct evd_buffer segments;
+    evd_buffer_init(&segments, &arena, 4 * EVD_MIB);
+    for (size_t i = 0; i < 1000000; i++)
+        evd_buffer_add_text(&segments, EVD_TEXT("\xff\xe1\x00\x02"));
+    evd_buffer_add_text(&segments, EXIF("MM\0*\0\0\0\x08\0\x01\x01\x12\0\x03\0\0\0\x01\0\x06\0\0"));
+    const struct evd_picture picture = jpeg_with(evd_buffer_text(&segments));
+    ck_assert_int_eq(fault_of(picture.bytes), EVD_PICTURE_SOUND);
+    ck_assert_uint_eq(picture.width, 8);
+    ck_assert_int_eq(jpeg_with(EVD_TEXT("\xff\xe1\xff\xff")).fault, EVD_PICTURE_DAMAGED);
+}
+END_TEST
+
+START_TEST(a_marker_without_a_length_is_sound_and_noticed) {
+    const struct {
+        struct evd_text added;
+        bool is_bare;
+    } cases[] = {
+        {EVD_TEXT("\xff\xd0"), true},
+        {EVD_TEXT("\xff\x01"), true},
+        {EVD_TEXT("\xff\x00"), true},
+        {EVD_TEXT("\xff\xfe\x00\x00"), true},
+        {EVD_TEXT("\xff\xfe\x00\x04\xff\xd0\x00"), false}, /* in a comment */
+    };
+    for (size_t i = 0; i < EVD_COUNT_OF(cases); i++) {
+        const struct evd_picture picture = jpeg_with(cases[i].added);
+        ck_assert_int_eq(fault_of(picture.bytes), EVD_PICTURE_SOUND);
+        ck_assert_int_eq(evd_picture_has_bare_marker(&picture), cases[i].is_bare);
+    }
+}
+END_TEST
+
+static void add_chunk(struct evd_buffer *file, const char *type, const uint8_t *data, size_t size_bytes) {
+    const uint32_t length = htobe32((uint32_t)size_bytes),
+                   checksum = htobe32((uint32_t)crc32_z(crc32_z(0, (const uint8_t *)type, 4), data, size_bytes));
+    evd_buffer_add(file, &length, sizeof length);
+    evd_buffer_add(file, type, 4);
+    evd_buffer_add(file, data, size_bytes);
+    evd_buffer_add(file, &checksum, sizeof checksum);
+}
+
+/* One pixel, with so many zeros in its stream, uncompressed, and in a private chunk after it. */
+static struct evd_text png_with_zeros(size_t stream_bytes, size_t private_bytes) {
+    enum { HEAD_BYTES = 33, END_BYTES = 12 };
+    uLongf size_bytes = compressBound(stream_bytes);
+    const uint8_t *zeros = memset(evd_arena_alloc(&arena, EVD_MIB), 0, EVD_MIB);
+    uint8_t *stream = evd_arena_alloc(&arena, size_bytes);
+    struct evd_buffer file;
+    ck_assert_int_eq(compress2(stream, &size_bytes, zeros, stream_bytes, Z_NO_COMPRESSION), Z_OK);
+    evd_buffer_init(&file, &arena, 128);
+    evd_buffer_add(&file, png.bytes, HEAD_BYTES);
+    add_chunk(&file, "IDAT", stream, size_bytes);
+    add_chunk(&file, "prIv", zeros, private_bytes);
+    evd_buffer_add(&file, png.bytes + png.size_bytes - END_BYTES, END_BYTES);
+    return evd_buffer_text(&file);
+}
+
+START_TEST(a_png_has_little_data_after_its_last_row) {
+    ck_assert_int_eq(fault_of(png_with_zeros(EVD_KIB, EVD_MIB)), EVD_PICTURE_SOUND);
+    ck_assert_int_eq(fault_of(png_with_zeros(128 * EVD_KIB, 1)), EVD_PICTURE_DAMAGED);
+}
+END_TEST
+
+START_TEST(a_stored_jpeg_that_the_budget_could_never_decode_is_trusted) {
+    static struct evd_budget budget = {.limit_bytes = 32 * EVD_MIB};
+    struct evd_budget_account account = {.budget = &budget};
+    const struct evd_arena charged = {.account = &account};
+    const struct evd_text progressive = changed(jpeg, AT_MARKER, '\xc2');
+    const struct evd_text large = changed(changed(progressive, AT_HEIGHT, 0x10), AT_WIDTH, 0x10);
+    ck_assert_int_eq(evd_stored_picture_decoded(large, &charged).fault, EVD_PICTURE_SOUND);
+    ck_assert_int_eq(account.refusal, EVD_BUDGET_NOT_REFUSED);
+    ck_assert_int_eq(evd_stored_picture_decoded(png_claiming(1, 2), &charged).fault, EVD_PICTURE_DAMAGED);
+    ck_assert_uint_eq(account.held_bytes, 0);
+}
+END_TEST
+
 START_TEST(a_page_shrinks_its_picture_and_escapes_its_texts) {
     const struct evd_picture picture = evd_picture_of(png_claiming(3000, 600));
     const struct evd_text page = evd_picture_page(&picture, EVD_TEXT("<image>"), EVD_TEXT(""), &arena);
@@ -160,5 +239,7 @@ END_TEST
 EVD_TEST_MAIN("formats: pictures", a_file_that_is_cut_anywhere_is_refused, any_changed_byte_of_a_png_is_noticed,
               a_jpeg_needs_a_frame_that_browsers_draw_within_the_limit, a_jpeg_has_the_size_that_a_browser_shows,
               a_sound_header_over_too_few_pixels_is_damage, the_header_alone_decides_the_limits,
-              a_progressive_jpeg_states_its_memory_before_it_takes_any,
+              a_progressive_jpeg_states_its_memory_before_it_takes_any, a_jpeg_may_have_a_million_exif_segments,
+              a_marker_without_a_length_is_sound_and_noticed, a_png_has_little_data_after_its_last_row,
+              a_stored_jpeg_that_the_budget_could_never_decode_is_trusted,
               a_page_shrinks_its_picture_and_escapes_its_texts)

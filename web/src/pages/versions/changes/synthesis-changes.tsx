@@ -12,8 +12,12 @@ const STATUSES: Record<string, string> = {
 export function SynthesisChanges({ changes }: { changes: Schemas['SynthesisChange'][] }) {
   return (
     <>
-      {changes.map(({ synthesisId, name, status, details }) => (
-        <Card key={synthesisId} title={name} actions={<Badge>{STATUSES[status] ?? status}</Badge>}>
+      {changes.map(({ synthesisId, name, status, details, notCompared }) => (
+        <Card
+          key={synthesisId}
+          title={name}
+          actions={<Badge>{notCompared ? 'Not compared' : (STATUSES[status] ?? status)}</Badge>}
+        >
           {details.length > 0 && (
             <ul>
               {details.map((detail) => (
