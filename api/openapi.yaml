@@ -8857,7 +8857,8 @@ paths:
             default: false
         - name: source
           in: query
-          description: Only studies that the PRISMA flow counts under a source of this name, in any of its imports. Case is ignored.
+          description: Only studies with a counted record (docs/api/exports.md) from a source of this name, in any of its imports
+            and any version of the review. Case is ignored.
           schema:
             type: string
         - name: q

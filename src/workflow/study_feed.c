@@ -59,7 +59,7 @@ static struct evd_index_change change_of(enum evd_feed feed, const struct evd_re
     } else if (feed == EVD_FEED_CITATIONS) {
         const struct evd_citation *citation = (const struct evd_citation *)record;
         change.id = citation->study;
-        evd_facets_add_import(&change.facets, citation->import, arena);
+        if (!citation->came_with_project) evd_facets_add_import(&change.facets, citation->import, arena);
         evd_facets_add_match(&change.facets, citation, arena);
     } else {
         change.feed = EVD_FEED_STUDIES;

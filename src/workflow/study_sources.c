@@ -1,41 +1,76 @@
 #include "evidenced/workflow/study_sources.h"
 
+#include "evidenced/base/buffer.h"
 #include "evidenced/domain/references/import_undo.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/batch.h"
 
-enum { USUAL_IMPORTS = 100, USUAL_CITATIONS = 8, IMPORTS_PER_FETCH = 1000, SHORT_READ_CALLS = 50 };
+enum { USUAL_CITATIONS = 8, SHORT_READ_CALLS = 50 };
 enum { EXPECTED_STUDIES = 32768 };
 
-struct evd_source_imports *evd_source_imports_read(struct evd_call *call, int64_t end_ms) {
-    struct evd_arena *arena = evd_call_arena(call);
-    const struct evd_value kind = {.kind = EVD_VALUE_TEXT,
-                                   .text = evd_name_text(&evd_names_operation_kind, evd_name_of(EVD_OPERATION_IMPORT))};
-    const struct evd_scan scan = {
-        .index = EVD_INDEX_operations_of_kind, .equal = &kind, .equal_count = 1, .limit = USUAL_IMPORTS};
-    const struct evd_operation *const *found;
-    const size_t count = evd_reader_scan_all(call, scan, &found);
-    const struct evd_import_source **sources = EVD_NEW_ARRAY(arena, const struct evd_import_source *, count);
-    const struct evd_operation **undos = EVD_NEW_ARRAY(arena, const struct evd_operation *, count);
-    for (size_t i = 0; i < count; i++) {
-        if (!found[i]->dry_run) EVD_WANT(call, IMPORT_SOURCE, found[i]->base.id, &sources[i]);
-        EVD_WANT(call, OPERATION, found[i]->undone_by, &undos[i]);
-        if ((i + 1) % IMPORTS_PER_FETCH == 0) evd_reader_fetch(call);
+/* Copies what the import borrows from its records. */
+static struct evd_source_import copy_of(struct evd_source_import import, struct evd_arena *kept) {
+    import.name = evd_text_copy(kept, import.name);
+    if (import.kept_by == NULL) return import;
+    const struct evd_operation undo = {.base.id = import.kept_by->base.id,
+                                       .status.value = import.kept_by->status.value,
+                                       .batch_count = import.kept_by->batch_count};
+    import.kept_by = evd_arena_copy(kept, &undo, sizeof undo);
+    return import;
+}
+
+static void add_imports(struct evd_call *call, const struct evd_batch *batch, int64_t end_ms, struct evd_buffer *items,
+                        struct evd_arena *kept) {
+    const struct evd_import_source *sources[EVD_BATCH_RECORDS];
+    const struct evd_operation *undos[EVD_BATCH_RECORDS];
+    for (size_t i = 0; i < batch->count; i++) {
+        const struct evd_operation *operation = batch->records[i];
+        EVD_WANT(call, IMPORT_SOURCE, operation->dry_run ? evd_uuid_nil() : operation->base.id, &sources[i]);
+        EVD_WANT(call, OPERATION, operation->undone_by, &undos[i]);
     }
     evd_reader_fetch(call);
-    struct evd_source_imports *imports = EVD_NEW(arena, struct evd_source_imports);
-    imports->items = EVD_NEW_ARRAY(arena, struct evd_source_import, count + 1);
-    imports->items[imports->count++] = evd_source_import_of(NULL, NULL, NULL, end_ms);
-    imports->end_ms = end_ms;
-    evd_uuid_map_init(&imports->by_id, arena, count + 1);
-    for (size_t i = 0; i < count; i++) {
-        if (found[i]->dry_run || found[i]->requested_at > end_ms) continue;
-        struct evd_source_import *import = &imports->items[imports->count++];
-        *import = evd_source_import_of(found[i], sources[i], undos[i], end_ms);
-        evd_uuid_map_put(&imports->by_id, import->id, import);
+    for (size_t i = 0; i < batch->count; i++) {
+        const struct evd_operation *operation = batch->records[i];
+        if (operation->dry_run || operation->requested_at > end_ms) continue;
+        const struct evd_source_import import =
+            copy_of(evd_source_import_of(operation, sources[i], undos[i], end_ms), kept);
+        evd_buffer_add(items, &import, sizeof import);
     }
+}
+
+struct evd_source_imports *evd_source_imports_read_into(struct evd_call *call, int64_t end_ms, struct evd_arena *kept) {
+    const struct evd_value kind = {.kind = EVD_VALUE_TEXT,
+                                   .text = evd_name_text(&evd_names_operation_kind, evd_name_of(EVD_OPERATION_IMPORT))};
+    const struct evd_source_import none = evd_source_import_of(NULL, NULL, NULL, end_ms);
+    struct evd_buffer items;
+    evd_buffer_init(&items, kept, EVD_KIB);
+    evd_buffer_add(&items, &none, sizeof none);
+    struct evd_batch batch = evd_batch_of(EVD_INDEX_operations_of_kind);
+    batch.scan.equal = &kind;
+    batch.scan.equal_count = 1;
+    while (evd_batch_next(call, &batch))
+        add_imports(call, &batch, end_ms, &items, kept);
+    struct evd_source_imports *imports = EVD_NEW(kept, struct evd_source_imports);
+    imports->items = (struct evd_source_import *)items.bytes;
+    imports->count = items.size_bytes / sizeof none;
+    imports->end_ms = end_ms;
+    evd_uuid_map_init(&imports->by_id, kept, imports->count);
+    for (size_t i = 1; i < imports->count; i++)
+        evd_uuid_map_put(&imports->by_id, imports->items[i].id, &imports->items[i]);
     return imports;
+}
+
+struct evd_source_imports *evd_source_imports_read(struct evd_call *call, int64_t end_ms) {
+    struct evd_arena *kept = EVD_NEW(evd_call_arena(call), struct evd_arena);
+    evd_arena_init_child(kept, evd_call_arena(call), EVD_LIMIT_CALL_ARENA_BYTES);
+    return evd_source_imports_read_into(call, end_ms, kept);
+}
+
+const struct evd_source_import *evd_source_imports_of(const struct evd_source_imports *imports,
+                                                      const struct evd_citation *citation) {
+    static const struct evd_source_import imported_review = {0};
+    return citation->came_with_project ? &imported_review : evd_source_imports_get(imports, citation->import);
 }
 
 struct evd_source_import *evd_source_imports_get(const struct evd_source_imports *imports, evd_uuid id) {
@@ -53,7 +88,7 @@ struct evd_uuid_map *evd_source_imports_survey(struct evd_call *call, struct evd
         for (size_t i = 0; i < batch.count; i++) {
             const struct evd_citation *citation = batch.records[i];
             if (citation->added_at > imports->end_ms) continue;
-            if (evd_source_imports_get(imports, citation->import)->is_search)
+            if (evd_source_imports_of(imports, citation)->is_search)
                 evd_uuid_map_put(searched, citation->study, searched);
             if (evd_citation_is_other_match(citation, import)) evd_uuid_map_put(matched, citation->study, matched);
         }
@@ -73,12 +108,16 @@ static void add_records(struct evd_call *call, const struct evd_source_imports *
     if (records->count > 0) memcpy(items, records->items, records->count * sizeof *items);
     records->items = items;
     for (size_t i = 0; i < count && citations[i]->added_at <= imports->end_ms; i++)
-        items[records->count++] = (struct evd_found_record){
-            .citation = citations[i], .import = evd_source_imports_get(imports, citations[i]->import)};
+        items[records->count++] =
+            (struct evd_found_record){.citation = citations[i], .import = evd_source_imports_of(imports, citations[i])};
 }
 
 static bool was_merged(const struct evd_study *study, int64_t end_ms) {
     return evd_study_is_merged(study) && study->removed->at <= end_ms;
+}
+
+static bool existed(const struct evd_study *study, int64_t end_ms) {
+    return evd_study_exists(study) || (study != NULL && study->removed->at > end_ms);
 }
 
 /* The study and the aliases that it had then. */
@@ -108,7 +147,7 @@ struct evd_found_records evd_found_records_read(struct evd_call *call, const str
 
 bool evd_study_rests_on_import(struct evd_call *call, const struct evd_source_imports *imports,
                                const struct evd_study *study, evd_uuid import) {
-    if (!evd_study_exists(study) || was_merged(study, imports->end_ms)) return false;
+    if (!existed(study, imports->end_ms) || was_merged(study, imports->end_ms)) return false;
     if (imports->searched == NULL)
         return evd_found_records_rest_on(evd_found_records_read(call, imports, study), import);
     const struct evd_uuids covered = covered_read(call, study, imports->end_ms);

@@ -456,6 +456,31 @@ START_TEST(a_revoked_administrators_undo_stops_and_somebody_else_undoes_the_rest
 }
 END_TEST
 
+START_TEST(a_second_undo_runs_alone_and_leaves_the_import_undone_if_it_is_stopped) {
+    begin();
+    evd_uuid import = imported(0, 3);
+    save_on(study_of(import, 0), 1);
+    struct reply first = undone(import);
+    set_roles(1, "\"admin\"");
+    struct reply second = imports_undo(&imports, person(1), 1, import);
+    ck_assert_int_eq(second.code, EVD_OK);
+    refused_with(imports_undo(&imports, house.admin, next_id++, import), "alreadyUndone");
+    set_roles(1, "");
+    imports_run(&imports);
+    struct reply stopped = imports_look(&imports, imports_id(&second, "id")), shown = imports_look(&imports, import);
+    expect(&stopped, "refused", 0, 0);
+    ck_assert_pstr_eq(json_string_value(json_object_get(shown.body, "undoneBy")), text_of(&first, "id"));
+    struct reply third = undone(import);
+    expect(&third, "succeeded", 2, 1);
+    reply_done(&third);
+    reply_done(&shown);
+    reply_done(&stopped);
+    reply_done(&second);
+    reply_done(&first);
+    end();
+}
+END_TEST
+
 EVD_TEST_MAIN("commands: import undo", an_undo_takes_every_untouched_study_away_and_frees_its_identifiers,
               a_study_that_another_import_or_batch_was_matched_to_stays,
               a_file_that_was_imported_twice_is_gone_when_both_are_undone_in_any_order,
@@ -466,4 +491,5 @@ EVD_TEST_MAIN("commands: import undo", an_undo_takes_every_untouched_study_away_
               a_study_that_comes_back_leaves_an_identifier_to_whoever_took_it_meanwhile,
               a_save_that_races_the_undo_keeps_its_study, only_what_added_something_can_be_undone_and_only_once,
               only_an_administrator_imports_undoes_and_looks,
-              a_revoked_administrators_undo_stops_and_somebody_else_undoes_the_rest)
+              a_revoked_administrators_undo_stops_and_somebody_else_undoes_the_rest,
+              a_second_undo_runs_alone_and_leaves_the_import_undone_if_it_is_stopped)

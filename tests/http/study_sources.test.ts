@@ -1,9 +1,9 @@
 // The sources that found each study, and what undoing an import does to them.
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { until } from './locks/cluster.js';
-import type { Schemas } from './support/caller.js';
+import { Caller, type Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { importCsv } from './support/flow.js';
 import { ctl, dataOf } from './support/integrity.js';
@@ -77,6 +77,55 @@ test('studies that stayed for another import count again when that is undone, un
   await expectSources(review, { Embase: 2 });
   assert.deepEqual(await undoAsPreviewed(review, embase), { removed: 2, alreadyRemoved: 1 });
   await expectSources(review, {});
+});
+
+for (const [name, undoesScopus] of [
+  ['found elsewhere', false],
+  ['that it removes', true],
+] as const)
+  test(`a second undo leaves the exports of an earlier time alone, with studies ${name}`, async () => {
+    const review = await Review.create(daemon);
+    const embase = await search(review, 'Embase', [1, 2, 3]);
+    const scopus = await search(review, 'Scopus', [1, 2]);
+    await undoAsPreviewed(review, embase);
+    if (undoesScopus) await undoAsPreviewed(review, scopus);
+    const time: string = (await read(review, 'operations')).items[0].finishedAt;
+    await until('a later millisecond', async () => Date.now() > Date.parse(time));
+    const methods = async () => (await review.admin.get(`${review.path}/exports/methods.txt?asOf=${time}`)).text;
+    const cited = await methods();
+    assert.match(cited, undoesScopus ? /from Embase \(n = 2; [^)]*\)\./ : /from Scopus \(n = 2; [^)]*\)\./);
+    await undoAsPreviewed(review, embase);
+    assert.equal(await methods(), cited);
+    await verified(review);
+  });
+
+test('an undone search that kept a study is replaced by a later import of its name, not an earlier one', async () => {
+  const review = await Review.create(daemon);
+  const screening = await Screening.add(review, single);
+  const searches = async () => {
+    const protocol: { searches: { importIds: string[] }[] } = await read(review, 'protocol');
+    return protocol.searches.flatMap(({ importIds }) => importIds).sort();
+  };
+  const earlier = await search(review, 'Embase', [1]);
+  const undone = await search(review, 'Embase', [2]);
+  await body(screening.decide(await review.member('reviewer'), (await studyIds(review))(2), 'include'));
+  await undoAsPreviewed(review, undone);
+  assert.deepEqual(await searches(), [earlier, undone].sort());
+  const later = await search(review, 'Embase', [3]);
+  assert.deepEqual(await searches(), [earlier, later].sort());
+});
+
+test('the studies of an imported review have no source', async () => {
+  const admin = new Caller(daemon, 'evidenced:create-project');
+  const file = { text: readFileSync('tests/fixtures/revman/zinc.rm5'), headers: { 'Content-Type': 'application/xml' } };
+  const { id } = await body(admin.ask('POST', '/v1/project-imports?fileName=zinc.rm5', file));
+  const review = Review.of(daemon, admin, id);
+  await review.addStudies([{ pmid: '5', title: 'Study 5' }]);
+  const rows = await exported(review, 'study-sources.csv');
+  const kinds = new Set(rows.map((row) => `${row['source']}/${row['sourceType']}/${row['counted']}`));
+  assert.deepEqual([...kinds].sort(), ['//false', 'Not specified/database/true']);
+  assert.deepEqual(await listed(review, 'source=Not%20specified'), [5]);
+  assert.deepEqual(Object.values(await sourcesByStudy(review)).filter(Boolean), ['Not specified']);
 });
 
 test('a preview is refused as the undo is, and changes nothing', async () => {
@@ -183,6 +232,12 @@ test('a preview and the export cover several batches, and a study with more reco
   await expectSources(review, { Embase: 1261, Scopus: 60 });
   assert.deepEqual(await undoAsPreviewed(review, embase), { removed: 941, matchedSince: 60, unmatched: 260 });
   await expectSources(review, { Scopus: 60 });
+});
+
+test('sources cover more imports than one batch', async () => {
+  const review = await Review.create(daemon);
+  for (const n of range(251)) await search(review, n === 1 || n === 251 ? 'Embase' : 'Scopus', [n]);
+  assert.deepEqual(await listed(review, 'source=Embase'), [1, 251]);
 });
 
 test('a large preview sees sessions and merges, as the undo does', async () => {

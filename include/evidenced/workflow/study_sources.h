@@ -8,15 +8,22 @@
 
 /* A project's imports as they were at a time. */
 struct evd_source_imports {
-    struct evd_source_import *items; /* the first stands for the studies that were added without an import */
+    struct evd_source_import *items; /* oldest first, after one for the studies added without an import */
     size_t count;
     struct evd_uuid_map by_id;
     int64_t end_ms;
     struct evd_uuid_map *searched; /* after a survey: the studies that have a record of a search */
 };
 
-/** Without dry runs. One scan and one get. end_ms: INT64_MAX for now. */
+/** Without dry runs. One scan and one get for each batch. end_ms: INT64_MAX for now. Not inside a reader scope. */
 struct evd_source_imports *evd_source_imports_read(struct evd_call *call, int64_t end_ms);
+
+/** The same, also inside a reader scope. The result is in `kept`, which must not be the attempt's arena. */
+struct evd_source_imports *evd_source_imports_read_into(struct evd_call *call, int64_t end_ms, struct evd_arena *kept);
+
+/** The import of a record. One that came with the project has an unnamed one, which is no search. */
+const struct evd_source_import *evd_source_imports_of(const struct evd_source_imports *imports,
+                                                      const struct evd_citation *citation);
 
 /** The first item for a nil or unknown id. */
 struct evd_source_import *evd_source_imports_get(const struct evd_source_imports *imports, evd_uuid id);

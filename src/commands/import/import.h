@@ -69,7 +69,7 @@ struct evd_import_batch *evd_batch_results(struct evd_call *call, const struct e
 
 /* The import that a request wants to undo. */
 struct evd_undo_request {
-    const struct evd_operation *import, *undo; /* undo: the last, if it was undone before */
+    const struct evd_operation *import, *undo; /* undo: one that runs or kept nothing, or else the first */
 };
 
 struct evd_undo_request evd_undo_request_read(struct evd_call *call);

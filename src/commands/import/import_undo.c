@@ -13,18 +13,37 @@
 #include "evidenced/runtime/bulk_lock.h"
 #include "evidenced/workflow/operation_view.h"
 
+enum { USUAL_UNDOS = 100 };
+
+/* What stayed may go now: whoever was matched to it may have been undone since. */
+static bool is_undone(const struct evd_operation *undo) {
+    return undo != NULL && (undo->status.value == EVD_OPERATION_RUNNING || undo->stayed == 0);
+}
+
+/* The import names only its first undo, which dates it in every export of an earlier time. */
+static const struct evd_operation *final_undo_read(struct evd_call *call, const struct evd_operation *first) {
+    if (first == NULL || is_undone(first)) return first;
+    const struct evd_value kind = {.kind = EVD_VALUE_TEXT,
+                                   .text = evd_name_text(&evd_names_operation_kind, first->kind)};
+    const struct evd_scan scan = {
+        .index = EVD_INDEX_operations_of_kind, .equal = &kind, .equal_count = 1, .limit = USUAL_UNDOS};
+    const struct evd_operation *const *undos;
+    const size_t count = evd_reader_scan_all(call, scan, &undos);
+    for (size_t i = 0; i < count; i++)
+        if (evd_uuid_equal(undos[i]->undoes, first->undoes) && undos[i]->status.value != EVD_OPERATION_REFUSED &&
+            is_undone(undos[i]))
+            return undos[i];
+    return first;
+}
+
 struct evd_undo_request evd_undo_request_read(struct evd_call *call) {
     struct evd_undo_request request = {0};
     EVD_WANT(call, OPERATION, call->ids.operation, &request.import);
     evd_reader_fetch(call);
     if (request.import != NULL) EVD_WANT(call, OPERATION, request.import->undone_by, &request.undo);
     evd_reader_fetch(call);
+    request.undo = final_undo_read(call, request.undo);
     return request;
-}
-
-/* What stayed may go now: whoever was matched to it may have been undone since. */
-static bool is_undone(const struct evd_operation *undo) {
-    return undo != NULL && (undo->status.value == EVD_OPERATION_RUNNING || undo->stayed == 0);
 }
 
 struct evd_outcome evd_undo_refuse(struct evd_call *call, struct evd_undo_request request) {
@@ -60,10 +79,10 @@ static void begin_derive(struct evd_call *call) {
                                  .row_count = import->added,
                                  .undoes = import->base.id};
     struct evd_open_operation open = {.base.id = call->made, .operation = call->made, .project = call->ids.project};
-    import->undone_by = call->made;
+    if (evd_uuid_is_nil(import->undone_by)) import->undone_by = call->made;
     EVD_INSERT_RECORD(call, operation, &undo);
     EVD_INSERT_RECORD(call, open_operation, &open);
-    EVD_REPLACE_RECORD(call, operation, import);
+    EVD_REPLACE_RECORD(call, operation, import); /* also if unchanged, so that two undos cannot begin at once */
     struct evd_operation_view view = evd_operation_view_of(call, &undo);
     evd_call_receipt(call, &evd_type_operation_view, &view);
 }

@@ -26,7 +26,7 @@ operations:
       gold: Only studies whose gold on the form of `stage` is in this state; `any` is every state. Not for those who only review or observe.
       tag: Only studies on which the caller sees this tag.
       import: Only studies with a record from this import.
-      source: Only studies that the PRISMA flow counts under a source of this name, in any of its imports. Case is ignored.
+      source: Only studies with a counted record (docs/api/exports.md) from a source of this name, in any of its imports and any version of the review. Case is ignored.
       removed: List the removed studies instead of the others. Merged ones are in neither list.
       q: Only studies that SearchStudies finds, in its order. Not with `sort` or `descending`.
       query: Only studies that match this query (docs/api/search.md), or whose identifier it is. Empty, it matches all. At most 4,000 bytes. Not with `q`.

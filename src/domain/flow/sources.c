@@ -46,7 +46,8 @@ void evd_found_records_mark(struct evd_found_records records, evd_uuid study) {
         is_found |= records.items[i].import->is_search;
     for (size_t i = 0; i < records.count; i++) {
         struct evd_found_record *record = &records.items[i];
-        record->is_counted = is_found ? record->import->is_search : evd_uuid_equal(record->citation->base.id, study);
+        const bool has_added = evd_uuid_equal(record->citation->base.id, study) && !record->citation->came_with_project;
+        record->is_counted = is_found ? record->import->is_search : has_added;
     }
 }
 

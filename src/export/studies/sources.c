@@ -64,7 +64,7 @@ static void sources_read(struct evd_call *call, const struct evd_export_stream *
     page->rows = EVD_NEW_ARRAY(evd_call_arena(call), struct row, page->count);
     for (size_t i = 0; i < page->count; i++) {
         page->rows[i].record.citation = citations[i];
-        page->rows[i].record.import = evd_source_imports_get(imports, citations[i]->import);
+        page->rows[i].record.import = evd_source_imports_of(imports, citations[i]);
         EVD_WANT(call, STUDY, citations[i]->study, &page->rows[i].study);
     }
     evd_reader_fetch(call);

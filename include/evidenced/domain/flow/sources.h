@@ -2,7 +2,8 @@
  * The sources that found a study. Pure.
  *
  * This is the PRISMA flow's rule for one study: every record of a search counts. A record of an update or of an undone
- * import does not, unless it added the study and no search found that.
+ * import does not, unless it added the study and no search found that. A record that came with an
+ * imported review never counts.
  */
 #ifndef EVIDENCED_DOMAIN_FLOW_SOURCES_H
 #define EVIDENCED_DOMAIN_FLOW_SOURCES_H

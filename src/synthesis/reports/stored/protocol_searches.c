@@ -36,25 +36,25 @@ static void add_import(struct evd_protocol_reading *reading, const struct evd_so
     evd_buffer_add(items, &item, sizeof item);
 }
 
-static bool is_searched(const struct evd_source_imports *imports, struct evd_text name) {
-    for (size_t i = 1; i < imports->count; i++)
-        if (imports->items[i].is_search && evd_text_equal(imports->items[i].name, name)) return true;
+static bool is_imported_again(const struct evd_source_imports *imports, const struct evd_source_import *import) {
+    for (const struct evd_source_import *later = import + 1; later < imports->items + imports->count; later++)
+        if (later->is_search && evd_text_equal(later->name, import->name)) return true;
     return false;
 }
 
-/* An undone import is listed while the flow has its source only from the studies that the undo kept. */
+/* An undone import is listed while the flow counts a study that the undo kept, unless a later import replaces it. */
 static bool is_listed(const struct evd_protocol_reading *reading, struct evd_source_imports *imports,
                       const struct evd_source_import *import) {
     if (import->is_search) return true;
-    if (import->kept_by == NULL || import->type.value == EVD_FROM_UPDATE || is_searched(imports, import->name))
+    if (import->kept_by == NULL || import->type.value == EVD_FROM_UPDATE || is_imported_again(imports, import))
         return false;
     return evd_undone_import_counts(reading->call, imports, import, reading->kept);
 }
 
 static void read_imports(struct evd_protocol_reading *reading, struct evd_buffer *items) {
     const struct evd_reader_scope scope = evd_reader_scope_begin(reading->call);
-    struct evd_source_imports *imports =
-        evd_source_imports_read(reading->call, reading->cut == UINT64_MAX ? INT64_MAX : evd_stamp_ms(reading->cut));
+    struct evd_source_imports *imports = evd_source_imports_read_into(
+        reading->call, reading->cut == UINT64_MAX ? INT64_MAX : evd_stamp_ms(reading->cut), reading->kept);
     evd_protocol_count(reading, imports->count);
     for (size_t i = 1; i < imports->count; i++)
         if (is_listed(reading, imports, &imports->items[i])) add_import(reading, &imports->items[i], items);
