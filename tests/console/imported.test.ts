@@ -35,10 +35,10 @@ story('overlapping files promise no exact number, Undo says what it removes, and
   await card(page, 'History').getByRole('listitem').filter({ hasText: 'b.csv' }).getByText('Undo').click();
   const question = page.getByRole('alertdialog', { name: 'Undo the import of “b.csv (Embase)”?' });
   await sees(question, 'This removes 1 study.');
-  await sees(question, 'It matched 2 records');
+  await sees(question, 'It also takes back 2 duplicate records');
   await audit(page, 'import-undo');
   await click(question, 'Undo');
-  await sees(page, 'Studies removed1');
+  await sees(page, 'Studies removed in all1');
 
   await visit(page, 'Full texts');
   const doi = card(page, 'Studies without a full text').getByRole('link', { name: 'DOI 10.5555/2' });

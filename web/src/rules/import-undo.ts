@@ -15,7 +15,7 @@ export function consequencesOfUndo(plan: Schemas['UndoPreview']): string[] {
     matchedSince > 0 && `${stay(matchedSince)}, because another import also found ${them(matchedSince)}.`,
     locked > 0 && `${stay(locked)}, because a bulk update is changing ${them(locked)}.`,
     unmatched > 0 &&
-      `It matched ${count(unmatched, 'record')} to existing studies, which lose the fields that it filled in.`,
+      `It also takes back ${count(unmatched, 'duplicate record')}, with any fields that ${unmatched === 1 ? 'it' : 'they'} filled in.`,
     stillCounted > 0
       ? `“${source}” remains a source in PRISMA and the manuscript, with ${studies(stillCounted)} that no other search found.`
       : 'PRISMA and the manuscript will no longer count this import.',

@@ -1,6 +1,6 @@
 import type { OperationView } from '@evidenced/client';
 import { useProject } from '../../api/context';
-import { useGet } from '../../api/query';
+import { useAll, useGet } from '../../api/query';
 import { count, dateTime, words } from '../../rules/format';
 import { consequencesOfUndo } from '../../rules/import-undo';
 import { Button } from '../../ui/controls';
@@ -32,9 +32,12 @@ export function HistoryRow({ operation, action, undoQuestion, onReport, onUndo }
   const name = nameOf(operation);
   const { api } = useProject();
   const isImport = kind === 'import';
-  const undo = useGet('/operations/{operation}', { operation: undoneBy ?? '' }, undefined, {
+  const first = useGet('/operations/{operation}', { operation: undoneBy ?? '' }, undefined, {
     enabled: isImport && Boolean(undoneBy),
   }).value;
+  // `undoneBy` stays the first undo. Only one that kept studies can have been repeated.
+  const operations = useAll('/operations', {}, undefined, { enabled: Boolean(first?.counts.stayed) }).value;
+  const undo = operations?.find((one) => one.undoes === id && one.status !== 'refused') ?? first;
   const kept = undoneBy && undo?.status === 'succeeded' ? undo.counts.stayed : 0;
 
   async function consequences(): Promise<string[]> {

@@ -22,7 +22,10 @@ export function FilterBar({ filters, stage, onChange }: Props) {
   const { stages, hasRole } = useProject();
   const tags = useGet('/tags', {}).value?.tags.map(({ name }) => name) ?? [];
   const operations = useAll('/operations', {}, undefined, { enabled: hasRole('admin') }).value ?? [];
-  const searched = useGet('/update/sources', {}, undefined, { enabled: hasRole('admin', 'reconciler') }).value?.items;
+  const searched = useGet('/update/sources', {}, undefined, {
+    enabled: hasRole('admin', 'reconciler'),
+    meta: { isSnapshot: true },
+  }).value?.items;
   const sources = searched?.filter(({ imported }) => !imported).map(({ source }) => source) ?? [];
   const imports = operations
     .filter(({ kind, status, dryRun, undoneBy }) => kind === 'import' && status === 'succeeded' && !dryRun && !undoneBy)
