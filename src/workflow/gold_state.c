@@ -60,6 +60,7 @@ static struct sessions sessions_at(struct evd_call *call, const struct reading *
 struct candidates {
     struct evd_uuids versions;
     const struct evd_form_session **sessions; /* by version */
+    int64_t *form_version_seqs;               /* likewise */
 };
 
 static struct candidates candidates_at(struct evd_call *call, const struct reading *reading,
@@ -67,16 +68,67 @@ static struct candidates candidates_at(struct evd_call *call, const struct readi
     struct evd_arena *arena = evd_call_arena(call);
     struct sessions sessions = sessions_at(call, reading, study, members, stamp);
     struct candidates found = {.versions.items = EVD_NEW_ARRAY(arena, evd_uuid, sessions.count + 1),
-                               .sessions = EVD_NEW_ARRAY(arena, const struct evd_form_session *, sessions.count)};
+                               .sessions = EVD_NEW_ARRAY(arena, const struct evd_form_session *, sessions.count),
+                               .form_version_seqs = EVD_NEW_ARRAY(arena, int64_t, sessions.count)};
     for (size_t i = 0; i < sessions.count; i++) {
         if (sessions.items[i] == NULL) continue;
         struct evd_session_at session = evd_session_at(call, sessions.items[i], stamp);
         if (!session.is_completed || !evd_form_history_counts(reading->history, stamp, session.form_version_seq, arena))
             continue;
         found.sessions[found.versions.count] = sessions.items[i];
+        found.form_version_seqs[found.versions.count] = session.form_version_seq;
         found.versions.items[found.versions.count++] = session.candidate;
     }
     return found;
+}
+
+static bool is_ahead(struct evd_call *call, const struct reading *reading, struct candidates current, size_t at) {
+    for (size_t i = 0; i < current.versions.count; i++) {
+        const struct evd_lacked_additions lacked =
+            evd_form_history_lacked(reading->history, reading->stamp, current.form_version_seqs[i],
+                                    current.sessions[i]->author, evd_call_arena(call));
+        if (evd_additions_are_answered_on(lacked, current.form_version_seqs[at])) return true;
+    }
+    return false;
+}
+
+static bool adds_to_input(struct evd_call *call, struct evd_uuids inputs, struct candidates current, size_t at) {
+    const struct evd_form_session_version **versions =
+        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_form_session_version *, inputs.count);
+    const struct evd_pin_map **maps = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_pin_map *, inputs.count + 1);
+    EVD_WANT(call, PIN_MAP, current.versions.items[at], &maps[inputs.count]);
+    for (size_t i = 0; i < inputs.count; i++) {
+        EVD_WANT(call, FORM_SESSION_VERSION, inputs.items[i], &versions[i]);
+        EVD_WANT(call, PIN_MAP, inputs.items[i], &maps[i]);
+    }
+    evd_reader_fetch(call);
+    struct evd_pins before, after;
+    if (maps[inputs.count] == NULL || !evd_pins_unpack(maps[inputs.count]->pins, &after)) return false;
+    for (size_t i = 0; i < inputs.count; i++)
+        if (versions[i] != NULL && evd_uuid_equal(versions[i]->session, current.sessions[at]->base.id))
+            return versions[i]->form_version_seq < current.form_version_seqs[at] && maps[i] != NULL &&
+                   evd_pins_unpack(maps[i]->pins, &before) && evd_additions_only_add(before, after);
+    return false;
+}
+
+/* Are the candidates these inputs, apart from additions that one of them still owes? */
+static bool has_inputs(struct evd_call *call, const struct reading *reading, struct candidates current,
+                       struct evd_uuids inputs) {
+    if (current.versions.count != inputs.count) return false;
+    for (size_t i = 0; i < current.versions.count; i++)
+        if (!evd_uuids_contain(inputs, current.versions.items[i]) &&
+            !(is_ahead(call, reading, current, i) && adds_to_input(call, inputs, current, i)))
+            return false;
+    return true;
+}
+
+bool evd_task_has_inputs(struct evd_call *call, const struct evd_study *study, const struct evd_form *form,
+                         struct evd_uuids inputs) {
+    struct sessions members = want_members(call, study, form->base.id);
+    evd_reader_fetch(call);
+    const struct reading reading = {
+        .form = form->base.id, .stamp = UINT64_MAX, .history = evd_form_history_read(call, form)};
+    return has_inputs(call, &reading, candidates_at(call, &reading, study, members, UINT64_MAX), inputs);
 }
 
 struct evd_uuids evd_task_inputs_at(struct evd_call *call, const struct evd_study *study, const struct evd_form *form,
@@ -159,7 +211,7 @@ static enum evd_gold_state state_of(struct evd_call *call, struct reading *readi
                                     ? candidates_at(call, reading, subject->study, members, gold->base.stamp).versions
                                     : gold->inputs;
     struct candidates current = candidates_at(call, reading, subject->study, members, reading->stamp);
-    if (!evd_uuids_match(accepted, current.versions) || has_stale_option(call, reading, subject))
+    if (!has_inputs(call, reading, current, accepted) || has_stale_option(call, reading, subject))
         return EVD_GOLD_OUTDATED;
     for (size_t i = 0; i < current.versions.count; i++)
         if (is_outdated_by(call, subject,

@@ -184,6 +184,7 @@ story('after a late outcome, an old number is corrected at once, and agreeing ad
   await answerAdditions(await show(review, ben, `additions/${review.stage}`), review);
   await go('overview');
   await sees(page, '2 of 2 extracted');
+  await sees(page, '2 of 2 finalised');
 
   await go(`analyses/${plot}`);
   await plotRow(page, 'Abbott').getByText('3.1', { exact: true }).click();

@@ -79,7 +79,10 @@ test('each reviewer gets one task, the study is compared after the last, and its
 
   await answer(review, ada, { funder: 'A charity' });
   assert.deepEqual(await waiting(review, ada), ['additions 0 1']);
-  assert.equal(await stateOfTask(review), 'waiting');
+  assert.equal(await stateOfTask(review), 'reconciled');
+  assert.equal((await body(ada.get(`${taskPath(review)}/gold`))).state, 'current');
+  assert.deepEqual((await findings(review)).sort(), [...earlier, 'additions'].sort());
+  assert.doesNotMatch(await methods(review), /no usable answers|outdated/);
   assert.equal((await approve(review)).approved, 0);
   assert.equal(await estimate(), -10);
 
@@ -135,6 +138,7 @@ test('owed additions hide no earlier answer, cost no progress and block no corre
   await answer(review, ada, { funder: 'A charity' });
   await correctMean(review, ben, '32');
   assert.equal(await estimate(), -8);
+  assert.equal(await stateOfTask(review), 'reconciled');
   assert.equal((await ben.get(sessionOfAda)).json.reason, 'blinded');
   for (const route of ['task', 'gold'])
     assert.doesNotMatch((await ben.get(`${taskPath(review)}/${route}`)).text, /A charity|funder/);
@@ -170,6 +174,19 @@ test('beside additions under way, the comparison has a reviewer’s earlier corr
   const differing = rows.filter(({ agreed }) => !agreed).map(({ values }) => values.map(({ value }) => value).sort());
   assert.deepEqual(differing, [['30', '33']]);
   assert.deepEqual(await owed(review, ben), [true]);
+});
+
+test('an earlier number that is changed along with the additions takes its result out of the plot', async () => {
+  const { review, ada, estimate } = await finished();
+  await ask(review);
+  const { versionId: baseVersion, answers: own }: Schemas['SessionView'] = await body(ada.get(review.session()));
+  const { question, path, revision } = own.find(({ value }) => value === '30')!;
+  const answers = [{ question, path, value: '33', baseRevision: revision }, ...flatten({ funder: 'None' })];
+  await body(ada.post(`${review.session()}/complete`, review.body({}, { answers, baseVersion, formVersion: 2 })));
+  assert.equal(await stateOfTask(review), 'waiting');
+  assert.ok(Number.isNaN(await estimate()));
+  await correctMean(review, review.admin, '33');
+  assert.deepEqual([await stateOfTask(review), await estimate()], ['waiting', -7]);
 });
 
 test('a second request for additions does not show the history of the first', async () => {

@@ -143,6 +143,15 @@ static void run_task(struct evd_task *task) {
     evd_runtime_run(asked->house->runtime, &asked->call);
 }
 
+static struct evd_text bytes_of(const char *body, struct evd_arena *arena) {
+    if (body == NULL || strncmp(body, "hex:", 4) != 0) return evd_text_from(body);
+    const size_t size = strlen(body + 4) / 2;
+    char *bytes = evd_arena_alloc(arena, size + 1);
+    for (size_t i = 0; i < size; i++)
+        bytes[i] = (char)strtoul((const char[]){body[4 + 2 * i], body[5 + 2 * i], '\0'}, NULL, 16);
+    return (struct evd_text){bytes, size};
+}
+
 struct asked *asked_new(struct house *house, const struct evd_command *command, struct evd_ids ids, evd_uuid caller,
                         evd_uuid id, const char *body) {
     struct asked *asked = calloc(1, sizeof *asked);
@@ -160,7 +169,7 @@ struct asked *asked_new(struct house *house, const struct evd_command *command, 
     asked->call.caller = caller;
     asked->call.command_id = id;
     asked->call.may_create_projects = true;
-    asked->call.body = evd_text_from(asked->body);
+    asked->call.body = bytes_of(asked->body, &asked->arena);
     asked->call.page.limit = EVD_LIMIT_PAGE_DEFAULT;
     asked->call.file_limits = (struct evd_file_limits){EVD_LIMIT_FILE_BYTES, INT64_MAX};
     asked->call.deadline_ms = deadline_of(house);

@@ -88,7 +88,7 @@ struct reply ask_ok(struct house *house, const struct evd_command *command, stru
 
 /* A call that is asked step by step, so that others can come in between: struct asked. */
 
-/** Not given to the runtime yet. body: copied, NULL for none. */
+/** Not given to the runtime yet. body: copied, NULL for none; after "hex:", any bytes. */
 struct asked *asked_new(struct house *house, const struct evd_command *command, struct evd_ids ids, evd_uuid caller,
                         evd_uuid id, const char *body);
 

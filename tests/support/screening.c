@@ -136,9 +136,10 @@ static void run_grade(struct run *run) {
 
 #define COUNT "'definition':{'name':'C','counts':{'formId':%s,'rows':{'publicationYear':true},'display':'bars'}}"
 
-/* A JPEG without a zero byte: a frame and a scan of 257 bytes each, and its end. */
+/* A PNG of one pixel. */
 static char *figure(void) {
-    return json_of("\xff\xd8\xff\xc0\x01\x01\x08\x01\x01\x01\x01%250s\xff\xda\x01\x01%255s\xff\xd9", "", "");
+    return strdup("hex:89504e470d0a1a0a0000000d49484452000000010000000108000000003a7e9b55"
+                  "0000000a49444154789c63880200005c005bd8b4565a0000000049454e44ae426082");
 }
 
 static void run_syntheses(struct run *run) {

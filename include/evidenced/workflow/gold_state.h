@@ -30,6 +30,10 @@ struct evd_gold_trust {
 struct evd_gold_trust *evd_gold_trusts_read(struct evd_call *call, evd_uuid form, evd_stamp stamp,
                                             const struct evd_gold_subject *subjects, size_t count);
 
+/** Are the study's candidates these versions now, apart from additions that one of them still owes? */
+bool evd_task_has_inputs(struct evd_call *call, const struct evd_study *study, const struct evd_form *form,
+                         struct evd_uuids inputs);
+
 /** The versions that a task would have compared at the stamp, sorted. */
 struct evd_uuids evd_task_inputs_at(struct evd_call *call, const struct evd_study *study, const struct evd_form *form,
                                     evd_stamp stamp);

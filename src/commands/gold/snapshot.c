@@ -4,7 +4,9 @@
 #include "evidenced/domain/reconciliation/equality.h"
 #include "evidenced/records/list.h"
 #include "evidenced/records/placed_id.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/glossary.h"
+#include "evidenced/workflow/gold_state.h"
 #include "evidenced/workflow/lineage.h"
 
 struct gold_slot {
@@ -56,11 +58,12 @@ static void read_lineage(struct evd_call *call, struct evd_gold_publication *pub
 }
 
 /* A correction settles no additions that are under way. Nil would mean a reopened task. */
-static evd_uuid read_settled(struct evd_call *call, const struct evd_task_reads *read) {
-    const struct evd_gold_task *task = read->task;
-    if (evd_additions_under_way_read(call, read->study, task->form) == 0)
-        return evd_task_fingerprint(read->study, task->form);
-    return evd_uuid_is_nil(task->settled_for) ? evd_made_id("unsettled", task->form, task->form, 0) : task->settled_for;
+static evd_uuid read_settled(struct evd_call *call, const struct evd_task_reads *read, struct evd_uuids inputs) {
+    const evd_uuid form = read->task->form;
+    if (evd_call_level(call) < EVD_LEVEL_IDS || evd_additions_under_way_read(call, read->study, form) == 0)
+        return evd_task_fingerprint(read->study, form);
+    return evd_task_has_inputs(call, read->study, read->form, inputs) ? evd_task_interim_fingerprint(read->study, form)
+                                                                      : evd_made_id("unsettled", form, form, 0);
 }
 
 struct evd_gold_publication *evd_gold_read(struct evd_call *call, const struct evd_task_reads *read,
@@ -90,7 +93,7 @@ struct evd_gold_publication *evd_gold_read(struct evd_call *call, const struct e
         if (publication->queries[i] != NULL)
             EVD_WANT(call, ANNOTATION_REVISION, publication->queries[i]->revision, &publication->targets[i]);
     evd_reader_fetch(call);
-    publication->settles = read_settled(call, read);
+    publication->settles = read_settled(call, read, snapshot.inputs);
     if (comparison != NULL) read_lineage(call, publication, read->task->form, comparison);
     return publication;
 }

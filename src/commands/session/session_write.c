@@ -7,6 +7,7 @@
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/level.h"
 
 /* The new head of the session: made by the first version, replaced by later ones. */
 static struct evd_form_session *write_session(struct evd_call *call, const struct evd_session_reads *read,
@@ -136,14 +137,27 @@ static int64_t write_draft(struct evd_call *call, const struct evd_session_reads
     return draft->etag;
 }
 
+/* An older daemon would count such a task as waiting. */
+static bool keeps_task_settled(const struct evd_call *call, const struct evd_session_reads *read,
+                               const struct evd_session_outcome *outcome) {
+    return outcome->kind == EVD_VERSION_COMPLETE && answers_additions(read, outcome) &&
+           evd_task_state_of(read->update->study, read->form->base.id) == EVD_TASK_RECONCILED &&
+           evd_additions_only_add(read->base_pins, outcome->pins) && evd_call_level(call) >= EVD_LEVEL_IDS;
+}
+
 static int64_t write_study(struct evd_call *call, const struct evd_session_reads *read,
-                           const struct evd_form_session *session) {
+                           const struct evd_session_outcome *outcome, const struct evd_form_session *session) {
     struct evd_arena *arena = evd_call_arena(call);
     struct evd_study *study = read->update->study;
     const struct evd_form_summary *entry = read->summary;
+    const bool stays_settled = keeps_task_settled(call, read, outcome);
     evd_step_note_work(study, session->form, read->author, call->stamp, arena);
     if (evd_study_counts_session(study, session)) entry = evd_summary_put_session(entry, read->form, session, arena);
     study->summary = evd_summary_with(study->summary, read->form, entry, arena);
+    if (stays_settled && evd_summary_owes_additions(entry)) {
+        const evd_uuid interim = evd_task_interim_fingerprint(study, session->form);
+        evd_task_change(study, session->form, arena)->settled_for = interim;
+    }
     evd_claim_release(study, read->form->base.id, read->author, arena);
     if (read->workload.queue != NULL) EVD_PUT_RECORD(call, reviewer_queue, read->workload.queue);
     evd_study_update_write(call, read->update);
@@ -187,7 +201,7 @@ struct evd_session_receipt *evd_session_write(struct evd_call *call, const struc
                                           .form_version = outcome->form_version,
                                           .answer_count = (int64_t)outcome->pins.count};
     receipt.draft_etag = write_draft(call, read, version_id);
-    receipt.study_version = write_study(call, read, session);
+    receipt.study_version = write_study(call, read, outcome, session);
     answer(call, &receipt, changed, changed_count);
     return evd_arena_copy(evd_call_arena(call), &receipt, sizeof receipt);
 }

@@ -187,7 +187,10 @@ bool evd_finding_is_of_work(struct evd_text kind) {
 }
 
 static void add_findings(const struct list *list, const struct evd_overview_step *step) {
-    const uint32_t listed = listed_work(list->view);
+    uint32_t listed = listed_work(list->view);
+    /* Only administrators have these steps, and the others must count the same problems. */
+    if (!evd_authority_has(list->facts->viewer, EVD_CAN_ADMINISTER))
+        listed |= WORK(UNSEARCHED) | WORK(PAIRS) | WORK(CHANGE_REQUESTS);
     for (size_t kind = 0; kind < EVD_CHECKLIST_KINDS; kind++) {
         const struct evd_text name = evd_text_from(evd_checklist_kinds[kind].name);
         if (kind == EVD_CHECKLIST_OUTDATED_RATING || (settled_by[kind] & listed) != 0)

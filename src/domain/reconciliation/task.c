@@ -76,12 +76,18 @@ evd_uuid evd_task_fingerprint(const struct evd_study *study, evd_uuid form) {
     return added_in == 0 ? fingerprint : evd_made_id("taskInputs", fingerprint, form, (uint64_t)added_in);
 }
 
+evd_uuid evd_task_interim_fingerprint(const struct evd_study *study, evd_uuid form) {
+    return evd_made_id("interim", evd_task_fingerprint(study, form), form, 0);
+}
+
 enum evd_task_state evd_task_state_of(const struct evd_study *study, evd_uuid form) {
     evd_uuid settled_for = evd_task_find(study, form)->settled_for;
     if (!evd_uuid_is_nil(settled_for) && evd_uuid_equal(settled_for, evd_task_fingerprint(study, form)))
         return EVD_TASK_RECONCILED;
     const struct evd_form_summary *sessions = sessions_of(study, form);
-    return sessions->ready && !evd_summary_owes_additions(sessions) ? EVD_TASK_OPEN : EVD_TASK_WAITING;
+    if (!evd_summary_owes_additions(sessions)) return sessions->ready ? EVD_TASK_OPEN : EVD_TASK_WAITING;
+    return evd_uuid_equal(settled_for, evd_task_interim_fingerprint(study, form)) ? EVD_TASK_RECONCILED
+                                                                                  : EVD_TASK_WAITING;
 }
 
 bool evd_task_blocks_completion(const struct evd_study *study, evd_uuid form) {

@@ -46,6 +46,10 @@ int64_t evd_additions_under_way(const struct evd_form *form, const struct evd_fo
     return first_seq;
 }
 
+bool evd_additions_only_add(struct evd_pins before, struct evd_pins after) {
+    return after.count >= before.count && evd_pins_changed(before, after) == after.count - before.count;
+}
+
 bool evd_member_owes_additions(const struct evd_summary_member *member) {
     return evd_additions_are_owed(
         (struct evd_lacked_additions){.seq = member->lacks_seq, .is_excused = member->is_excused});

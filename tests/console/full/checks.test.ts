@@ -97,6 +97,6 @@ test('findings lead to their remedy, and the paper’s files say which were acce
   assert.match(strFromU8((await paper())['README.txt']!), /as of 2020-01-01(?!.*effects\.xlsx)/s);
   await visit(page, 'Checks');
   await click(page, 'Reopen');
-  await sees(page, '3 open problems');
+  await sees(page, /problems? to fix/);
   assert.deepEqual(faults, []);
 });

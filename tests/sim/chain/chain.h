@@ -186,6 +186,7 @@ struct expected {
     study_set in_form;             /* counted in any stage of the form */
     study_set automated[PROFILES]; /* set aside in every stage of the profile */
     study_set gold, retracted, outdated, queried, open_query, open_task, blocking_task;
+    study_set ahead; /* its gold lacks only additions that somebody still owes */
     study_set unfinished[MEMBERS], incomplete[MEMBERS], drafted[MEMBERS], completed[MEMBERS];
     study_set discounted[MEMBERS];            /* completed, but it no longer counts */
     study_set owed[MEMBERS];                  /* it counts, but lacks additions that this person is asked for */

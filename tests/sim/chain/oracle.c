@@ -168,6 +168,29 @@ static void add_additions(struct expected *expected, struct chain *chain, unsign
     if (!are_all_excused) expected->left_to_reconciler[study] = 0;
 }
 
+/* Has this version answered additions that a colleague owes, in a session that the gold was made from? */
+static bool only_adds(const struct expected *expected, struct chain *chain, unsigned study, evd_uuid candidate,
+                      const struct evd_gold_snapshot *gold) {
+    const struct evd_form_session_version *now =
+        BEHIND_READ(&chain->house, form_session_version, candidate, &chain->arena);
+    bool is_ahead = false, is_compared = false;
+    for (unsigned who = 0; who < MEMBERS; who++) {
+        if ((expected->owed[who] >> study & 1) == 0) continue;
+        const struct chain_stage *stage = &chain->stages[EXTRACTION];
+        const int64_t pinned = chain_session(chain, chain_study(chain, study), who)->pinned_form_version;
+        for (unsigned later = stage->published; later > pinned; later--) {
+            is_ahead |= stage->policies[later].asks_additions && later <= now->form_version_seq;
+            if (stage->policies[later].overrides_earlier) break;
+        }
+    }
+    for (size_t i = 0; is_ahead && i < gold->inputs.count; i++) {
+        const struct evd_form_session_version *then =
+            BEHIND_READ(&chain->house, form_session_version, gold->inputs.items[i], &chain->arena);
+        is_compared |= evd_uuid_equal(then->session, now->session) && then->form_version_seq < now->form_version_seq;
+    }
+    return is_compared;
+}
+
 static void add_gold(struct expected *expected, struct chain *chain, unsigned study, struct evd_uuids candidates) {
     const struct evd_canonical_summary *summary = evd_summary_of(chain_study(chain, study));
     const study_set bit = 1U << study, due = bit & expected->ready & ~by_anybody(expected->owed);
@@ -180,8 +203,12 @@ static void add_gold(struct expected *expected, struct chain *chain, unsigned st
     }
     const struct evd_gold_snapshot *gold = BEHIND_READ(&chain->house, gold_snapshot, task.gold, &chain->arena);
     bool is_outdated = (chain->has_old_option & bit) != 0 || gold->inputs.count != candidates.count;
-    for (size_t i = 0; i < candidates.count; i++)
-        is_outdated |= !evd_uuids_contain(gold->inputs, candidates.items[i]);
+    for (size_t i = 0; i < candidates.count; i++) {
+        if (evd_uuids_contain(gold->inputs, candidates.items[i])) continue;
+        is_outdated |= !only_adds(expected, chain, study, candidates.items[i], gold);
+        expected->ahead |= bit;
+    }
+    if (is_outdated) expected->ahead &= ~bit;
     expected->gold |= bit;
     if (is_outdated)
         expected->outdated |= bit;

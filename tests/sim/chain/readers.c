@@ -143,7 +143,9 @@ static void check_readiness(struct chain *chain, const struct expected *expected
                in_form & by_anybody(expected->unfinished));
     expect_set(chain, "blocking drafts", studies_in(chain, blockers, "studyId", "draft"),
                in_form & by_anybody(expected->drafted));
-    expect_set(chain, "blocking tasks", studies_in(chain, blockers, "studyId", "reconciliation"),
+    /* Additions that were upgraded to, and not completed at once, reopen the task. Those that are owed block anyway. */
+    expect_set(chain, "blocking tasks",
+               studies_in(chain, blockers, "studyId", "reconciliation") & (~expected->ahead | expected->blocking_task),
                in_form & expected->blocking_task);
     expect_set(chain, "blocking claims", studies_in(chain, blockers, "studyId", "claim"), by_anybody(stage->claimed));
     expect_set(chain, "dormant blockers", studies_in(chain, blockers, "studyId", NULL) & ~stage->counted, 0);

@@ -103,10 +103,9 @@ static bool write_resolution(struct chain *chain, const struct evd_command *comm
 
 bool step_reconcile(struct chain *chain, struct target at) {
     if (!write_resolution(chain, &evd_command_complete_reconciliation)) return false;
-    const study_set reopened = (chain->has_accepted_query | chain->has_newer_resolution) & 1U << at.study;
     note_publication(chain, at.study, false);
-    /* A correction beside additions that are under way rests on the earlier versions, and settles nothing. */
-    chain->has_newer_resolution |= reopened & chain_expected(chain).outdated;
+    /* A correction beside additions that are under way may lack a newcomer's version, and then settles nothing. */
+    chain->has_newer_resolution |= 1U << at.study & chain_expected(chain).outdated;
     return true;
 }
 

@@ -43,6 +43,9 @@ bool evd_task_has_revised_session(const struct evd_study *study, evd_uuid form);
 /** Changes whenever a candidate does. Can be guessed from reviewer ids, so it is never shown. */
 evd_uuid evd_task_fingerprint(const struct evd_study *study, evd_uuid form);
 
+/** What settles the task only while somebody owes additions: the gold is right, but lacks those that were answered. */
+evd_uuid evd_task_interim_fingerprint(const struct evd_study *study, evd_uuid form);
+
 enum evd_task_state evd_task_state_of(const struct evd_study *study, evd_uuid form);
 
 /** True for open queries, requested reviews and open tasks, except an untouched task with a single candidate. */

@@ -8,6 +8,7 @@
 #ifndef EVIDENCED_DOMAIN_ADDITIONS_H
 #define EVIDENCED_DOMAIN_ADDITIONS_H
 
+#include "evidenced/domain/sessions/pins.h"
 #include "evidenced/records/dictionary.h"
 
 struct evd_lacked_additions {
@@ -35,6 +36,9 @@ bool evd_additions_are_answered_on(struct evd_lacked_additions lacked, int64_t f
  */
 int64_t evd_additions_under_way(const struct evd_form *form, const struct evd_form_session *const *sessions,
                                 size_t count);
+
+/** Does `after` have every answer of `before`, unchanged? It then leaves the earlier step as it was. */
+bool evd_additions_only_add(struct evd_pins before, struct evd_pins after);
 
 bool evd_member_owes_additions(const struct evd_summary_member *member);
 

@@ -30,7 +30,7 @@ function UnfinishedWork({ steps, todo }: Schemas['Overview']) {
   return (
     <Note>
       <div class="grow">
-        <p>What follows is unfinished work, which the Overview counts in its own steps.</p>
+        <p>What follows is unfinished work. It does not count among the problems.</p>
         <ul>
           {open.map((step) => (
             <li key={`${step.kind} ${step.stageId}`}>

@@ -38,7 +38,7 @@ export function LeavingDialog({ member, name, suggestsStaying, onClose, onDone }
   const preview = useLoad(() => run({ dryRun: true, keepRoles }));
   const stageName = (id: string) => `“${stages.find((stage) => stage.id === id)?.name ?? 'A new stage'}”`;
   return (
-    <Dialog title={removes ? `${name} leaves the review` : `Free the forms of ${name}`} onClose={onClose}>
+    <Dialog title={removes ? `${name} leaves the review` : `Pass on the work of ${name}`} onClose={onClose}>
       <Loaded from={preview}>
         {({ keptVotes = 0, keptForms = 0, additions = 0, forms, completedStages = [] }) => (
           <>
@@ -53,7 +53,7 @@ export function LeavingDialog({ member, name, suggestsStaying, onClose, onDone }
             {additions > 0 && (
               <p>
                 <b>No longer asked of them:</b> what was added to {count(additions, 'completed form')}. Without a
-                successor, the other reviewer’s answers are used alone, or whoever compares the study enters them. The
+                successor, whoever compares each study confirms the other reviewer’s answers, or enters them. The
                 methods say so.
               </p>
             )}
@@ -74,7 +74,7 @@ export function LeavingDialog({ member, name, suggestsStaying, onClose, onDone }
                 {additions > 0 && (
                   <Field
                     label="Successor"
-                    hint="They fill in the whole form for those studies, unless they have reviewed them. For somebody who joins later, choose “Pass on their work” on this page then."
+                    hint="They fill in the whole form for those studies, unless they have reviewed them. Each study is unfinished until then, and then leaves the plots until it is compared again. For somebody who joins later, choose “Pass on their work” on this page then."
                   >
                     <select name="successor">
                       <option value="">Nobody</option>
