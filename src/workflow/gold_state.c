@@ -82,12 +82,12 @@ static struct candidates candidates_at(struct evd_call *call, const struct readi
     return found;
 }
 
-static bool is_ahead(struct evd_call *call, const struct reading *reading, struct candidates current, size_t at) {
+static bool owes_additions(struct evd_call *call, const struct reading *reading, struct candidates current) {
     for (size_t i = 0; i < current.versions.count; i++) {
         const struct evd_lacked_additions lacked =
             evd_form_history_lacked(reading->history, reading->stamp, current.form_version_seqs[i],
                                     current.sessions[i]->author, evd_call_arena(call));
-        if (evd_additions_are_answered_on(lacked, current.form_version_seqs[at])) return true;
+        if (evd_additions_are_owed(lacked)) return true;
     }
     return false;
 }
@@ -111,13 +111,13 @@ static bool adds_to_input(struct evd_call *call, struct evd_uuids inputs, struct
     return false;
 }
 
-/* Are the candidates these inputs, apart from additions that one of them still owes? */
+/* Are the candidates these inputs, apart from what they added while one of them still owes additions? */
 static bool has_inputs(struct evd_call *call, const struct reading *reading, struct candidates current,
                        struct evd_uuids inputs) {
     if (current.versions.count != inputs.count) return false;
     for (size_t i = 0; i < current.versions.count; i++)
         if (!evd_uuids_contain(inputs, current.versions.items[i]) &&
-            !(is_ahead(call, reading, current, i) && adds_to_input(call, inputs, current, i)))
+            !(owes_additions(call, reading, current) && adds_to_input(call, inputs, current, i)))
             return false;
     return true;
 }

@@ -37,7 +37,7 @@ struct evd_form_history evd_form_history_read(struct evd_call *call, const struc
     for (size_t i = 0; i < all; i++)
         if (evd_uuid_equal(history.events[i]->scope, form->base.id) && history.events[i]->policy != NULL)
             history.events[history.count++] = history.events[i];
-    return history;
+    return evd_form_history_with_excuses(history, form, evd_call_arena(call));
 }
 
 struct evd_session_at evd_session_at(struct evd_call *call, const struct evd_form_session *head, evd_stamp stamp) {

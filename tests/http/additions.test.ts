@@ -44,7 +44,8 @@ const ask = (review: Review) => republish(review, [...QUESTIONS, FUNDER], { poli
 
 async function answer(review: Review, person: Caller, tree: Tree, study?: string) {
   const { versionId: baseVersion } = await body(person.get(review.session(study)));
-  const request = review.body({}, { answers: flatten(tree), formVersion: 2, baseVersion });
+  const { publishedVersion: formVersion } = await read(review, `/forms/${review.form}`);
+  const request = review.body({}, { answers: flatten(tree), formVersion, baseVersion });
   await body(person.post(`${review.session(study)}/complete`, request));
 }
 
@@ -160,6 +161,36 @@ test('a correction does not settle additions that only one reviewer has answered
   await correctMean(review, review.admin, '31');
   await operate(review, `members/${ben.id}/release`, {});
   assert.equal(await stateOfTask(review), 'open');
+  assert.equal((await body(ada.get(`${taskPath(review)}/gold`))).state, 'outdated');
+});
+
+test('a reconciler enters the additions of reviewers who were all released after the request', async () => {
+  const { review, ada, ben } = await finished();
+  await ask(review);
+  for (const { id } of [ada, ben]) await operate(review, `members/${id}/release`, {});
+  const gold = await reconcile(review.admin, taskPath(review), choose({ funder: 'Industry' }));
+  assert.deepEqual([gold.formVersion, gold.state], [2, 'current']);
+  await verified(review);
+});
+
+test('a study stays finalised through a corrected addition and a second request', async () => {
+  const { review, ada, ben } = await finished();
+  const states = async () => [await stateOfTask(review), (await body(ada.get(`${taskPath(review)}/gold`))).state];
+  async function send(person: Caller, formVersion: number, value: string) {
+    const { versionId: baseVersion, answers: own }: Schemas['SessionView'] = await body(person.get(review.session()));
+    const baseRevision = own.find(({ question }) => question === 'funder')?.revision ?? null;
+    const answers = [{ question: 'funder', value, baseRevision }];
+    await body(person.post(`${review.session()}/complete`, review.body({}, { answers, baseVersion, formVersion })));
+  }
+  await ask(review);
+  for (const value of ['A charty', 'A charity']) await send(ada, 2, value);
+  assert.deepEqual(await states(), ['reconciled', 'current']);
+  await republish(review, [...QUESTIONS, FUNDER, COUNTRY], { policy: ASK });
+  await send(ben, 3, 'A charity');
+  assert.deepEqual(await states(), ['reconciled', 'current']);
+  await send(ada, 3, 'A charity');
+  assert.deepEqual(await states(), ['open', 'outdated']);
+  await verified(review);
 });
 
 test('beside additions under way, the comparison has a reviewer’s earlier correction', async () => {

@@ -8,6 +8,7 @@
 #include "commands/session/taken_back.h"
 #include "evidenced/commands/table.h"
 #include "evidenced/domain/forms/sharing.h"
+#include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/sessions/session_size.h"
 #include "evidenced/records/keys.h"
 
@@ -373,6 +374,12 @@ static const struct evd_form_session_version *restored_version(struct evd_call *
     return evd_accepted_version_has(&state->accepted, answers, count) ? version : NULL;
 }
 
+static bool only_adds(const struct save *state) {
+    const struct evd_accepted_version *accepted = &state->accepted;
+    return accepted->version != NULL && accepted->version->form_version_seq < state->options.request->form_version &&
+           evd_additions_only_add(accepted->answers.pins, state->pins);
+}
+
 struct evd_session_receipt *evd_save_write(struct evd_call *call) {
     const struct evd_save_request *request = options_of(call)->request;
     const struct save *state = call->state;
@@ -389,6 +396,7 @@ struct evd_session_receipt *evd_save_write(struct evd_call *call) {
                                           .changes = {state->changes, state->change_count},
                                           .pack_count = writer.pack_count,
                                           .restores = restored_version(call, state),
+                                          .only_adds = only_adds(state),
                                           .exposed = &state->exposed};
     return evd_session_write(call, &state->read, &outcome, state->changed, state->changed_count);
 }

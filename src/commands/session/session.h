@@ -135,6 +135,7 @@ struct evd_session_outcome {
     int64_t pack_count;      /* of revision packs that were written for it */
 
     const struct evd_form_session_version *restores; /* the candidate of gold that it equals again, or NULL */
+    bool only_adds;                                  /* to its candidate of gold, on a later version of the form */
 };
 
 /** The id of the version that the command writes. */

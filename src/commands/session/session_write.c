@@ -140,9 +140,8 @@ static int64_t write_draft(struct evd_call *call, const struct evd_session_reads
 /* An older daemon would count such a task as waiting. */
 static bool keeps_task_settled(const struct evd_call *call, const struct evd_session_reads *read,
                                const struct evd_session_outcome *outcome) {
-    return outcome->kind == EVD_VERSION_COMPLETE && answers_additions(read, outcome) &&
-           evd_task_state_of(read->update->study, read->form->base.id) == EVD_TASK_RECONCILED &&
-           evd_additions_only_add(read->base_pins, outcome->pins) && evd_call_level(call) >= EVD_LEVEL_IDS;
+    return outcome->only_adds && evd_task_state_of(read->update->study, read->form->base.id) == EVD_TASK_RECONCILED &&
+           evd_call_level(call) >= EVD_LEVEL_IDS;
 }
 
 static int64_t write_study(struct evd_call *call, const struct evd_session_reads *read,

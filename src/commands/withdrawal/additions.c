@@ -14,14 +14,20 @@ static bool asks_any(const struct evd_form *form, evd_uuid member) {
 
 static void excuse(struct evd_call *call, const struct evd_form *stored, evd_uuid member) {
     struct evd_form *form = EVD_CHANGE(call, form, stored);
+    struct evd_definition_event event = {.operation = call->ids.operation};
     for (size_t i = 0; i < form->policies.count; i++) {
         struct evd_version_policy policy = form->policies.items[i];
         if (!asks(&policy, member)) continue;
         EVD_LIST_PUT(evd_call_arena(call), policy.excused, NULL, &member);
         EVD_LIST_PUT(evd_call_arena(call), form->policies, &form->policies.items[i], &policy);
+        if (policy.seq < event.seq) continue;
+        event.seq = policy.seq;
+        event.policy = EVD_CHANGE(call, version_policy, &policy);
     }
     form->policy_generation++;
     EVD_REPLACE_RECORD(call, form, form);
+    /* Gold and comparisons go by the history, in which the newest request says who is excused. */
+    evd_definition_event_write(call, &form->base, EVD_EVENT_POLICY_REVISED, event);
 }
 
 void evd_withdrawal_excuse(struct evd_call *call, const struct evd_workflow *workflow, evd_uuid member) {

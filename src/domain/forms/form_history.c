@@ -3,6 +3,28 @@
 #include "evidenced/domain/forms/form_change.h"
 #include "evidenced/domain/sessions/standing.h"
 
+static size_t count_excused(struct evd_form_history history, int64_t seq) {
+    for (size_t i = history.count; i-- > 0;)
+        if (history.events[i]->policy->seq == seq) return history.events[i]->policy->excused.count;
+    return 0;
+}
+
+struct evd_form_history evd_form_history_with_excuses(struct evd_form_history history, const struct evd_form *form,
+                                                      struct evd_arena *arena) {
+    for (size_t i = 0; i < form->policies.count; i++) {
+        struct evd_version_policy *policy = &form->policies.items[i];
+        if (policy->excused.count <= count_excused(history, policy->seq)) continue;
+        const struct evd_definition_event event = {.seq = policy->seq, .policy = policy, .order = form->base.stamp};
+        const struct evd_definition_event **events =
+            EVD_NEW_ARRAY(arena, const struct evd_definition_event *, history.count + 1);
+        for (size_t at = 0; at < history.count; at++)
+            events[at] = history.events[at];
+        events[history.count++] = evd_arena_copy(arena, &event, sizeof event);
+        history.events = events;
+    }
+    return history;
+}
+
 int64_t evd_form_history_seq(struct evd_form_history history, evd_stamp stamp) {
     int64_t seq = 1;
     for (size_t i = 0; i < history.count && history.events[i]->order <= stamp; i++)

@@ -168,21 +168,13 @@ static void add_additions(struct expected *expected, struct chain *chain, unsign
     if (!are_all_excused) expected->left_to_reconciler[study] = 0;
 }
 
-/* Has this version answered additions that a colleague owes, in a session that the gold was made from? */
+/* While somebody owes additions: is this a later form version of a session that the gold was made from? */
 static bool only_adds(const struct expected *expected, struct chain *chain, unsigned study, evd_uuid candidate,
                       const struct evd_gold_snapshot *gold) {
     const struct evd_form_session_version *now =
         BEHIND_READ(&chain->house, form_session_version, candidate, &chain->arena);
-    bool is_ahead = false, is_compared = false;
-    for (unsigned who = 0; who < MEMBERS; who++) {
-        if ((expected->owed[who] >> study & 1) == 0) continue;
-        const struct chain_stage *stage = &chain->stages[EXTRACTION];
-        const int64_t pinned = chain_session(chain, chain_study(chain, study), who)->pinned_form_version;
-        for (unsigned later = stage->published; later > pinned; later--) {
-            is_ahead |= stage->policies[later].asks_additions && later <= now->form_version_seq;
-            if (stage->policies[later].overrides_earlier) break;
-        }
-    }
+    const bool is_ahead = (by_anybody(expected->owed) >> study & 1) != 0;
+    bool is_compared = false;
     for (size_t i = 0; is_ahead && i < gold->inputs.count; i++) {
         const struct evd_form_session_version *then =
             BEHIND_READ(&chain->house, form_session_version, gold->inputs.items[i], &chain->arena);

@@ -12,6 +12,10 @@ struct evd_form_history {
     size_t count;
 };
 
+/** Adds the excuses that only the form's head has, as of its last write. Release 0.7.0 wrote no event for them. */
+struct evd_form_history evd_form_history_with_excuses(struct evd_form_history history, const struct evd_form *form,
+                                                      struct evd_arena *arena);
+
 /** The version that was published at the stamp; 1 before any republication. */
 int64_t evd_form_history_seq(struct evd_form_history history, evd_stamp stamp);
 
