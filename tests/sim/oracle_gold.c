@@ -2,6 +2,8 @@
 #include "oracle.h"
 
 #include "evidenced/domain/forms/answer.h"
+#include "evidenced/domain/reconciliation/task.h"
+#include "evidenced/domain/sessions/standing.h"
 #include "evidenced/records/list.h"
 
 const struct evd_gold_task *sim_task_of(const struct evd_study *study) {
@@ -71,6 +73,44 @@ static evd_uuid candidate_of(struct sim *sim, const struct evd_form_session *ses
     return is_restored ? session->repeats : first;
 }
 
+static const struct evd_summary_member *counted_member(struct sim *sim, const struct evd_form_session *session) {
+    const struct evd_summary_member *member =
+        evd_task_reviewer(sim_at(sim, SIM_NOW, EVD_IN_STUDY, session->study), session->form, session->author);
+    return evd_standing_qualifies((enum evd_standing)member->standing.value) ? member : NULL;
+}
+
+/* The oldest form version whose additions a reviewer of the study still owes. */
+static int64_t first_owed(struct sim *sim, const struct evd_gold_snapshot *gold, const void **sessions, size_t count) {
+    const struct evd_form *form = sim_at(sim, SIM_NOW, EVD_IN_FORM, gold->form);
+    int64_t first = INT64_MAX;
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_form_session *session = sessions[i];
+        if (!evd_uuid_equal(session->study, gold->study)) continue;
+        const struct evd_summary_member *member = counted_member(sim, session);
+        if (member == NULL || member->lacks_seq == 0 || member->is_excused) continue;
+        for (size_t at = form->policies.count; at-- > 0;) {
+            const struct evd_version_policy *policy = &form->policies.items[at];
+            if (policy->seq <= session->pinned_form_version) break;
+            if (policy->asks_additions && policy->seq < first) first = policy->seq;
+            if (policy->overrides_earlier) break;
+        }
+    }
+    return first;
+}
+
+/* The session as it was last completed before that form version. Without a version, if it began later. */
+static struct evd_form_session before_additions(struct sim *sim, struct evd_form_session session, int64_t seq) {
+    while (!evd_uuid_is_nil(session.current_version)) {
+        const struct evd_form_session_version *version =
+            sim_at(sim, SIM_NOW, EVD_IN_FORM_SESSION_VERSION, session.current_version);
+        session.pinned_form_version = version->form_version_seq;
+        session.repeats = version->repeats;
+        if (version->form_version_seq < seq && version->kind.value == EVD_VERSION_COMPLETE) break;
+        session.current_version = version->base_version;
+    }
+    return session;
+}
+
 void sim_oracle_gold(struct sim *sim, const struct simulated_commit *commit, const struct evd_gold_snapshot *gold,
                      int64_t qualifying) {
     const struct sim_intent *intent = ((const struct sim_attempt *)commit->tag)->intent;
@@ -79,8 +119,17 @@ void sim_oracle_gold(struct sim *sim, const struct simulated_commit *commit, con
         sim_task_of(sim_at(sim, simulated_store_now(sim->store) - 1, EVD_IN_STUDY, gold->study));
     size_t count, current = 0;
     const void **sessions = sim_all(sim, SIM_NOW, EVD_IN_FORM_SESSION, &count);
-    for (size_t i = 0; i < count; i++)
-        current += evd_uuids_contain(gold->inputs, candidate_of(sim, sessions[i]));
+    const int64_t owed_seq = first_owed(sim, gold, sessions, count);
+    for (size_t i = 0; i < count; i++) {
+        struct evd_form_session session = *(const struct evd_form_session *)sessions[i];
+        /* Additions that a colleague owes must stay out of the gold. */
+        if (evd_uuid_equal(session.study, gold->study) && session.pinned_form_version >= owed_seq &&
+            counted_member(sim, &session) != NULL) {
+            session = before_additions(sim, session, owed_seq);
+            qualifying -= evd_uuid_is_nil(session.current_version);
+        }
+        current += evd_uuids_contain(gold->inputs, candidate_of(sim, &session));
+    }
     if (!json_is_true(json_object_get(request, "completeAnyway")) &&
         (current != gold->inputs.count || (int64_t)current != qualifying))
         sim_fail(sim, "gold was published from outdated candidates");
