@@ -55,7 +55,7 @@ test('findings lead to their remedy, and the paper’s files say which were acce
     return unzipSync(readFileSync(await file.path()));
   }
   await page.goto(`${daemon.api}/app/#/projects/${review.project}/prisma?token=${review.admin.token}`);
-  await sees(page, '3 problems to fix');
+  await sees(page, '2 problems to fix');
   await click(page, 'See the checks');
   await click(page, 'List the studies');
   await page.getByRole('link', { name: /trial 3/ }).waitFor();
@@ -70,7 +70,7 @@ test('findings lead to their remedy, and the paper’s files say which were acce
   await audit(page, 'checks');
 
   await visit(page, 'Exports');
-  await sees(page, '2 problems to fix');
+  await sees(page, '1 problem to fix');
   await audit(page, 'paper');
   const files = await paper(),
     file = (name: string) => files[Object.keys(files).find((path) => path.endsWith(name))!]!;
@@ -97,6 +97,6 @@ test('findings lead to their remedy, and the paper’s files say which were acce
   assert.match(strFromU8((await paper())['README.txt']!), /as of 2020-01-01(?!.*effects\.xlsx)/s);
   await visit(page, 'Checks');
   await click(page, 'Reopen');
-  await sees(page, /problems? to fix/);
+  await sees(page, '2 problems to fix');
   assert.deepEqual(faults, []);
 });
