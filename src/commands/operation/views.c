@@ -6,7 +6,7 @@
 #include "commands/support.h"
 #include "evidenced/workflow/independence.h"
 
-/* These sweep the sessions of every form, whoever began them, and their progress is the number of those. */
+/* These operations go through the sessions of all reviewers, so their progress reveals how many there are. */
 static bool counts_sessions(const struct evd_call *call, const struct evd_operation *operation) {
     return operation != NULL &&
            (operation->kind.value == EVD_OPERATION_PUBLICATION ||
