@@ -101,6 +101,9 @@ async function twin(daemon: Daemon, seed: number, isFirst: boolean) {
   await body(admin.post(`${path}/members`, { investigatorId: ben.id, roles: [] }));
   if (seed % 2 === 0) await operate(review, `members/${ben.id}/release`, {});
 
+  // The notice goes to those who extract when a background job delivers it, so the viewer's roles must not change yet.
+  if (formVersion > 1)
+    await until('the notice', async () => (await viewer.get(`${path}/inbox`)).text.includes('"kind":"published"'));
   await ranked(screening);
   await until('the search index', async () => !(await read(review, '/search?q=aspirin')).indexing);
   await until('the stored totals', async () => (await body(cy.get(`${path}/overview`))).complete);
