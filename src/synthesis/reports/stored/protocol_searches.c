@@ -113,10 +113,23 @@ static void read_stated(struct evd_protocol_reading *reading, struct evd_buffer 
     }
 }
 
+/* Searches of one millisecond stay in the order in which they were read, which is that of their recording. */
 static int compare_times(const void *left, const void *right) {
-    const struct evd_protocol_search *a = left, *b = right;
-    if (a->recorded_at != b->recorded_at) return a->recorded_at < b->recorded_at ? -1 : 1;
-    return evd_uuid_compare(a->id, b->id);
+    const struct evd_protocol_search *const *a = left, *const *b = right;
+    if ((*a)->recorded_at != (*b)->recorded_at) return (*a)->recorded_at < (*b)->recorded_at ? -1 : 1;
+    return (*a > *b) - (*a < *b);
+}
+
+static struct evd_protocol_search *oldest_first(const struct evd_protocol_search *items, size_t count,
+                                                struct evd_arena *arena) {
+    const struct evd_protocol_search **order = EVD_NEW_ARRAY(arena, const struct evd_protocol_search *, count);
+    struct evd_protocol_search *sorted = EVD_NEW_ARRAY(arena, struct evd_protocol_search, count);
+    for (size_t i = 0; i < count; i++)
+        order[i] = &items[i];
+    qsort(order, count, sizeof(void *), compare_times);
+    for (size_t i = 0; i < count; i++)
+        sorted[i] = *order[i];
+    return sorted;
 }
 
 void evd_protocol_read_searches(struct evd_protocol_reading *reading) {
@@ -125,9 +138,8 @@ void evd_protocol_read_searches(struct evd_protocol_reading *reading) {
     read_imports(reading, &found);
     read_steps(reading, &found);
     read_stated(reading, &found);
-    struct evd_protocol_search *items = (struct evd_protocol_search *)found.bytes;
-    size_t count = found.size_bytes / sizeof *items;
-    qsort(items, count, sizeof *items, compare_times);
+    size_t count = found.size_bytes / sizeof(struct evd_protocol_search);
+    struct evd_protocol_search *items = oldest_first((struct evd_protocol_search *)found.bytes, count, reading->kept);
     count = evd_searches_join(items, count, reading->kept);
     size_t unlisted = count > EVD_LIMIT_SEARCHES ? count - EVD_LIMIT_SEARCHES : 0;
     reading->protocol.searches.items = items + unlisted;
