@@ -25326,6 +25326,87 @@ paths:
         - StoreCorrupt
         - ClockDrift
         - OutOfMemory
+  /v1/projects/{project}/protocol/methods:
+    post:
+      operationId: chooseMethods
+      tags:
+        - Analyses
+      summary: State the review's statistical methods
+      description: |-
+        The analyses that had the earlier model and interval get the new ones, and so do later analyses that name none. Plots and the manuscript report only the chosen tests. ListAnalyses has the present methods. The receipt has their new version.
+
+        Needs the role `admin` or `reconciler`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ChooseMethodsRequest"
+            example:
+              methods:
+                version: 0
+                model: derSimonianLaird
+                hartungKnapp: true
+                regressionTest: true
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d
+                stamp: "117203451199488002"
+                id: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/SetMemberConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ChooseMethods
+      x-capability: export
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - ValidationFailed
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
   /v1/projects/{project}/import-doubts/confirm:
     post:
       operationId: confirmImportDoubts
@@ -36246,7 +36327,7 @@ components:
           description: An SMD pools only these, by default final scores. A mean difference prefers them where a study has both.
         model:
           $ref: "#/components/schemas/PoolingModel"
-          description: By default `reml`.
+          description: By default `reml`. A new analysis that names no model and no interval gets those of the review's methods.
         hartungKnapp:
           type: boolean
           description: Use the Hartung-Knapp interval instead of Wald's. With `glmm`, use the t distribution.
@@ -36367,7 +36448,7 @@ components:
           description: Pool the mean of the intervention's arms, without a comparison. Needs the measure `MD`.
         smallStudyTests:
           type: boolean
-          description: Give the funnel plot, its tests, and trim and fill from three studies instead of ten.
+          description: Give the funnel plot and its tests from three studies instead of ten.
         role:
           $ref: "#/components/schemas/AnalysisRole"
           description: Its place in the paper. By default `main`, or `sensitivity` with `withoutHighRisk`. An update that omits it
@@ -36388,13 +36469,19 @@ components:
           description: Pool only what meets all of these. An update that omits stored ones needs `resetsOmitted`.
         trimFillEstimator:
           $ref: "#/components/schemas/TrimFillEstimator"
-          description: By default `L0`. An update that omits a stored `R0` needs `resetsOmitted`.
+          description: Report trim and fill with this estimator, whatever the review's methods say. An update that omits a stored
+            `R0` needs `resetsOmitted`.
         ids:
           type: array
           maxItems: 20000
           items:
             $ref: "#/components/schemas/NamedId"
           description: What its outcomes and subgroups refer to. Send them back. A name without one means what has that label now.
+        mainAnalysisId:
+          type: string
+          format: uuid
+          description: For a subgroup or sensitivity analysis, the one that it belongs to. By default, the main analysis of the
+            same comparison, outcomes and times. An update that omits it keeps it, unless it has `resetsOmitted`.
     AnalysisDefinitionInput:
       type: object
       description: What one meta-analysis pools, and how.
@@ -36471,7 +36558,7 @@ components:
           description: An SMD pools only these, by default final scores. A mean difference prefers them where a study has both.
         model:
           $ref: "#/components/schemas/PoolingModelOrNull"
-          description: By default `reml`.
+          description: By default `reml`. A new analysis that names no model and no interval gets those of the review's methods.
         hartungKnapp:
           type:
             - boolean
@@ -36636,7 +36723,7 @@ components:
           type:
             - boolean
             - "null"
-          description: Give the funnel plot, its tests, and trim and fill from three studies instead of ten.
+          description: Give the funnel plot and its tests from three studies instead of ten.
         role:
           $ref: "#/components/schemas/AnalysisRoleOrNull"
           description: Its place in the paper. By default `main`, or `sensitivity` with `withoutHighRisk`. An update that omits it
@@ -36661,7 +36748,8 @@ components:
           description: Pool only what meets all of these. An update that omits stored ones needs `resetsOmitted`.
         trimFillEstimator:
           $ref: "#/components/schemas/TrimFillEstimatorOrNull"
-          description: By default `L0`. An update that omits a stored `R0` needs `resetsOmitted`.
+          description: Report trim and fill with this estimator, whatever the review's methods say. An update that omits a stored
+            `R0` needs `resetsOmitted`.
         ids:
           type:
             - array
@@ -36670,6 +36758,13 @@ components:
           items:
             $ref: "#/components/schemas/NamedIdInput"
           description: What its outcomes and subgroups refer to. Send them back. A name without one means what has that label now.
+        mainAnalysisId:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: For a subgroup or sensitivity analysis, the one that it belongs to. By default, the main analysis of the
+            same comparison, outcomes and times. An update that omits it keeps it, unless it has `resetsOmitted`.
       additionalProperties: false
     AnalysisExclusion:
       type: object
@@ -36836,6 +36931,15 @@ components:
         outcomeSorting:
           $ref: "#/components/schemas/OutcomeSorting"
           description: The sorted outcomes and times.
+        methods:
+          $ref: "#/components/schemas/ReviewMethods"
+          description: The review's statistical methods, or the defaults.
+        ownModelCount:
+          type: integer
+          format: int64
+          minimum: 0
+          maximum: 200
+          description: How many analyses have another model or interval than those.
     AnalysisNumber:
       type: object
       description: One final answer that a row uses.
@@ -37450,6 +37554,15 @@ components:
           maxLength: 1000
           x-max-bytes: 1000
           description: Why the funnel plot and its tests may mislead in this analysis.
+        chosen:
+          type: array
+          maxItems: 8
+          items:
+            type: string
+            maxLength: 40
+            x-max-bytes: 40
+          description: Which of `regression`, `begg` and `trimAndFill` the review reports. The others are in no plot and no
+            manuscript.
     AnalysisSource:
       type: object
       description: One reported result that a row uses.
@@ -39473,6 +39586,9 @@ components:
           items:
             $ref: "#/components/schemas/CatalogueItem"
           description: Its items, in order.
+        work:
+          $ref: "#/components/schemas/ReferenceFields"
+          description: The tool's citation in parts, which the manuscript's list of references uses.
     ChangeDirection:
       type: object
       description: The direction of changes from baseline, as they were entered.
@@ -39974,6 +40090,21 @@ components:
         - missing
         - authors
         - notApplicable
+    ChooseMethodsRequest:
+      type: object
+      description: The next methods.
+      required:
+        - methods
+      properties:
+        methods:
+          $ref: "#/components/schemas/ReviewMethodsInput"
+          description: All of them.
+        changesAll:
+          type:
+            - boolean
+            - "null"
+          description: Also change the analyses that have a model or an interval of their own.
+      additionalProperties: false
     CitationPage:
       type: object
       description: One page of citations.
@@ -40644,8 +40775,9 @@ components:
             type: string
             maxLength: 40
             x-max-bytes: 40
-          description: Which of `direction`, `size`, `certainty`, the analysis's `restriction` and the authors' own `wording`
-            differ, or else `statement` if only the sentences can tell. Empty unless both times have a conclusion.
+          description: Which of `direction`, `size`, `certainty`, the results' `time`, the analysis's `restriction` and the
+            authors' own `wording` differ, or else `statement` if only the sentences can tell. Empty unless both times
+            have a conclusion.
         before:
           $ref: "#/components/schemas/GradeConclusion"
           description: Absent if the row had no rating or no result.
@@ -46268,6 +46400,37 @@ components:
           type: string
           format: uuid
           description: A digest of the analysis's restrictions, whatever their labels and order. Absent without any.
+        intervention:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Its name. This and the next five are absent in a row without an analysis, and in a version saved before
+            0.8.0.
+        comparator:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Likewise.
+        outcome:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The row's name for it.
+        event:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: What the numbers count, if that is named.
+        time:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The times of the pooled results, or else the row's follow-up.
+        subgroup:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Absent for the total.
     GradeDefinition:
       type: object
       description: What a summary-of-findings table shows.
@@ -46912,6 +47075,11 @@ components:
             maxLength: 20000
             x-max-bytes: 20000
           description: What helps to choose the size.
+        contradiction:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: Where the current rating's size or design contradicts the records. The checks list it.
     GradeState:
       type: string
       description: A rating is outdated while its row has another result than the one that its author saw.
@@ -53488,6 +53656,10 @@ components:
           format: int64
           minimum: 0
           description: How many settings were changed after the work began and then restored. They are no amendments.
+        modelChosenLate:
+          type: boolean
+          description: An analysis left the default model after the work began, before the review had chosen methods or a version.
+            That is no amendment.
     ProtocolSearch:
       type: object
       description: One search of one source.
@@ -53605,6 +53777,11 @@ components:
         subjects:
           $ref: "#/components/schemas/ReviewSubjects"
           description: Who was studied.
+        subjectsName:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: What the numbers count if `subjects` is `other`, as a plural within a sentence, such as "aneurysms".
     ProtocolStatementsInput:
       type: object
       description: What only the authors can state.
@@ -53702,6 +53879,13 @@ components:
         subjects:
           $ref: "#/components/schemas/ReviewSubjectsOrNull"
           description: Who was studied.
+        subjectsName:
+          type:
+            - string
+            - "null"
+          maxLength: 40
+          x-max-bytes: 40
+          description: What the numbers count if `subjects` is `other`, as a plural within a sentence, such as "aneurysms".
       additionalProperties: false
     PublicationInProgress:
       type: object
@@ -56451,6 +56635,69 @@ components:
           items:
             $ref: "#/components/schemas/TemplateSection"
           description: The parts of its form.
+    ReviewMethods:
+      type: object
+      description: The methods that the review states once, for all its analyses.
+      required:
+        - version
+        - model
+      properties:
+        version:
+          type: integer
+          format: int64
+          minimum: 0
+          description: 0 until somebody has chosen them. In a request, the version that you saw.
+        model:
+          $ref: "#/components/schemas/PoolingModel"
+          description: An analysis whose measure rules out Mantel-Haenszel gets inverse variance. With `reml`, one with `glmm`
+            stays a GLMM.
+        hartungKnapp:
+          type: boolean
+          description: Use the Hartung-Knapp interval instead of Wald's.
+        regressionTest:
+          type: boolean
+          description: Report the regression test of a funnel plot's asymmetry.
+        beggTest:
+          type: boolean
+          description: Report Begg's rank correlation test.
+        trimAndFill:
+          $ref: "#/components/schemas/TrimFillEstimator"
+          description: Report trim and fill, with this estimator.
+    ReviewMethodsInput:
+      type: object
+      description: The methods that the review states once, for all its analyses.
+      required:
+        - version
+        - model
+      properties:
+        version:
+          type: integer
+          format: int64
+          minimum: 0
+          description: 0 until somebody has chosen them. In a request, the version that you saw.
+        model:
+          $ref: "#/components/schemas/PoolingModel"
+          description: An analysis whose measure rules out Mantel-Haenszel gets inverse variance. With `reml`, one with `glmm`
+            stays a GLMM.
+        hartungKnapp:
+          type:
+            - boolean
+            - "null"
+          description: Use the Hartung-Knapp interval instead of Wald's.
+        regressionTest:
+          type:
+            - boolean
+            - "null"
+          description: Report the regression test of a funnel plot's asymmetry.
+        beggTest:
+          type:
+            - boolean
+            - "null"
+          description: Report Begg's rank correlation test.
+        trimAndFill:
+          $ref: "#/components/schemas/TrimFillEstimatorOrNull"
+          description: Report trim and fill, with this estimator.
+      additionalProperties: false
     ReviewSubjects:
       type: string
       description: Who or what was studied.
@@ -58804,6 +59051,7 @@ components:
             - reason
             - analysis
             - sorting
+            - methods
             - synthesis
             - table
             - rating

@@ -55,6 +55,12 @@ check-tutorial: $(PROGRAMS) console
 	@EVIDENCED_BIN=$(abspath $(O)) $(NODE) --test tests/tutorial/page.test.mjs
 	@$(NODE) tests/tutorial/run.mjs docs/api/tutorial.md $(O) $(BUILD)/totals/$@@$(PROFILE)
 
+.PHONY: manuscripts
+
+# manuscripts: write the expected manuscripts in tests/fixtures/manuscripts, to be read before they are committed
+manuscripts: $(BUILD)/http/compiled $(PROGRAMS)
+	@WRITES_EXPECTED=1 NODE=$(NODE) EVIDENCED_BIN=$(abspath $(O)) tests/http/run -f manuscript_kinds $(BUILD)/http
+
 # tutorial: write what the commands print now into docs/api/tutorial.md, to be read before it is committed
 tutorial: $(PROGRAMS) console
 	@$(DEMO_NODE)

@@ -20,6 +20,12 @@ bool evd_text_equal_ignoring_case(struct evd_text a, struct evd_text b) {
     return true;
 }
 
+bool evd_text_ends_with(struct evd_text text, struct evd_text suffix) {
+    if (suffix.size_bytes > text.size_bytes) return false;
+    return suffix.size_bytes == 0 ||
+           memcmp(text.bytes + text.size_bytes - suffix.size_bytes, suffix.bytes, suffix.size_bytes) == 0;
+}
+
 bool evd_text_starts_with(struct evd_text text, struct evd_text prefix) {
     return text.size_bytes >= prefix.size_bytes &&
            evd_text_equal((struct evd_text){text.bytes, prefix.size_bytes}, prefix);

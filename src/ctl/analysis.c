@@ -217,3 +217,29 @@ const struct evd_ctl_verb evd_ctl_verb_analysis_show = {
     .summary = "Pool an analysis, and name the studies that it leaves out.",
     .run = show,
 };
+
+static enum evd_ctl_exit show_methods(struct evd_ctl *ctl, json_t *view) {
+    return evd_ctl_print_file(ctl, json_pack("{sO*}", "methods", json_object_get(view, "methods")));
+}
+
+static enum evd_ctl_exit methods(struct evd_ctl *ctl) {
+    return evd_ctl_get(ctl, EVD_CTL_PATH_LIST_ANALYSES, NULL, show_methods);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_analysis_methods = {
+    EVD_CTL_PROJECT_VERB("analysis methods", "", TEXT, 0, EVD_CTL_ASKING, 0),
+    .summary = "Print the review's statistical methods as a file to edit.",
+    .example = "evidencectl analysis methods >methods.json",
+    .run = methods,
+};
+
+static enum evd_ctl_exit choose(struct evd_ctl *ctl) {
+    return evd_ctl_post_file(ctl, EVD_CTL_PATH_CHOOSE_METHODS, NULL, ctl->operands[0]);
+}
+
+const struct evd_ctl_verb evd_ctl_verb_analysis_choose = {
+    EVD_CTL_PROJECT_VERB("analysis choose", "FILE", FILE, 1, EVD_CTL_CHANGING, 0),
+    .summary = "State the review's statistical methods.",
+    .details = "FILE is JSON, as analysis methods prints it. The analyses that had the earlier model follow.",
+    .run = choose,
+};

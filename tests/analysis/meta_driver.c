@@ -96,7 +96,7 @@ static struct evd_meta_result analyse(const json_t *json, struct evd_arena *aren
         .has_subgroups = json_object_get(json_array_get(given, 0), "subgroup") != NULL,
         .totals = (enum evd_meta_totals)number(json, "totals"),
         .requests_funnel = number(json, "funnel") > 0,
-        .trims_by_r0 = number(json, "r0") > 0,
+        .asymmetry = {.has_begg = true, .has_trim_fill = true, .trims_by_r0 = number(json, "r0") > 0},
         .moderators = moderators,
         .moderator_count = (size_t)number(json, "moderators"),
     };

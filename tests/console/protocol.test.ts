@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { Caller } from '../http/support/caller.js';
+import { gradedReview } from '../http/support/grade.js';
 import { republishProfile } from '../http/support/publishing.js';
 import type { Schemas } from '../http/support/caller.js';
 import { choice } from '../http/support/outcome-form.js';
@@ -135,4 +136,21 @@ story('an analysis is planned before any study is extracted', async () => {
 
   await page.getByRole('link', { name }).click();
   await sees(page, 'Edit the analysis');
+});
+
+story('the methods are chosen once, and the analyses follow', async () => {
+  const review = await gradedReview(daemon);
+  const page = await open(review.admin, `/projects/${review.project}/protocol`);
+  await click(page, 'Choose the methods');
+  await page.getByRole('combobox', { name: 'Model' }).selectOption('derSimonianLaird');
+  await page.getByRole('checkbox', { name: 'Begg’s test' }).check();
+  await audit(page, 'protocol-methods');
+  await click(page, 'Save the methods');
+  await sees(page, 'Regression test, Begg’s test');
+  const { items }: Schemas['AnalysisList'] = await body(review.admin.get(`${review.path}/analyses`));
+  assert.deepEqual(
+    items.map(({ definition }) => definition.model),
+    ['derSimonianLaird', 'derSimonianLaird'],
+  );
+  assert.deepEqual((await protocolOf(review)).amendments, []);
 });

@@ -312,8 +312,10 @@ test('additions are not independent once their reviewer has asked to see a colle
 });
 
 const methods = async (review: Review) => (await review.admin.get(`${review.path}/exports/methods.txt`)).text;
-const lateItems = async (review: Review) => (await methods(review)).match(/We added .*? later\. .*?\./g) ?? [];
-const funderWas = (how: string) => [`We added “Funder” to the form later. For 1 study, it was ${how}.`];
+const lateItems = async (review: Review) => (await methods(review)).match(/We added .*? had begun\. .*?\./g) ?? [];
+const funderWas = (how: string) => [
+  `We added “Funder” to the data items after extraction had begun. For 1 study, it was ${how}.`,
+];
 
 test('the methods say that an addition is not collected yet, until both reviewers have answered it', async () => {
   const { review, ada, ben } = await finished();

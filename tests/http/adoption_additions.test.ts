@@ -81,9 +81,9 @@ test('the importer’s appraisal is added to her forms, and the results stay', a
     ['Low', 'High'],
   );
   const methods = textOf(await manuscriptOf(review), 'collection');
-  assert.match(methods, /were imported for 2 studies/);
+  assert.match(methods, /Describe how the imported data were collected/);
   assert.doesNotMatch(methods, /We revised/);
-  assert.match(methods, /to the form later\. For 2 studies, they were imported from a file\./);
+  assert.match(methods, /had begun\. For 2 studies, they were taken from an earlier extraction\./);
 
   const again = await External.ofForm(review);
   const second = await again.load([SHEET[0]!, SHEET[1]!, 'So,2010,1,1'], `reviewer=${review.admin.id}`, 'dryRun=true');

@@ -154,7 +154,9 @@ test('the manuscript does not call a completed checklist unfinished', async () =
 
 test('a form with only a checklist does not claim to judge the risk of bias', async () => {
   const review = await reviewOf(daemon, [() => ({ a: 'yes', b: 'no', c: 'yes' })], checklist({}, {}));
-  assert.match(textOf(await manuscriptOf(review)), /asked for an appraisal of each study\./);
+  const methods = textOf(await manuscriptOf(review), 'bias-methods');
+  assert.match(methods, /^The quality was judged for each study/);
+  assert.doesNotMatch(methods, /risk of bias/);
 });
 
 test('cut-offs in percent leave out the items that do not apply', async () => {
@@ -279,8 +281,7 @@ test('the methods do not claim a tool with which no study was judged', async () 
   const review = await reviewOf(daemon, MIXED.slice(0, 2), [...RESULTS, ...trialTool, ...checklist()]);
   const methods = textOf(await manuscriptOf(review), 'bias-methods');
   assert.match(methods, /was judged for each study in the domains of Trial tool/);
-  assert.match(methods, /No included study was fully judged with the form's tool “Cohort list”\./);
-  assert.doesNotMatch(methods, /the quality was judged/);
+  assert.doesNotMatch(methods, /quality was judged|Cohort list/);
 });
 
 test('a result that other cut-offs moved is not put down to corrected data', async () => {

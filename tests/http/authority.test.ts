@@ -100,7 +100,7 @@ const rights: [Role[], string[]][] = [
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['listWork', 'listProfiles', 'getProfile', 'getProfileVersion', 'getScreening']],
   [['admin', 'reviewer', 'reconciler', 'queryReviewer', 'observer'], ['listOwnVotes', 'getHighlights']],
   [['admin', 'reconciler'], [
-    'listAnalyses', 'createAnalysis', 'updateAnalysis', 'deleteAnalysis', 'sortArms', 'sortOutcomes', 'confirmImportDoubts', 'getImportReport', 'proposeAnalyses', 'getAnalysisResult',
+    'listAnalyses', 'createAnalysis', 'updateAnalysis', 'deleteAnalysis', 'sortArms', 'sortOutcomes', 'chooseMethods', 'confirmImportDoubts', 'getImportReport', 'proposeAnalyses', 'getAnalysisResult',
     'exportAnalysisForest', 'exportAnalysisFunnel', 'exportAnalysisBubble', 'exportAnalysisRows', 'exportAnalysisNetwork', 'exportAnalysisMethods', 'exportAnalysisMetafor',
     'listResultsNotPooled', 'exportNotPooledCsv', 'exportNotPooledXlsx',
   ]],

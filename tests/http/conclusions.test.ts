@@ -30,7 +30,11 @@ test('a version stores its conclusions, and the same ones are unchanged', async 
     direction: 'benefit',
     size: 'important',
     certainty: 'high',
-    statement: 'The use of drug improves pain at 8 weeks.',
+    statement: 'Pain at 8 weeks: the intervention (Drug versus Placebo) improves the outcome.',
+    intervention: 'Drug',
+    comparator: 'Placebo',
+    outcome: 'Pain at 8 weeks',
+    time: '8 weeks',
   });
   const { conclusions, unchangedConclusions } = await changes();
   assert.deepEqual([conclusions, unchangedConclusions], [undefined, 1]);
@@ -55,7 +59,10 @@ test('a changed direction comes first, before and after the rating is confirmed'
   await rated.rate();
   const text = await section();
   assert.match(text, /^One conclusion differs from the previous version\./);
-  assert.match(text, /changed in direction\. Before: .* improves pain .* High certainty\. Now: .* worsens pain /);
+  assert.match(
+    text,
+    /changed in direction\. Before: .* improves the outcome\. High certainty\. Now: .* worsens the outcome/,
+  );
   assert.doesNotMatch(text, /unchanged/);
   const second = await published.save('Update');
   assert.match(await published.text(`versions/${second}/review.html`), /changed in direction\. Before: /);
@@ -69,6 +76,7 @@ test('a changed threshold, size, certainty or sentence changes the conclusion', 
   assert.deepEqual(await parts(), [['size']]);
   assert.match((await changes()).conclusions![0]!.afterText!, /makes little or no difference/);
 
+  await rated.edit({ importantDifference: '5' });
   await rated.rate({ size: 'small' });
   assert.equal(await parts(), undefined);
   const small = await published.save('Small');
@@ -102,7 +110,7 @@ test('a conclusion without a size or a direction is compared by its sentence', a
 test('a conclusion whose row is removed is no longer drawn', async () => {
   const { published, rated, section } = await updating();
   await published.post(`grade-tables/${rated.table}/delete`, { baseVersion: 1 });
-  assert.match(await section(), /: no longer drawn\. Before: The use of drug improves pain/);
+  assert.match(await section(), /: no longer drawn\. Before: The intervention \(Drug versus Placebo\) improves/);
 });
 
 test('undone settings are one note, and an analysis that follows a version is an amendment', async () => {
@@ -122,7 +130,7 @@ test('undone settings are one note, and an analysis that follows a version is an
   assert.deepEqual(await protocol(), [2]);
   assert.match(
     textOf(await manuscriptOf(review), 'amendments'),
-    /no lasting change .* During the work, 2 settings were tried and undone\.$/,
+    /No amendment .* During the work, 2 settings were tried and undone\.$/,
   );
 
   await published.redefine({ model: 'reml' });

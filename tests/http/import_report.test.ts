@@ -153,14 +153,14 @@ test('an unanswered doubt leaves only its own analysis unconfirmed, until a pers
   assert.doesNotMatch(doubted.forestSvg, /Favours/);
   assert.equal((await result('Fatigue')).unconfirmed, undefined);
   assert.equal((await findings()).length, 1);
-  const favouring = (await manuscript()).split(/favour/i).length;
+  const benefits = (await manuscript()).split('a better outcome').length;
 
   assert.match(runIn(review, 'report'), /^doubt1 +Pain /m);
   runIn(review, 'confirm', 'doubt1');
   const confirmed = await result('Pain');
   assert.deepEqual([confirmed.unconfirmed, confirmed.better, confirmed.pooled.estimate], [undefined, 'lower', '-2']);
   assert.match(confirmed.forestSvg, /Favours/);
-  assert.ok((await manuscript()).split(/favour/i).length > favouring);
+  assert.ok((await manuscript()).split('a better outcome').length > benefits);
   assert.deepEqual(await findings(), []);
   assert.ok((await get('/import-report')).doubts[0].confirmedAt);
   await verified(review);

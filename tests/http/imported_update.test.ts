@@ -101,7 +101,7 @@ test('a correction names the copies that it missed, and the methods say that imp
   assert.deepEqual([result.replace(', Open', ''), ...unchangedIn!].sort(), ['Pain', 'Pain by blinding']);
   const manuscript = await manuscriptOf(review);
   assert.match(textOf(manuscript, 'changes'), /In Aas 1957, the earlier numbers of “Pain.*” still stand under “Pain/);
-  assert.match(textOf(manuscript, 'collection'), /\(3 studies\)\. We revised the imported data of 1 study\./);
+  assert.match(textOf(manuscript, 'collection'), /We revised the earlier data of 1 study\./);
 
   await replace(aas, 21, 12);
   assert.deepEqual(
@@ -129,7 +129,7 @@ test('the form lists the subgroups of an outcome, and a study in none of them is
     JSON.stringify(await get('/checks')),
     /Is in none of the subgroups that this analysis lists, and is shown under: Unblinded/,
   );
-  assert.match(textOf(await manuscriptOf(review), 'synthesis'), /Subgroups by the review’s categories were compared/);
+  assert.match(textOf(await manuscriptOf(review), 'synthesis'), /Subgroups were compared/);
 });
 
 test('a title keeps the time of its outcome when one study states that time too', async () => {
@@ -149,9 +149,12 @@ test('the manuscript does not describe a trial by the headings of its analyses',
   assert.match(table, /,Arms,/);
   assert.deepEqual(cells(table, 'Study', 'Arms'), ['Aas 1957|', 'Berg 1992|', 'Cole 2000|']);
   assert.doesNotMatch(textOf(manuscript), /no result for its outcome/);
-  assert.match(textOf(manuscript, 'reporting-bias'), /1\.1: Pain \| 2 \| Not known \| 0 /);
-  assert.match(textOf(manuscript, 'amendments'), /^The published review's analyses were imported with it/);
-  assert.match(textOf(manuscript, 'reporting-bias'), /imported without it\. They may have reported it/);
+  assert.match(textOf(manuscript, 'reporting-bias'), /1\.1: Pain \| 2 \| Not known \| 0$/m);
+  assert.match(
+    textOf(manuscript, 'amendments'),
+    /^\[Say whether the analyses were planned in advance: the imported file/,
+  );
+  assert.match(textOf(manuscript, 'reporting-bias'), /not sought\. They may have reported it/);
   assert.doesNotMatch((await review.admin.get(`${review.path}/exports/review.html`)).text, /, Not specified, /);
 });
 

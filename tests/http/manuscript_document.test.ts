@@ -85,7 +85,7 @@ test('an analysis is reported with the numbers of its result, and shared methods
   assert.ok(forestSvg.includes(estimate!));
   for (const sentence of [
     `In 10 studies with 2,000 participants, the pooled mean difference was ${estimate} VAS (95% CI ${lower} to ${upper};`,
-    'This favours drug.',
+    'Pain at 8 weeks: the intervention (Drug versus Placebo) was associated with a better outcome.',
     `I² was ${Math.round(Number(total!.i2))}%`,
     'was “Low” for 9 results and “High” for 1.',
     `ranged from ${twoPlaces(`${Math.min(...without)}`)} to ${twoPlaces(`${Math.max(...without)}`)}.`,
@@ -105,7 +105,7 @@ test('an analysis is reported with the numbers of its result, and shared methods
     synthesis,
     /Wald confidence intervals \(analyses 1 and 3\)\..*Knapp confidence intervals \[\d+\] \(analysis 2\)\./,
   );
-  assert.match(synthesis, /\nAnalysis 3\. Subgroups by in children were pooled separately/);
+  assert.match(synthesis, /\nAnalysis 3\. Subgroups \(In children\) were pooled separately/);
   assert.equal(synthesis.split('We repeated the analysis without each study in turn.').length, 2);
   assert.match(
     textOf(manuscript, 'reporting-bias-methods'),
@@ -357,12 +357,9 @@ test('a review from a sheet is called imported, and nobody screened or extracted
   const { id } = await body(admin.ask('POST', path, { text, headers: { 'Content-Type': 'text/csv' } }));
   const review = Review.of(daemon, admin, id);
   const manuscript = await checked(review);
-  assert.match(
-    textOf(manuscript, 'sources'),
-    /^Studies were imported on .* from a spreadsheet\. It held .*\(n = 2\)\. \[/,
-  );
-  assert.match(textOf(manuscript, 'selection'), /^The studies in .* were taken as included \(2 records\)\./);
-  assert.match(textOf(manuscript, 'collection'), /used without a second extraction \(2 studies\)\./);
+  assert.match(textOf(manuscript, 'sources'), /^\[Add the date on which each source was last searched/);
+  assert.match(textOf(manuscript, 'selection'), /^\[Describe how the imported studies were selected\.\]$/);
+  assert.match(textOf(manuscript, 'collection'), /^\[Describe how the imported data were collected\.\]/);
   assert.match(textOf(manuscript, 'flow'), /The review included 2 studies \(Figure 1\)\./);
   assert.match(textOf(manuscript, 'characteristics'), /\nBerg 2019 \[\d\] \|/);
   assert.match(textOf(manuscript, 'analysis-'), /^In 2 studies \(n = 400\), the pooled risk ratio/);
@@ -381,7 +378,10 @@ test('a review from a sheet is called imported, and nobody screened or extracted
   const lund = items.find(({ year }) => year === 2020)!;
   await posted(admin, `${review.path}/studies/${lund.id}/remove`, { reason: 'Retracted' });
   const updated = await checked(review);
-  assert.match(textOf(updated, 'sources'), /identified from \[name the source\] \(n = 1.*carried over .* \(n = 1\)/);
+  assert.match(
+    textOf(updated, 'sources'),
+    /identified from \[name the source\] \(n = 1.*identified before these searches \(n = 1\)/,
+  );
   assert.match(textOf(updated, 'flow'), /included 1 study \(Figure 1\)\..* spreadsheet, 1 is no longer included\./);
   assert.match(textOf(updated, 'flow'), /does not say how many records.*1 study from the imported spreadsheet/);
   assert.doesNotMatch(textOf(updated, 'sources') + textOf(updated, 'flow'), /(earlier|previous) version/);

@@ -1,11 +1,15 @@
-// The words of whole manuscripts and their plots, for each kind of review on the form that it starts with.
+// Whole manuscripts with the words of their plots, for each kind of review on the form that it starts with.
+// `make manuscripts` rewrites the expected files. Read their diff as an editor would.
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
-import { confirm, pooled } from './support/analyses.js';
+import { chooseMethods, confirm, pooled } from './support/analyses.js';
 import { Daemon } from './support/daemon.js';
-import { manuscriptOf, textOf, type Manuscript } from './support/manuscript.js';
-import { add } from './support/outcome-form.js';
+import { judgement, rateAll, stateKind } from './support/grade.js';
+import { manuscriptOf, partsOf, textOf, type Manuscript } from './support/manuscript.js';
+import { add, choice, QUESTIONS, reviewOf as reviewWith } from './support/outcome-form.js';
+import { means, trial } from './support/pooling.js';
 import type { Tree } from './support/results.js';
 import { Review } from './support/review.js';
 import { body } from './support/screening.js';
@@ -73,9 +77,59 @@ function wordsOf(manuscript: Manuscript): string {
   );
 }
 
-function assertHas(text: string, ...sentences: string[]) {
-  for (const sentence of sentences) assert.ok(text.includes(sentence), `${sentence}\n${text}`);
+/** Each section's heading and lines, then its plots' words, then the references. */
+function documentOf({ sections, references }: Manuscript): string {
+  const blocks = sections.flatMap((section) => [
+    `${'#'.repeat(section.level)} ${section.title}`,
+    textOf({ sections: [section] } as Manuscript),
+    ...section.blocks.flatMap(({ figure }) => figure?.pages.map(({ svg }) => `    ${plain(svg).trim()}`) ?? []),
+  ]);
+  return [...blocks, references.map(({ number, text }) => `${number}. ${text}`).join('\n')]
+    .filter(Boolean)
+    .join('\n\n');
 }
+
+async function assertExpected(review: Review, name: string) {
+  const { paper, supplement } = await partsOf(review);
+  const path = `tests/fixtures/manuscripts/${name}.txt`;
+  const text = `${documentOf(paper)}\n\n==== Supplement ====\n\n${documentOf(supplement)}\n`
+    .replace(/version \d+\.\d+\.\d+/, 'version N')
+    .replace(/\d\d? [A-Z][a-z]+ 20\d\d/g, 'DATE');
+  if (process.env['WRITES_EXPECTED']) writeFileSync(path, text);
+  assert.equal(text, readFileSync(path, 'utf8'));
+}
+
+const DOWN = { imprecision: [1, 'The interval is wide'] as [number, string] };
+
+test('an intervention, with subgroups, a sensitivity analysis and chosen methods', async () => {
+  const deaths = [40, 30, 20, 8, 3, 12, 25, 17, 6, 33, 14].map((events, at) => () => ({
+    ...trial(
+      { outcome: 'Death from stroke', format: 'events' },
+      {
+        Aspirin: { events, participants: 100 + 20 * at },
+        Warfarin: { events: events + 7, participants: 100 + 20 * at },
+      },
+    )(),
+    design: at < 9 ? 'parallel' : 'cohort',
+    children: at % 2 === 0,
+    biasOverall: at === 1 ? 'High' : 'Low',
+  }));
+  const pain = [30, 33, 36].map((mean) => means({ Aspirin: mean, Warfarin: 40 }, { listed: 'pain' }));
+  const questions = [choice('design', undefined, 'parallel', 'cohort'), ...QUESTIONS.slice(1)] as typeof QUESTIONS;
+  const review = await stateKind(await reviewWith(daemon, [...deaths, ...pain], questions));
+  await chooseMethods(review, { model: 'derSimonianLaird', hartungKnapp: true, trimAndFill: 'L0' });
+  const main = await pooled(review, await confirm(review, { event: { name: 'death', is: 'unwanted' } }));
+  await confirm(review);
+  await rateAll(review, { ...judgement({}, 'nonRandomised'), size: 'small' });
+  for (const members of [
+    { name: 'Death from stroke, by age', role: 'subgroup', subgroupQuestionId: 'children' },
+    { name: 'Death from stroke, at low risk of bias', withoutHighRisk: true },
+  ])
+    await body(
+      review.admin.post(`${review.path}/analyses`, { definition: { ...main.analysis.definition, ...members } }),
+    );
+  await assertExpected(review, 'intervention');
+});
 
 const cohort = (estimate: number): Tree =>
   compared(['Smokers', 'Never smokers'], (exposed, reference) => ({
@@ -98,17 +152,15 @@ test('an association is no effect, and favours nobody', async () => {
     label: 'Lung cancer',
     outcome: { type: 'estimate', rank: 'primary', event: { name: 'Lung cancer', is: 'unwanted' } },
   });
-  const { forestSvg, methods } = await pooled(review, await confirm(review));
-  const words = wordsOf(await manuscriptOf(review));
-  assertHas(
-    words,
-    'with its population, exposure and reference.',
-    'The design was “Cohort” (3 studies).',
-    'Lung cancer (primary outcome; unwanted event: Lung cancer)',
-    'the pooled odds ratio for lung cancer was 2.88 (95% CI 1.93 to 4.30',
-    'The exposure was associated with higher odds of lung cancer (“Smokers” versus “Never smokers”).',
+  const { methods } = await pooled(review, await confirm(review));
+  const unrated = textOf(await manuscriptOf(review), 'analysis-');
+  assert.match(
+    unrated,
+    /The exposure \(Smokers versus Never smokers\) was associated with higher odds of the event, which is a worse/,
   );
-  assert.match(plain(forestSvg), /Lower odds of lung cancer with Smokers Higher odds of lung cancer with Smokers/);
+  await rateAll(review, { ...judgement({}, 'nonRandomised'), size: 'large' });
+  await assertExpected(review, 'association');
+  const words = wordsOf(await manuscriptOf(review)).replace(/.*(effects as trivial|rated up|absolute effect).*/g, '');
   assert.doesNotMatch(words + methods, /.{0,40}(favour|\btrial|intervention|comparator|\barms?\b|\beffect\b).{0,40}/i);
 });
 
@@ -127,7 +179,7 @@ test('rats are animals, and a review that does not say so has no noun and one qu
   const review = await reviewOf('animals', {}, [150, 160, 170].map(rats), INFARCT);
   await confirm(review);
   const unstated = wordsOf(await manuscriptOf(review));
-  assertHas(unstated, 'In 3 studies (n = 66), the pooled mean difference was −40.00', 'Favours Minocycline');
+  await assertExpected(review, 'unstated');
   assert.deepEqual(unstated.match(/\[State the kind[^\]]*\]/g), [
     '[State the kind of question and who was studied, so that the wording can follow.]',
   ]);
@@ -135,20 +187,15 @@ test('rats are animals, and a review that does not say so has no noun and one qu
 
   const statements = { kind: 'intervention', subjects: 'animals' };
   await body(review.admin.post(`${review.path}/protocol`, { baseVersion: 1, statements }));
+  await rateAll(review, { ...judgement(DOWN), size: 'moderate' });
+  await assertExpected(review, 'animals');
   const words = wordsOf(await manuscriptOf(review));
-  assertHas(
-    words,
-    'In 3 studies with 66 animals',
-    'This favours minocycline.',
-    "SYRCLE's tool",
-    'show no other change',
-  );
   assert.doesNotMatch(words, /.{0,40}(participant|people|\btrial|wording can follow).{0,40}/i);
 });
 
 const survey = (cases: number): Tree => ({
   design: 'crossSectional',
-  outcome: reported({ outcome: 'Depression', format: 'proportion' }, '1 year', [{ cases, participants: 200 }]),
+  outcome: reported({ outcome: 'Depression', format: 'proportion' }, 'At diagnosis', [{ cases, participants: 200 }]),
 });
 
 test('a prevalence compares nothing', async () => {
@@ -160,11 +207,12 @@ test('a prevalence compares nothing', async () => {
   });
   const { forestSvg, methods } = await pooled(review, await confirm(review));
   const words = wordsOf(await manuscriptOf(review));
-  assertHas(words, 'Condition: Depression', 'In 10 studies with 2,000 participants, the pooled proportion was');
   assert.doesNotMatch(
     words + withoutModels(plain(forestSvg) + methods),
     /.{0,40}(favour|\btrial|intervention|compar(ator|ison)|\barms?\b|\beffect).{0,40}/i,
   );
+  await rateAll(review, judgement(DOWN));
+  await assertExpected(review, 'prevalence');
 });
 
 test('a scoping review has the checklist of PRISMA-ScR', async () => {
@@ -173,6 +221,5 @@ test('a scoping review has the checklist of PRISMA-ScR', async () => {
   const manuscript = await manuscriptOf(review);
   assert.equal(manuscript.checklist.length, 22);
   assert.deepEqual(manuscript.checklist[9]!.sectionIds, ['collection']);
-  assert.match(textOf(manuscript, 'checklist'), /^Where the items of PRISMA-ScR/);
-  assert.doesNotMatch(wordsOf(manuscript), /PRISMA 2020 checklist|items of PRISMA 2020/);
+  await assertExpected(review, 'scoping');
 });

@@ -43,13 +43,13 @@ test('a finding follows the times of its analysis, and an amendment has them all
   const pool = (baseVersion: number, ...times: string[]) =>
     body(review.admin.post(`${review.path}/analyses/${id}`, { baseVersion, definition: { ...definition, times } }));
   assert.deepEqual(await rowNames(review), ['Death at 2 years']);
-  assert.match(await section(review, 'amendments'), /first entered after data extraction had begun.* no other change/);
+  assert.match(await section(review, 'amendments'), /planned in advance: the data were entered first.* No amendment/);
 
   await pool(1, '2 years', '36 weeks');
   assert.deepEqual(await rowNames(review), ['Death at 36 weeks to 2 years']);
   assert.match(
     (await summaryOf(review)).tables[0]!.rows[0]!.suggestions![0]!.statement,
-    /^With drug, the risk ratio for death at 36 weeks to 2 years is about 0\.67, which favours drug\.$/,
+    /^Death at 36 weeks to 2 years: the risk ratio \(Drug versus Placebo\) is about 0\.67, which favours the intervention\.$/,
   );
   assert.match(await section(review, 'amendments'), /Before:\nTimes: 2 years\nAfter:\nTimes: 2 years; 36 weeks/);
 
@@ -67,7 +67,7 @@ test('each time is a finding under its own name, but the baseline is none', asyn
   const row = (await summaryOf(review)).tables[0]!.rows[1]!;
   await body(review.admin.post(`${review.path}/grade-tables/${table}/rate`, { ...seen(row), judgement: judgement() }));
   assert.match(await section(review, 'analysis-'), /For “1 year”, the certainty of the evidence was high\./);
-  assert.match(await section(review, 'measures'), /Pain at Baseline or 12 weeks to 1 year/);
+  assert.match(await section(review, 'measures'), /Pain \(Baseline or 12 weeks to 1 year\)/);
 });
 
 test('the findings of one time read as an outcome at that time', async () => {

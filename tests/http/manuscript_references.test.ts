@@ -89,7 +89,7 @@ test('the RIS file has every reference under its number, with its fields', async
     'DO  - 10.1002/sim.1186',
   ]);
   assert.deepEqual(linesOf('Author1').slice(2, 5), ['AU  - Author1, A.', 'PY  - 2001', 'TI  - Trial 1']);
-  assert.doesNotMatch(ris, /AU {2}- et al/);
+  assert.match(ris, /^AU {2}- et al\.,\r$/m);
 
   const token = `${dataOf(daemon)}/token`;
   writeFileSync(token, review.admin.token, { mode: 0o600 });

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
+import { chooseMethods } from './support/analyses.js';
 import type { Caller, Reply, Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { deleteProject, dump, load } from './support/dump.js';
@@ -150,6 +151,7 @@ test('outcomes and analyses are amended after the first saved form, however long
   await review.addStudies([{ title: 'A' }]);
   const definition = { name: 'Falls', formId: review.form, outcomes: ['falls'], times: [''], measure: 'rate' };
   const { id } = await body(post(review, 'analyses', { definition }));
+  await chooseMethods(review, {});
   const reviewer = await review.member('reviewer');
   let baseVersion = 1;
   const update = (changes: object) =>

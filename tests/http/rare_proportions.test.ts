@@ -51,14 +51,14 @@ test('inverse variance gets a caution, and no client drops the GLMM unawares', a
   assert.equal((await copy({ measure: 'correlation' })).json.errors[0].pointer, '/definition/glmm');
   assert.equal((await update({ glmm: undefined })).json.errors[0].pointer, '/definition/glmm');
   await body(update({ glmm: undefined }, { resetsOmitted: true }));
-  assert.match((await pooled(review, id)).cautions!, /towards 0\.5, which a binomial-normal model \(GLMM\) avoids/);
+  assert.match((await pooled(review, id)).cautions!, /towards 50%, which a binomial-normal model \(GLMM\) avoids/);
 });
 
 test('events that cluster in one study get a caution with the crude proportion', async () => {
   const { review, id } = await cohorts([8, ...Array<number>(19).fill(0)], Array<number>(20).fill(100));
   const { cautions, forestSvg } = await pooled(review, id);
   const caution =
-    /the total is poorly determined\. It is that of the median study: the crude proportion, .*? is 0\.0040*\./;
+    /the total is poorly determined\. It is that of the median study: the crude proportion, .*? is 0\.4%\./;
   assert.match(cautions!, caution);
   assert.match(forestSvg, /The studies differ so much/);
   assert.match(textOf(await manuscriptOf(review)), caution);
@@ -83,7 +83,7 @@ test('the paper cites the model, keeps its sentences on intervals together, and 
   await body(copy({ name: 'Weighted', model: 'derSimonianLaird', hartungKnapp: true }));
   const manuscript = await manuscriptOf(review);
   const text = textOf(manuscript);
-  assert.match(text, /says whether trim and fill imputed any results/);
+  assert.doesNotMatch(text, /trim and fill/);
   assert.match(manuscript.references[0]!.text, /^Stijnen T, Hamza TH/);
   assert.match(text, /Pooled estimates have 95% Wald confidence intervals[^.]*\. Pooled estimates have 95% Hartung/);
   assert.match(
@@ -107,7 +107,7 @@ test('a sample size that is filled in later revises the imported data', async ()
     answers: [{ question: 'participants', path, value: 400, baseRevision: null }],
   });
   assert.equal((await pooled(review, id)).rows.length, 2);
-  assert.match(textOf(await manuscriptOf(review), 'collection'), /We revised the imported data of 1 study\./);
+  assert.match(textOf(await manuscriptOf(review), 'collection'), /We revised the earlier data of 1 study\./);
 });
 
 test('a column of ratings gives subgroups from best to worst, whose names the paper does not cut', async () => {

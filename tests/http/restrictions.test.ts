@@ -110,7 +110,7 @@ test('only the mice are pooled, every name says so, and the rats are not missed'
 
   const text = textOf(await manuscriptOf(review));
   assert.match(text, /We included only results with the characteristics that the analysis's title gives/);
-  assert.match(text, /1: Immobility \(Species: Mouse\) \| 2 \| 0 \| 0 /);
+  assert.match(text, /1: Immobility \(Species: Mouse\) \| 2 \| 0 \| 0$/m);
   await verified(review);
 });
 

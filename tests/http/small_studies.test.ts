@@ -1,7 +1,7 @@
 // Begg's test, and trim and fill, from the definition to every output.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { confirm, pooled } from './support/analyses.js';
+import { chooseMethods, confirm, pooled } from './support/analyses.js';
 import { Daemon } from './support/daemon.js';
 import { deaths, stateKind, summaryOf } from './support/grade.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
@@ -14,7 +14,7 @@ before(async () => (daemon = await Daemon.start()));
 after(() => daemon.done());
 
 const TRIALS = [deaths(40, 44), deaths(30, 36), deaths(20, 27), deaths(8, 16), deaths(3, 10), deaths(1, 7)];
-const CAUTION = /With fewer than ten studies, these methods can neither show nor rule out missing results\./;
+const CAUTION = /With fewer than ten studies, a funnel plot can neither show nor rule out missing results\./;
 
 const read = async (review: Review, path: string) => (await review.admin.get(`${review.path}/${path}`)).text;
 const post = (review: Review, path: string, request: object) =>
@@ -22,6 +22,7 @@ const post = (review: Review, path: string, request: object) =>
 
 async function analysed(settings: object) {
   const review = await stateKind(await reviewOf(daemon, TRIALS));
+  await chooseMethods(review, { beggTest: true, trimAndFill: 'L0' });
   const id = await confirm(review, settings);
   return { review, id, result: await pooled(review, id) };
 }

@@ -77,7 +77,7 @@ test('a proposed table is rated and confirmed, and a new trial outdates its rati
     '162 per 1,000 (124 to 212)',
     '88 fewer per 1,000 (126 fewer to 38 fewer)',
     'Moderate^c',
-    'The use of drug probably has a beneficial effect on death at 12 weeks, with fewer events.',
+    'Death at 12 weeks: the intervention (Drug versus Placebo) probably reduces the risk of the event.',
   ]);
   assert.deepEqual(
     (await table()).footnotes.slice(0, 3).map(({ text }) => text),
@@ -97,7 +97,7 @@ test('a proposed table is rated and confirmed, and a new trial outdates its rati
 
   assert.match(
     await certaintyText(review),
-    /We used GRADE.*The certainty was moderate for 1 outcome\. We rated down for risk of bias \(1 outcome\)\. \[Rate the certainty for pain.*88 fewer per 1,000.*not blinded\./,
+    /We used GRADE.*The certainty was moderate for 1 outcome\. We rated down for risk of bias \(1 outcome\)\. \[Rate the certainty for “Pain.*88 fewer per 1,000.*not blinded\./,
   );
 
   const earlier = await row();
@@ -107,16 +107,13 @@ test('a proposed table is rated and confirmed, and a new trial outdates its rati
   assert.match(await certaintyText(review), /\[Confirm the outdated ratings of certainty\..*We used GRADE/);
   assert.match(
     await certaintyText(review),
-    /\[Confirm or change the outdated rating for death at 12 weeks\..*Moderate \(outdated\)/,
+    /\[Confirm or change the outdated rating for “Death at 12 weeks”\..*Moderate \(outdated\)/,
   );
   assert.doesNotMatch(await certaintyText(review), /probably has|not blinded/);
   assert.equal(await refusal(rate(earlier)), 'StaleBase result');
   assert.equal(await refusal(confirm(second, earlier)), 'StaleBase result');
   const [finding] = await findings(review);
-  assert.match(
-    finding!.detail!,
-    /^Death at 12 weeks \(Drug compared with placebo\): It was made for RR 0\.65 .* now RR 0\.8/,
-  );
+  assert.match(finding!.detail!, /^Death at 12 weeks \(Drug versus Placebo\): It was made for RR 0\.65 .* now RR 0\.8/);
   await body(review.admin.post(`${review.path}/checks/accept`, { findingId: finding!.id, reason: 'Later' }));
   assert.deepEqual(await findings(review), [finding]);
   assert.equal((await table(`?asOf=${stamp}`)).rows[0]!.certaintyText, 'Moderate');
@@ -124,7 +121,7 @@ test('a proposed table is rated and confirmed, and a new trial outdates its rati
   await body(confirm(second, outdated));
   const { state, rating, statement } = await row();
   assert.deepEqual([state, rating!.actorId, rating!.confirmedBy], ['current', second.id, undefined]);
-  assert.match(statement!, /^The use of drug probably has a beneficial effect on death/);
+  assert.match(statement!, /^Death at 12 weeks: the intervention \(Drug versus Placebo\) probably reduces the risk/);
   assert.deepEqual(await findings(review), []);
   await verified(review);
 
@@ -151,10 +148,7 @@ test('a row outlives its analysis, and keeps its rating through edits that chang
   assert.equal(await states(), 'current current');
   await body(edit((rows) => (rows[1]!.importantDifference = '15')));
   assert.equal(await states(), 'current outdated');
-  assert.match(
-    await certaintyText(review),
-    /important effect to be 15[^.]* for pain at 12 weeks\..*was taken to be 15/,
-  );
+  assert.match(await certaintyText(review), /important effect to be 15 VAS \(Pain at 12 weeks\)\..*was taken to be 15/);
   await body(
     review.admin.post(`${path}/withdraw-rating`, { rowId: 'row2', baseVersion: (await row(1)).rating!.version }),
   );
@@ -221,7 +215,10 @@ test('hazard ratios without arms get no conclusion from an outcome name, and a g
   const review = await imported(sheet, [{ id: 'direction', value: 'lower' }]);
   const { row, rate } = await tabled(review);
   await body(rate(await row()));
-  assert.match((await row()).statement!, /the hazard ratio for \w[\w ]* is about 0\.76/);
+  assert.match(
+    (await row()).statement!,
+    /^Overall survival: the hazard ratio \(Unnamed treatment versus Unnamed control\) is about 0\.76/,
+  );
   assert.match(await certaintyText(review), /\[Name the treatment and the control/);
 });
 
@@ -248,7 +245,10 @@ test('the table names its population and setting, and the text does not recite i
   );
   assert.doesNotMatch(paragraph!, /probably/);
   assert.match(caption!, /\. Population: Older adults\. Setting: Intensive care\.$/);
-  assert.match(textOf(await manuscriptOf(review), 'analysis-'), /was moderate\. The use of drug probably has a benef/);
+  assert.match(
+    textOf(await manuscriptOf(review), 'analysis-'),
+    /was moderate\. The intervention \(Drug versus Placebo\) probably reduces/,
+  );
 });
 
 test('one outcome has one denominator, whatever its assumed risks', async () => {
@@ -290,7 +290,7 @@ test('evidencectl stores, shows, changes and deletes a table', async () => {
   writeFileSync(token, review.admin.token, { mode: 0o600 });
   const run = (...words: string[]) =>
     ctl(['grade', ...words, '--token-file', token, '--server', daemon.api, '--project', review.project]);
-  assert.match(run('show'), /Proposal 1: Drug compared with placebo/);
+  assert.match(run('show'), /Proposal 1: Drug versus Placebo/);
   const { definition } = JSON.parse(run('draft', '1'));
   writeFileSync(file, JSON.stringify({ definition }));
   const id = run('create', file).trim();
@@ -330,12 +330,18 @@ test('a rating without a size stays current, gives the estimate and asks for the
   await body(rate(unrated));
   const { state, statement, request } = await row();
   assert.equal(state, 'current');
-  assert.equal(statement, 'With drug, the risk ratio for death at 12 weeks is about 0.65, which favours drug.');
+  assert.equal(
+    statement,
+    'Death at 12 weeks: the risk ratio (Drug versus Placebo) is about 0.65, which favours the intervention.',
+  );
   assert.equal(request, 'Choose the size of the effect in the rating, which the conclusion needs.');
   assert.match(await certaintyText(review), /\[Death at 12 weeks: Choose the size/);
 
   await body(rate(await row(), { ...judgement(), size: 'trivial' }));
-  assert.equal((await row()).statement, 'The use of drug makes little or no difference to death at 12 weeks.');
+  assert.equal(
+    (await row()).statement,
+    'Death at 12 weeks: the intervention (Drug versus Placebo) makes little or no difference to the risk of the event.',
+  );
   assert.doesNotMatch(await certaintyText(review), /Choose the size/);
   assert.match(await certaintyText(review), /We judged the size of effects/);
 
@@ -352,10 +358,13 @@ test('the words follow the kind of review and who was studied, and outdate no ra
   assert.deepEqual((await table()).columns.slice(1, 5), [
     'Animals (studies)',
     'Association (95% CI)',
-    'Without the exposure: placebo',
-    'With the exposure: drug (95% CI)',
+    'Without the exposure: Placebo',
+    'With the exposure: Drug (95% CI)',
   ]);
-  assert.match((await row()).statement!, /^The exposure \(drug\) is associated with much better results for death/);
+  assert.match(
+    (await row()).statement!,
+    /^Death at 12 weeks: the exposure \(Drug versus Placebo\) is associated with a much lower risk/,
+  );
   assert.doesNotMatch(
     JSON.stringify((await row()).domains) + (await certaintyText(review)),
     /articipant|people|control arm|[Cc]omparator|ntervention/,
@@ -374,11 +383,11 @@ test('a table of single groups gives the estimate and its spread, and names no c
     'Frequency (95% CI)',
     '95% prediction interval',
   ]);
-  assert.equal(texts(await row())[3], '100 to 400 per 1,000');
-  assert.match(texts(await row())[5]!, /^\d+ to \d+ per 1,000$/);
+  assert.equal(texts(await row())[3], '10.0% to 40.0%');
+  assert.match(texts(await row())[5]!, /^5\.2% to 57\.0%$/);
   assert.match(
     (await row()).statement!,
-    /^The proportion for burnout is about 2\d\d per 1,000\. The studies ranged from 100 to 400 per 1,000\.$/,
+    /^Burnout: the proportion is about 21\.2%\. The studies ranged from 10\.0% to 40\.0%\.$/,
   );
   assert.doesNotMatch(
     JSON.stringify((await row()).domains) + (await certaintyText(review)),
@@ -453,10 +462,7 @@ test('a hazard ratio of survival is no harm under "higher is better", and a bene
   const { definition } = (await summaryOf(review)).proposals[0]!;
   const { row, rate } = await tabled(review, { ...definition, rows: [{ ...definition.rows[0], ...settings }] });
   await body(rate(await row(), { ...judgement(), size: 'moderate' }));
-  assert.match(
-    (await row()).statement!,
-    /^The use of drug affects overall survival.*, with a lower hazard of the event\.$/,
-  );
+  assert.match((await row()).statement!, /^Overall survival.* reduces the hazard of the event\.$/);
 
   const [stored] = (await body(review.admin.get(`${review.path}/analyses`))).items;
   const named = { ...stored.definition, event: { name: 'death', is: 'unwanted' } };
@@ -464,7 +470,7 @@ test('a hazard ratio of survival is no harm under "higher is better", and a bene
   await body(rate(await row(), { ...judgement(), size: 'moderate' }));
   assert.match(
     (await row()).statement!,
-    /^The use of drug improves overall survival.*, with a lower hazard of death\.$/,
+    /^Overall survival.* reduces the hazard of the event \(death\), which is a benefit\.$/,
   );
   assert.match(texts(await row())[5]!, /^85 more per 1,000/);
 });

@@ -96,7 +96,7 @@ test('a main analysis is in the paper, and each other one has a sentence there',
   assert.deepEqual(analysesIn(supplement), [byAge, common]);
   assert.match(
     textOf(paper, 'further-subgroup'),
-    /^By age.* \(analysis 2, Figure S\d\): the mean difference was −11\.00 VAS \(.*\) for “Yes” and −7\.00 VAS \(.*\) for “No”; p = [\d.]+ for a difference between subgroups\.$/,
+    /^By age.* \(analysis 2, Figure S\d; compare analysis 1\): by subgroup \(In children\), the mean difference was −11\.00 VAS \(.*\) for “Yes” and −7\.00 VAS \(.*\) for “No”; p = [\d.]+ for a difference between subgroups\.$/,
   );
   assert.match(textOf(paper, 'further-sensitivity'), /: the mean difference was −9\.00 VAS \(.*\), in 4 studies/);
   assert.doesNotMatch(textOf(paper, 'synthesis'), /common-effect|\(analys/);
@@ -104,10 +104,7 @@ test('a main analysis is in the paper, and each other one has a sentence there',
   assert.match(textOf(supplement, 'synthesis'), /common-effect model[^.]* \(analysis 3\)\./);
   assert.doesNotMatch(textOf(supplement, 'synthesis'), /Wald|We repeated/, 'what all share is said once');
   assert.match(textOf(paper, 'measures'), /^The main comparison was “Drug” versus “Placebo”\./);
-  assert.match(
-    textOf(paper, 'reporting-bias'),
-    /No included study was found to lack an analysed outcome \(Table S\d\)/,
-  );
+  assert.match(textOf(paper, 'reporting-bias'), /We found no included study that omitted the outcome \(Table S\d\)/);
   assert.doesNotMatch(textOf(paper), /approved without changes/);
   assert.match(textOf(supplement, 'collection'), /approved without changes \(4 studies\)/);
 });
@@ -199,7 +196,7 @@ test('the main analyses of a published review are the six of its own table', { s
   assert.doesNotMatch(JSON.stringify(parts.paper), /not sought/, 'the file does not say what its authors sought');
   assert.doesNotMatch(textOf(parts.paper, 'synthesis'), /\(analys/, 'the six share their methods');
   assert.match(textOf(parts.paper, 'reporting-bias'), /It is not known for every study whether it reported/);
-  assert.match(textOf(parts.paper, 'reporting-bias-methods'), /^We could not tell whether a study had reported/);
+  assert.match(textOf(parts.paper, 'reporting-bias-methods'), /^Where we could not tell whether a study had reported/);
   assert.match(textOf(parts.paper, 'characteristics'), /The years of publication ranged from 1950 to 2003\./);
   assert.match(
     textOf(parts.paper, 'bias'),
@@ -217,7 +214,7 @@ test('the main analyses of a published review are the six of its own table', { s
   await body(review.admin.post(`${review.path}/grade-tables/${id}/rate`, rating));
   assert.match(
     (await quinsy()).statement!,
-    / on “Incidence of quinsy within 2 months\. Quinsy defined by clinical diagnosis\.?”,/,
+    /^Incidence of quinsy within 2 months\. Quinsy defined by clinical diagnosis: the intervention /,
   );
 });
 

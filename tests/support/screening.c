@@ -155,6 +155,7 @@ static void run_syntheses(struct run *run) {
 static void run_analyses(struct run *run) {
     step(run, &evd_command_sort_arms, 0, 6, json_of("{'sorting':{'version':0,'interventions':[],'arms':[]}}"));
     step(run, &evd_command_sort_outcomes, 0, 13, json_of("{'outcomeSorting':{'version':0,'outcomes':[],'times':[]}}"));
+    step(run, &evd_command_choose_methods, 0, 7, json_of("{'methods':{'version':0,'model':'reml'}}"));
     step(run, &evd_command_confirm_import_doubts, 0, 7, json_of("{'ids':[]}"));
     step(run, &evd_command_get_import_report, 0, 11, NULL);
     step(run, &evd_command_create_analysis, 0, 13, json_of("{" ANALYSIS "}", quote(run->ids.form).text));

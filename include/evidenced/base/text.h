@@ -27,6 +27,7 @@ struct evd_text evd_text_from(const char *terminated);
 bool evd_text_equal(struct evd_text a, struct evd_text b);
 bool evd_text_equal_ignoring_case(struct evd_text a, struct evd_text b); /* ASCII case only */
 bool evd_text_starts_with(struct evd_text text, struct evd_text prefix);
+bool evd_text_ends_with(struct evd_text text, struct evd_text suffix);
 
 /** Byte order; shorter first when one is the other's prefix. <0, 0, >0. */
 int evd_text_compare(struct evd_text a, struct evd_text b);

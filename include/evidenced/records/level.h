@@ -26,6 +26,7 @@ enum {
     EVD_LEVEL_RECHECKS = 7,         /* level 6 counts the votes that a recheck has selected */
     EVD_LEVEL_LEAVING = 7,          /* level 6 would also withdraw the finished work of a member who leaves */
     EVD_LEVEL_IDS = 8,              /* level 7 lines picked outcomes up by name, and refuses a request with ids */
+    EVD_LEVEL_METHODS = 8,          /* level 7 reports every test, and refuses a request that names a main analysis */
     EVD_LEVEL_LARGE_FIGURES = 8,    /* level 7 takes a larger figure or version than it could store for damage */
 
     EVD_RECORDS_LEVEL = 8, /* of this version */

@@ -180,6 +180,7 @@ types:
       asksReasons: A text question for the reasons follows each item.
       options: The options of the items that have none of their own.
       items: Its items, in order.
+      work: The tool's citation in parts, which the manuscript's list of references uses.
   catalogue_item:
     description: An item of an appraisal tool, which becomes a choice question.
     members: {id: The question's id., label: Its label., options: Its own options., overall: It is the overall judgement.}

@@ -204,6 +204,9 @@ static void write_cited_authors(struct evd_text list, struct evd_buffer *out) {
     evd_authors_init(&authors, list);
     for (struct evd_text name; (name = evd_authors_next(&authors)).size_bytes > 0;)
         if (!equals(name, "et al")) (void)write_tag("AU", EVD_REFERENCE_AUTHORS, inverted_name(name, out->arena), out);
+    /* The comma tells a reference manager not to split it into a family name and initials. */
+    if (evd_text_ends_with(list, EVD_TEXT(" et al")) || evd_text_ends_with(list, EVD_TEXT(" et al.")))
+        evd_buffer_add_text(out, EVD_TEXT("AU  - et al.,\r\n"));
 }
 
 void evd_cited_work_write_ris(const struct evd_manuscript_reference *reference, struct evd_buffer *out) {

@@ -35,3 +35,19 @@ export async function confirm(review: Review, changes: object = {}): Promise<str
     await body(review.admin.post(`${review.path}/analyses`, { definition: { ...definition, ...changes }, sorting }))
   ).id;
 }
+
+/** Changes these members of the review's statistical methods. */
+export async function chooseMethods(review: Review, members: Partial<Schemas['ReviewMethods']>, changesAll?: boolean) {
+  const { methods } = await body(review.admin.get(`${review.path}/analyses`));
+  return body(
+    review.admin.post(`${review.path}/protocol/methods`, { methods: { ...methods, ...members }, changesAll }),
+  );
+}
+
+/** Changes these members of a stored analysis. */
+export async function redefine(review: Review, id: string, members: object): Promise<Schemas['AnalysisResult']> {
+  const { version, definition } = (await pooled(review, id)).analysis;
+  const request = { baseVersion: version, definition: { ...definition, ...members }, resetsOmitted: true };
+  await body(review.admin.post(`${review.path}/analyses/${id}`, request));
+  return pooled(review, id);
+}

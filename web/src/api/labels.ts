@@ -46,6 +46,7 @@ export const POST_LABELS = {
   '/import-doubts/confirm': 'Confirm how the imported file was read',
   '/name': 'Rename the project',
   '/operations/{operation}/cancel': 'Cancel a file',
+  '/protocol/methods': 'Choose the statistical methods',
   '/outcome-sorting': 'Group the outcomes and times',
   '/prisma/reports': 'Save a version of an earlier day',
   '/prisma/steps': 'Change the steps done elsewhere',

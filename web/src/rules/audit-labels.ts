@@ -84,6 +84,7 @@ export const AUDIT_LABELS: Record<string, string | null> = {
   DeleteAnalysis: 'Deleted an analysis',
   SortArms: 'Grouped the arms',
   SortOutcomes: 'Grouped the outcomes and times',
+  ChooseMethods: 'Chose the statistical methods',
   CreateGradeTable: 'Made a summary of findings',
   UpdateGradeTable: 'Changed a summary of findings',
   DeleteGradeTable: 'Deleted a summary of findings',

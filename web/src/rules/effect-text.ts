@@ -41,10 +41,11 @@ function fixedText(number: number, decimals: number): string {
   return fixed(number, kept).replace('-', '−');
 }
 
-/** An effect or a limit. A ratio or a proportion is never rounded to 0.00, nor a proportion to 1.00. */
+/** An effect or a limit. A ratio is never rounded to 0.00. A proportion is in percent, and never rounded to 0 or 100. */
 export function effectValueText({ measure, decimals }: EffectFormat, value: number): string {
   const { scale, isRatio } = measure;
   if (scale === 'log' && value < 1e-100 && (value > 0 || isRatio)) return '<10⁻¹⁰⁰';
   const toBound = scale === 'log' ? value : scale === 'logit' ? Math.min(value, 1 - value) : 0;
-  return fixedText(value, toBound > 0 ? Math.max(decimals, -magnitudeOf(toBound)) : decimals);
+  const needed = toBound > 0 ? Math.max(decimals, -magnitudeOf(toBound)) : decimals;
+  return scale === 'logit' ? `${fixedText(100 * value, Math.max(1, needed - 2))}%` : fixedText(value, needed);
 }

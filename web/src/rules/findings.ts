@@ -61,6 +61,7 @@ export function remedyOf({ id, kind, studies, studyCount, analysisId }: Finding,
     case 'ungroupedStatements':
       return { label: 'Group the statements', path: ['syntheses', analysisId!] };
     case 'outdatedRating':
+    case 'contradictedRating':
     case 'rowWithoutResult':
       return { label: 'Open the summary of findings', path: ['findings'] };
     case 'mixedComparison':

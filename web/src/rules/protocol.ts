@@ -49,11 +49,20 @@ const choice = (stored: Values, name: string, label: string, options: Record<str
   options: stored[name] ? options : { '': 'Not stated', ...options },
 });
 
+const SUBJECTS_NAME: TextField = {
+  kind: 'line',
+  maxBytes: 40,
+  name: 'subjectsName',
+  label: 'What the numbers count',
+  hint: 'A plural, as in “12 studies with 840 aneurysms”.',
+};
+
 export function questionFields(stored: Values): TextField[] {
   const [first, second] = ELEMENTS[String(stored.kind)] ?? ['Intervention or exposure', 'Comparator'];
   return [
     choice(stored, 'kind', 'Kind of question', QUESTION_KINDS),
     choice(stored, 'subjects', 'Who was studied', SUBJECTS),
+    ...(stored.subjects === 'other' ? [SUBJECTS_NAME] : []),
     { ...STATEMENT, name: 'question', label: 'Review question' },
     { ...STATEMENT, name: 'population', label: 'Population' },
     { ...STATEMENT, name: 'intervention', label: first },

@@ -58,6 +58,15 @@ operations:
     request:
       outcomeSorting: &outcomeSorting {version: 0, outcomes: [{name: Death, sortedAs: Mortality}, {name: Cost}], times: [{name: Week 6, sortedAs: 6 weeks}]}
     response: *stored
+  ChooseMethods:
+    tag: Analyses
+    summary: State the review's statistical methods
+    audit: Chose the statistical methods
+    description: >-
+      The analyses that had the earlier model and interval get the new ones, and so do later analyses that name none. Plots and the
+      manuscript report only the chosen tests. ListAnalyses has the present methods. The receipt has their new version.
+    request: {methods: {version: 0, model: derSimonianLaird, hartungKnapp: true, regressionTest: true}}
+    response: *stored
   ConfirmImportDoubts:
     tag: Analyses
     summary: Confirm readings that the import of the project assumed
@@ -185,6 +194,20 @@ types:
       confirmedBy: Who confirmed it.
       confirmedAt: When. Absent while it is open.
       ids: What `outcome` refers to.
+  choose_methods_request:
+    description: The next methods.
+    members:
+      methods: All of them.
+      changesAll: Also change the analyses that have a model or an interval of their own.
+  review_methods:
+    description: The methods that the review states once, for all its analyses.
+    members:
+      version: 0 until somebody has chosen them. In a request, the version that you saw.
+      model: An analysis whose measure rules out Mantel-Haenszel gets inverse variance. With `reml`, one with `glmm` stays a GLMM.
+      hartungKnapp: Use the Hartung-Knapp interval instead of Wald's.
+      regressionTest: Report the regression test of a funnel plot's asymmetry.
+      beggTest: Report Begg's rank correlation test.
+      trimAndFill: Report trim and fill, with this estimator.
   sort_outcomes_request:
     description: The next sorting of outcomes and times.
     members: {outcomeSorting: All sorted names.}
@@ -290,9 +313,9 @@ types:
       better: The direction of benefit. By default, that of the first study that states one in this unit.
       scales: Other units and scales.
       score: An SMD pools only these, by default final scores. A mean difference prefers them where a study has both.
-      model: By default `reml`.
+      model: By default `reml`. A new analysis that names no model and no interval gets those of the review's methods.
       hartungKnapp: Use the Hartung-Knapp interval instead of Wald's. With `glmm`, use the t distribution.
-      smallStudyTests: Give the funnel plot, its tests, and trim and fill from three studies instead of ten.
+      smallStudyTests: Give the funnel plot and its tests from three studies instead of ten.
       experimentsApart: Give each independent experiment of a paper a row.
       subgroupQuestionId: Form subgroups by this choice question about the study, the experiment or the arm.
       subgroupsByBias: Form subgroups by the overall risk of bias.
@@ -301,7 +324,7 @@ types:
       withoutHighRisk: Leave out studies at high, serious or critical risk of bias.
       exclusions: Studies to leave out.
       restrictions: Pool only what meets all of these. An update that omits stored ones needs `resetsOmitted`.
-      trimFillEstimator: By default `L0`. An update that omits a stored `R0` needs `resetsOmitted`.
+      trimFillEstimator: Report trim and fill with this estimator, whatever the review's methods say. An update that omits a stored `R0` needs `resetsOmitted`.
       choices: Settles studies with several results for the same participants.
       window: Further times that count, after those in `times`.
       changes: A mean difference needs these before changes join final scores.
@@ -320,6 +343,9 @@ types:
       role: >-
         Its place in the paper. By default `main`, or `sensitivity` with `withoutHighRisk`. An update that omits it keeps it, unless it
         has `resetsOmitted`.
+      mainAnalysisId: >-
+        For a subgroup or sensitivity analysis, the one that it belongs to. By default, the main analysis of the same comparison,
+        outcomes and times. An update that omits it keeps it, unless it has `resetsOmitted`.
       order: The order of the rows in each subgroup. By default `label`.
       axisFrom: The left end of the forest plot's axis, as a decimal. A ratio is given as a ratio.
       axisTo: Its right end.
@@ -334,6 +360,8 @@ types:
       items: All of them, in the order of their creation.
       sorting: The interventions that they compare.
       outcomeSorting: The sorted outcomes and times.
+      methods: The review's statistical methods, or the defaults.
+      ownModelCount: How many analyses have another model or interval than those.
   analysis_number:
     description: One final answer that a row uses.
     members:
@@ -474,6 +502,7 @@ types:
     members:
       begg: Absent if all effects, or all variances, are equal.
       trimAndFill: Absent in that case too, with three levels, and if it does not converge.
+      chosen: Which of `regression`, `begg` and `trimAndFill` the review reports. The others are in no plot and no manuscript.
       cautions: Why the funnel plot and its tests may mislead in this analysis.
   analysis_regression:
     description: A meta-regression on the definition's moderators.

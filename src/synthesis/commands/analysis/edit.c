@@ -5,6 +5,7 @@
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/level.h"
 #include "evidenced/synthesis/commands/bodies.h"
+#include "evidenced/synthesis/domain/analysis/review_methods.h"
 #include "evidenced/synthesis/domain/analysis/views.h"
 #include "evidenced/synthesis/domain/identity/arms.h"
 #include "evidenced/synthesis/domain/imported/doubts.h"
@@ -22,7 +23,9 @@ struct edit {
     struct evd_analysis_definition *definition;        /* NULL with a base version: delete */
     const struct evd_arm_sorting *sorting;             /* NULL: unchanged */
     const struct evd_outcome_sorting *outcome_sorting; /* likewise */
-    struct evd_texts confirmed;                        /* the ids of doubts */
+    const struct evd_review_methods *methods;          /* likewise */
+    bool changes_all;
+    struct evd_texts confirmed; /* the ids of doubts */
     bool resets_omitted;
     /* The reads. */
     const struct evd_analysis_head *head;
@@ -48,6 +51,7 @@ static void identify(struct evd_call *call, struct edit *edit) {
     const struct evd_analysis *stored = evd_analysis_find(naming.plan, call->ids.analysis);
     edit->replaced = stored == NULL ? NULL : stored->definition;
     edit->definition = evd_definition_identify(edit->definition, edit->replaced, naming);
+    if (edit->base_version == 0) *edit->definition = evd_new_definition_in(edit->definition, edit->plan);
     if (stored != NULL && !edit->resets_omitted)
         edit->definition = evd_analysis_with_kept_event(
             edit->replaced, edit->definition, evd_definitions_share_outcomes(edit->replaced, edit->definition, arena),
@@ -96,6 +100,7 @@ static struct evd_analysis_plan next_plan(struct evd_call *call, const struct ed
     }
     if (next.outcome_sorting != NULL)
         next.outcomes_sorted_at = edit->outcome_sorting != NULL ? call->now_ms : evd_outcomes_sorted_ms(edit->plan);
+    if (edit->methods != NULL) evd_plan_choose_methods(&next, *edit->methods, edit->changes_all, arena);
     evd_import_doubts_confirm(&next, edit->confirmed, call->caller, call->now_ms, arena);
     if (!changes_no_analysis(edit))
         EVD_LIST_PUT(arena, next.analyses, evd_analysis_find(edit->plan, analysis.id),
@@ -128,6 +133,7 @@ static struct evd_outcome refuse_content(struct evd_call *call, const struct edi
     }
     if (edit->sorting != NULL && errors->total == 0) evd_arm_sorting_check(&next, errors);
     if (edit->outcome_sorting != NULL) evd_outcome_sorting_check(edit->outcome_sorting, errors);
+    if (edit->methods != NULL) evd_review_methods_check(edit->methods, errors);
     return evd_errors_outcome(errors);
 }
 
@@ -147,6 +153,11 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
     const int64_t names_version = evd_outcome_sorting_of(edit->plan)->version;
     if (edit->outcome_sorting != NULL && edit->outcome_sorting->version != names_version)
         return evd_stale_number(call, "sorting", edit->outcome_sorting->version, names_version);
+    const int64_t methods_version = evd_review_methods_of(edit->plan)->version;
+    if (edit->methods != NULL && edit->methods->version != methods_version)
+        return evd_stale_number(call, "methods", edit->methods->version, methods_version);
+    if (edit->methods != NULL && evd_call_level(call) < EVD_LEVEL_METHODS)
+        return evd_call_require_level(call, EVD_LEVEL_METHODS);
     if (edit->definition != NULL && evd_analysis_level(edit->definition) > evd_call_level(call))
         return evd_call_require_level(call, evd_analysis_level(edit->definition));
     for (size_t i = 0; edit->sorting != NULL && evd_call_level(call) < EVD_LEVEL_IDS && i < edit->sorting->arms.count;
@@ -168,6 +179,7 @@ static void edit_derive(struct evd_call *call) {
     /* A confirmation changes only the plan itself. */
     const int64_t version = edit->outcome_sorting != NULL ? next.outcome_sorting->version
                             : edit->sorting != NULL       ? next.sorting->version
+                            : edit->methods != NULL       ? next.methods->version
                                                           : next.seq;
     const struct evd_record_receipt receipt = {.command_id = call->command_id,
                                                .stamp = call->stamp,
@@ -205,6 +217,11 @@ static void sort_outcomes_read(struct evd_call *call) {
     edit_read(call, (struct edit){.outcome_sorting = request->sorting});
 }
 
+static void choose_methods_read(struct evd_call *call) {
+    const struct evd_choose_methods_request *request = call->request;
+    edit_read(call, (struct edit){.methods = request->methods, .changes_all = request->changes_all});
+}
+
 static void confirm_import_doubts_read(struct evd_call *call) {
     const struct evd_confirm_import_doubts_request *request = call->request;
     edit_read(call, (struct edit){.confirmed = request->ids});
@@ -231,6 +248,7 @@ EDIT(update_analysis, "UpdateAnalysis", ANALYSES_PATH "/{analysis}", REFUSALS, E
 EDIT(delete_analysis, "DeleteAnalysis", ANALYSES_PATH "/{analysis}/delete", EVD_STALE_BASE);
 EDIT(sort_arms, "SortArms", "/v1/projects/{project}/interventions", REFUSALS, EVD_REFUSED);
 EDIT(sort_outcomes, "SortOutcomes", "/v1/projects/{project}/outcome-sorting", REFUSALS);
+EDIT(choose_methods, "ChooseMethods", "/v1/projects/{project}/protocol/methods", REFUSALS, EVD_REFUSED);
 EDIT(confirm_import_doubts, "ConfirmImportDoubts", "/v1/projects/{project}/import-doubts/confirm",
      EVD_SIZE_LIMIT_EXCEEDED);
 
@@ -249,9 +267,13 @@ static struct evd_outcome list_refuse(struct evd_call *call) {
 static void list_derive(struct evd_call *call) {
     const struct edit *edit = call->state;
     struct evd_outcome_sorting outcome_sorting = *evd_outcome_sorting_of(edit->plan);
-    const struct evd_analysis_list list = {.items = {edit->plan->analyses.items, edit->plan->analyses.count},
-                                           .sorting = edit->plan->sorting,
-                                           .outcome_sorting = &outcome_sorting};
+    struct evd_review_methods methods = *evd_review_methods_of(edit->plan);
+    struct evd_analysis_list list = {.items = {edit->plan->analyses.items, edit->plan->analyses.count},
+                                     .sorting = edit->plan->sorting,
+                                     .outcome_sorting = &outcome_sorting,
+                                     .methods = &methods};
+    for (const struct evd_analysis *each = list.items.items; each < list.items.items + list.items.count; each++)
+        list.own_model_count += !evd_definition_follows(each->definition, &methods);
     evd_call_receipt(call, &evd_type_analysis_list, &list);
 }
 

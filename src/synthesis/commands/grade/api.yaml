@@ -221,9 +221,16 @@ types:
       statement: Its sentence, or the narrative.
       byAuthors: The authors wrote the statement.
       restrictionId: A digest of the analysis's restrictions, whatever their labels and order. Absent without any.
+      intervention: Its name. This and the next five are absent in a row without an analysis, and in a version saved before 0.8.0.
+      comparator: Likewise.
+      outcome: The row's name for it.
+      event: What the numbers count, if that is named.
+      time: The times of the pooled results, or else the row's follow-up.
+      subgroup: Absent for the total.
   grade_row_view:
     description: One outcome with its result and rating.
     members:
+      contradiction: Where the current rating's size or design contradicts the records. The checks list it.
       id: The row's id.
       outcome: The outcome's name.
       analysisId: Its analysis.

@@ -53,12 +53,14 @@ types:
       unlistedSearches: How many older searches are left out, beyond the limit of 1,000.
       unlistedAmendments: Likewise for amendments.
       analysesEnteredLate: The first analysis was stored after the first save of its form, so entering one before the first version is no amendment.
+      modelChosenLate: An analysis left the default model after the work began, before the review had chosen methods or a version. That is no amendment.
       undoneSettings: How many settings were changed after the work began and then restored. They are no amendments.
   protocol_statements:
     description: What only the authors can state.
     members:
       kind: The kind of question. It selects the words of plots and sentences.
       subjects: Who was studied.
+      subjectsName: What the numbers count if `subjects` is `other`, as a plural within a sentence, such as "aneurysms".
       question: The review's question or objective.
       population: Whom it is about.
       intervention: The intervention or exposure.

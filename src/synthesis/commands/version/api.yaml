@@ -224,7 +224,7 @@ types:
       rowId: The row.
       comparison: The table's title.
       outcome: The row's outcome.
-      parts: Which of `direction`, `size`, `certainty`, the analysis's `restriction` and the authors' own `wording` differ, or else `statement` if only the sentences can tell. Empty unless both times have a conclusion.
+      parts: Which of `direction`, `size`, `certainty`, the results' `time`, the analysis's `restriction` and the authors' own `wording` differ, or else `statement` if only the sentences can tell. Empty unless both times have a conclusion.
       before: Absent if the row had no rating or no result.
       after: Likewise.
       beforeText: The earlier conclusion with its certainty, in words.

@@ -19,7 +19,9 @@ bool evd_edit_counts(const struct evd_plan_edit *edit, evd_stamp planned) {
 static struct evd_protocol_change difference(const struct run *run, const struct evd_plan_edit *first,
                                              const struct evd_plan_edit *last) {
     assert(first <= last);
-    return first == last ? first->change : run->history.compare(run->history.self, first, last);
+    const bool may_be_first_choice = first->period == 0 && first->change.amendment.kind.value == EVD_AMENDED_ANALYSIS &&
+                                     !first->change.adds_analysis && !first->change.removes_analysis;
+    return first == last && !may_be_first_choice ? first->change : run->history.compare(run->history.self, first, last);
 }
 
 /* It takes the id and time of the last edit that it shows. */
@@ -41,7 +43,8 @@ static void add_period(struct run *run, const struct evd_plan_edit *first, const
         tried |= edit->change.settings;
     /* The settings of an analysis that came or went are no changes of the plan. */
     if (!first->change.adds_analysis && !last->change.removes_analysis)
-        run->net.undone_count += __builtin_popcount(tried & ~net.settings);
+        run->net.undone_count += __builtin_popcount(tried & ~(net.settings | net.first_choices));
+    run->net.has_late_choices |= net.first_choices != 0;
     if (net.amendment.summary.size_bytes == 0) return;
     const struct evd_plan_edit *start = first;
     for (const struct evd_plan_edit *edit = first; edit <= last; edit++) {

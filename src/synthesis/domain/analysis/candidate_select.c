@@ -265,7 +265,7 @@ static void note_subgroups(const struct evd_candidate *candidate, struct evd_can
     }
     const char *note = are_animals ? "Its results for males and for females are taken as separate samples."
                                    : "Its results for men and for women are taken as separate samples.";
-    if (is_declared) note = "Its subgroups were declared to share no {subject}.";
+    if (is_declared) note = "Its subgroups were declared to share no {subjects}.";
     if (count > 0) evd_analysis_study_note(study, evd_analysis_words(rules, note), arena);
     if (count > 1 && evd_candidate_is_among_sexes(candidate, (const struct evd_candidate *const *)all.items, all.count))
         evd_analysis_study_warn(study, "Its men and women include this subgroup, which counts twice:", candidate->name,

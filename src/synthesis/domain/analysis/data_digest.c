@@ -157,14 +157,15 @@ static void add_study(struct evd_data_digests *digests, const struct evd_form_da
 
 const struct evd_data_digests *evd_data_digests_of(const struct evd_review_data *data, struct evd_arena *arena) {
     struct evd_data_digests *digests = EVD_NEW(arena, struct evd_data_digests);
-    struct evd_review_scope scope = data->scope;
+    const int scope[] = {data->scope.kind, data->scope.subjects};
     const evd_uuid labels = data->glossary == NULL ? evd_uuid_nil() : data->glossary->digest;
     assert(data->item_count <= EVD_MOST_ANALYSED_ITEMS && !data->keeps_sources);
     digests->data = data;
     evd_uuid_map_init(&digests->by_key, arena, EXPECTED_OUTCOMES);
     evd_sha256_begin(&digests->shared);
     evd_sha256_add(&digests->shared, &labels, sizeof labels);
-    ADD(&digests->shared, scope);
+    add_array(&digests->shared, scope, sizeof scope);
+    if (data->scope.subjects_name != NULL) add_text(&digests->shared, evd_text_from(data->scope.subjects_name));
     add_array(&digests->shared, data->moved.items, data->moved.count * sizeof *data->moved.items);
     for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next) {
         evd_sha256_add(&digests->shared, &form->id, sizeof form->id);

@@ -74,6 +74,12 @@ int evd_analysis_direction(const struct evd_analysis_rules *rules, const struct 
     return side == evd_direction_of_event(rules->event.value) ? rules->better : evd_direction_reversed(rules->better);
 }
 
+int evd_converted_direction(const struct evd_analysis_rules *rules, const struct evd_study_result *result,
+                            const struct evd_meta_measure_info *own) {
+    const int event = counts_events(own) ? event_of(rules, result->outcome).value : 0;
+    return event != 0 && !result->states_better ? evd_direction_of_event(event) : result->better;
+}
+
 static bool has_own_directions(const struct evd_analysis_rules *rules) {
     int within = rules->definition->subgroups_within.value;
     return rules->better != 0 && (within == EVD_WITHIN_OUTCOME || within == EVD_WITHIN_SCALE);

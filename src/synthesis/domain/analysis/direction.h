@@ -19,6 +19,11 @@ void evd_analysis_rules_add_directions(struct evd_analysis_rules *rules);
 /** The benefit_direction of its outcome on its scale, for comparison with that of the rules. 0: unknown. */
 int evd_analysis_direction(const struct evd_analysis_rules *rules, const struct evd_study_result *result);
 
+/** The same for its numbers in their own measure, where that is not the analysis's: by a reviewer, its event or the
+ * list. */
+int evd_converted_direction(const struct evd_analysis_rules *rules, const struct evd_study_result *result,
+                            const struct evd_meta_measure_info *own);
+
 /** Is it in a subgroup by outcome or scale in which every known direction is the opposite of the analysis's? */
 bool evd_subgroup_is_opposed(const struct evd_analysis_rules *rules, evd_uuid study,
                              const struct evd_study_result *result);

@@ -30,7 +30,39 @@ enum evd_analysis_role evd_analysis_role_of(const struct evd_analysis_definition
     return definition->without_high_risk ? EVD_ANALYSIS_SENSITIVITY : EVD_ANALYSIS_MAIN;
 }
 
+static bool have_same_texts(struct evd_texts a, struct evd_texts b) {
+    bool are_same = a.count == b.count;
+    for (size_t i = 0; are_same && i < a.count; i++)
+        are_same = evd_text_equal(a.items[i], b.items[i]);
+    return are_same;
+}
+
+/* In a labelled plan, one outcome has one name. */
+static bool have_same_subject(const struct evd_analysis_definition *a, const struct evd_analysis_definition *b) {
+    return evd_uuid_equal(a->form, b->form) && evd_text_equal(a->intervention, b->intervention) &&
+           evd_text_equal(a->comparator, b->comparator) && have_same_texts(a->outcomes, b->outcomes) &&
+           have_same_texts(a->times, b->times);
+}
+
+static bool stands_alone(const struct evd_analysis_definition *definition) {
+    const enum evd_analysis_role role = evd_analysis_role_of(definition);
+    return role == EVD_ANALYSIS_MAIN || role == EVD_ANALYSIS_OTHER;
+}
+
+evd_uuid evd_analysis_main_of(const struct evd_analysis_plan *plan, const struct evd_analysis_definition *definition) {
+    const struct evd_analysis *named = evd_analysis_find(plan, definition->main_analysis);
+    if (stands_alone(definition)) return evd_uuid_nil();
+    if (named != NULL && stands_alone(named->definition)) return named->id;
+    for (const struct evd_analysis *each = plan->analyses.items; each < plan->analyses.items + plan->analyses.count;
+         each++)
+        if (evd_analysis_role_of(each->definition) == EVD_ANALYSIS_MAIN &&
+            have_same_subject(each->definition, definition))
+            return each->id;
+    return evd_uuid_nil();
+}
+
 int evd_analysis_level(const struct evd_analysis_definition *definition) {
+    if (!evd_uuid_is_nil(definition->main_analysis)) return EVD_LEVEL_METHODS;
     if (definition->conversions != NULL || definition->single_mean) return EVD_LEVEL_CONVERSIONS;
     const bool has_meanings = definition->role.value != 0 || definition->small_study_tests ||
                               definition->event != NULL || definition->glmm || definition->restrictions.count > 0 ||
@@ -39,6 +71,7 @@ int evd_analysis_level(const struct evd_analysis_definition *definition) {
 }
 
 void evd_analysis_definition_keep_usable(struct evd_analysis_definition *definition, int level) {
+    if (level < EVD_LEVEL_METHODS) definition->main_analysis = evd_uuid_nil();
     if (level >= EVD_LEVEL_MEANINGS) return;
     definition->role = evd_name_of(EVD_NONE_OF_analysis_role);
     definition->glmm = false;
@@ -128,5 +161,6 @@ struct evd_analysis_definition *evd_analysis_with_kept_event(const struct evd_an
     if (keeps_outcomes && stored->better.value == next->better.value && next->event == NULL)
         copy->event = stored->event;
     if (next->role.value == 0) copy->role = stored->role;
+    if (evd_uuid_is_nil(next->main_analysis)) copy->main_analysis = stored->main_analysis;
     return copy;
 }

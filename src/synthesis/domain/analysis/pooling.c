@@ -1,6 +1,7 @@
 #include "evidenced/synthesis/domain/analysis/pooling.h"
 
 #include "evidenced/synthesis/domain/analysis/method.h"
+#include "evidenced/synthesis/domain/analysis/review_methods.h"
 #include "evidenced/synthesis/domain/conversion/unconverted.h"
 #include "evidenced/synthesis/domain/imported/doubts.h"
 #include "evidenced/synthesis/domain/versions/retracted_pooling.h"
@@ -279,7 +280,7 @@ static const struct evd_meta_moderator *moderators_of(const struct run *run) {
     return moderators;
 }
 
-static struct evd_meta_settings settings_of(const struct run *run) {
+static struct evd_meta_settings settings_of(const struct run *run, const struct evd_analysis_plan *plan) {
     const struct evd_analysis_definition *definition = run->rules.definition;
     const struct evd_analysis_rows *rows = &run->rows;
     struct evd_meta_settings settings = {
@@ -290,7 +291,7 @@ static struct evd_meta_settings settings_of(const struct run *run) {
         .has_subgroups = run->pooling->subgroup_by.size_bytes > 0,
         .totals = totals_of(run),
         .requests_funnel = definition->small_study_tests,
-        .trims_by_r0 = definition->trim_fill_estimator.value == EVD_ESTIMATOR_R0,
+        .asymmetry = evd_asymmetry_methods_of(definition, plan),
         .omits_subgroup_test = run->pooling->overlap != EVD_OVERLAP_NONE || rows->has_combined_total ||
                                rows->has_other_unit || mixes_directions(run),
         .moderators = moderators_of(run),
@@ -404,7 +405,7 @@ static struct evd_pooling *pool(const struct evd_analysis *analysis, const struc
     take_doubts(&run, plan);
     take_rows(&run);
     evd_unclear_names_find(&run.rules, data, &run.exclusions, &pooling->view);
-    struct evd_meta_settings settings = settings_of(&run);
+    struct evd_meta_settings settings = settings_of(&run, plan);
     settings.omits_leave_one_out = omits_leave_one_out;
     pooling->meta = evd_meta_analyse(settings, run.rows.items, run.rows.count, arena);
     evd_meta_add_unconverted(&pooling->meta, settings, arena);

@@ -2,6 +2,8 @@
 
 #include "evidenced/base/array.h"
 #include "evidenced/base/buffer.h"
+#include "evidenced/synthesis/domain/analysis/review_methods.h"
+#include "evidenced/synthesis/domain/wording/names.h"
 #include "synthesis/domain/analysis/candidate.h"
 #include "synthesis/domain/analysis/sortable_names.h"
 #include "synthesis/domain/analysis/suggested_arms.h"
@@ -316,9 +318,8 @@ static struct evd_analysis_proposal proposal_of(struct evd_name_count *compariso
     const struct evd_texts times = times_of(&group->times, comparison->study_count, survey);
     bool has_time = times.count == 1 && !evd_time_is_unstated(times.items[0]);
     struct evd_analysis_definition definition = {
-        .name =
-            evd_text_cut(evd_names_join(comparison->term.name, " at ", has_time ? times.items[0] : EVD_TEXT(""), arena),
-                         EVD_LIMIT_NAME_BYTES),
+        .name = evd_text_cut(evd_name_with_time(comparison->term.name, has_time ? times.items[0] : EVD_TEXT(""), arena),
+                             EVD_LIMIT_NAME_BYTES),
         .form = group->form->id,
         .intervention = group->backward > group->forward ? group->comparator : group->intervention,
         .comparator = group->backward > group->forward ? group->intervention : group->comparator,
@@ -328,7 +329,6 @@ static struct evd_analysis_proposal proposal_of(struct evd_name_count *compariso
         .ratio_of_means = measure->is_standardised && 2 * group->ratios_of_means > group->giving[measure->stored],
         .unit = unit->name,
         .better = evd_name_of(usual_direction(group, group->units.items[0]->term)),
-        .model = evd_name_of(EVD_POOLING_REML),
         .glmm = measure->source == EVD_RESULT_PROPORTION,
         .bias_form = bias_form_for(group->form, data)};
     if (measure->change_scores == EVD_CHANGES_APART &&
@@ -386,5 +386,8 @@ struct evd_analysis_proposals evd_analyses_propose(const struct evd_analysis_pla
         if (each->study_count == 0) break;
         view.proposals.items[view.proposals.count++] = proposal_of(each, data, &survey);
     }
+    for (size_t i = 0; i < view.proposals.count; i++)
+        *view.proposals.items[i].definition =
+            evd_definition_with_methods(view.proposals.items[i].definition, evd_review_methods_of(plan));
     return view;
 }

@@ -224,7 +224,7 @@ struct evd_subgroup evd_subgroup_named(const struct evd_analysis_rules *rules, s
     name.key = key_of_any_spelling(rules, name);
     if (listed == NULL) listed = evd_uuid_map_get(&rules->subgroups, name.key);
     if (listed != NULL) return listed_subgroup(rules, (size_t)(listed - rules->definition->subgroups.items));
-    if (is_everybody) name.name = evd_analysis_words(rules, "All {subjects}");
+    if (is_everybody) name.name = evd_text_from(evd_review_everybody(rules->scope, rules->arena));
     return (struct evd_subgroup){.term = name, .listed = EVD_NOT_LISTED, .is_unstated = is_unstated(name)};
 }
 

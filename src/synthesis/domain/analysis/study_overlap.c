@@ -112,7 +112,7 @@ static void check_participants(struct evd_study_parts *parts, struct evd_candida
                 return;
             }
     if (parts->overlap != EVD_OVERLAP_UNDECLARED || rules->definition->totals.value != EVD_TOTALS_ALL) return;
-    evd_analysis_study_note(view, evd_analysis_words(rules, "Its subgroups were declared to share no {subject}."),
+    evd_analysis_study_note(view, evd_analysis_words(rules, "Its subgroups were declared to share no {subjects}."),
                             rules->arena);
     parts->overlap = EVD_OVERLAP_NONE;
 }

@@ -1,5 +1,6 @@
 #include "evidenced/synthesis/domain/analysis/time_words.h"
 
+#include "evidenced/base/ascii.h"
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
 #include "evidenced/synthesis/domain/analysis/pooling.h"
 #include "evidenced/synthesis/domain/wording/lists.h"
@@ -69,14 +70,30 @@ const char *evd_time_set_words(const struct evd_time_set *set, struct evd_arena 
 }
 
 const char *evd_title_find_time(const char *title, struct evd_text time) {
-    for (const char *at = strstr(title, " at "); at != NULL; at = strstr(at + 1, " at ")) {
-        const char *start = at + strlen(" at ");
-        if (time.size_bytes == 0 || strlen(start) < time.size_bytes) continue;
+    static const struct evd_text at = EVD_TEXT_INIT(" at "), bracket = EVD_TEXT_INIT(" (");
+    for (const char *space = strchr(title, ' '); space != NULL && time.size_bytes > 0; space = strchr(space + 1, ' ')) {
+        const struct evd_text rest = evd_text_from(space);
+        const bool is_bracketed = evd_text_starts_with(rest, bracket);
+        if (!is_bracketed && !evd_text_starts_with(rest, at)) continue;
+        const char *start = space + (is_bracketed ? bracket : at).size_bytes;
+        if (strlen(start) < time.size_bytes) continue;
         const char *end = start + time.size_bytes;
-        bool is_whole = *end == '\0' || strchr(",;:)", *end) != NULL || strncmp(end, " (", 2) == 0;
+        const bool is_whole =
+            is_bracketed ? *end == ')' : *end == '\0' || strchr(",;:)", *end) != NULL || strncmp(end, " (", 2) == 0;
         if (is_whole && evd_text_equal_ignoring_case((struct evd_text){start, time.size_bytes}, time)) return start;
     }
     return NULL;
+}
+
+const char *evd_title_replace_time(const char *title, struct evd_text stated, const char *times,
+                                   struct evd_arena *arena) {
+    const bool is_bracketed = stated.bytes[-1] == '(',
+               is_same = evd_text_equal_ignoring_case(stated, evd_text_from(times));
+    /* The authors may have written "at discharge". "at Discharge" is from a proposal of an earlier release. */
+    if (is_same && (is_bracketed || evd_ascii_lower(stated.bytes[0]) == stated.bytes[0])) return title;
+    const struct evd_text start = {title, (size_t)(stated.bytes - title) - strlen(is_bracketed ? " (" : " at ")};
+    return PRINT(arena, EVD_TEXT_FMT "%s", EVD_TEXT_ARG(evd_name_with_time(start, evd_text_from(times), arena)),
+                 stated.bytes + stated.size_bytes + is_bracketed);
 }
 
 /* Findings. */
@@ -107,7 +124,7 @@ const char *evd_finding_times(const struct evd_pooling *pooling, struct evd_text
     return evd_time_set_words(&set, arena);
 }
 
-/* The words after " at ", if they are a duration, a baseline or one of the listed times. Empty if there are none. */
+/* One of the listed times, or a duration or a baseline after " at ". Empty if there are none. */
 static struct evd_text stated_time(const char *name, struct evd_texts listed) {
     for (size_t i = 0; i < listed.count; i++) {
         const char *found = evd_title_find_time(name, listed.items[i]);
@@ -127,19 +144,25 @@ static bool covers(struct evd_meta_time stated, const struct evd_time_set *set) 
            fmax(stated.days - set->earliest->days, set->latest->days - stated.days) <= stated.days / 10;
 }
 
-static struct evd_text with_pooled_times(struct evd_text name, const struct evd_pooling *pooling,
-                                         struct evd_text subgroup, struct evd_arena *arena) {
+struct evd_timed_name evd_finding_timed(struct evd_text name, const struct evd_pooling *pooling,
+                                        struct evd_text subgroup, struct evd_arena *arena) {
     struct evd_time_set set = times_of_finding(pooling, subgroup, arena);
     const char *whole = evd_text_copy(arena, evd_text_trim(name)).bytes, *times = evd_time_set_words(&set, arena);
     const struct evd_text stated = stated_time(whole, pooling->view.analysis->definition->times);
-    if (stated.size_bytes == 0 || times[0] == '\0') return name;
+    struct evd_timed_name timed = {.name = name, .times = evd_text_from(times)};
+    timed.states_times = stated.size_bytes > 0 || evd_title_find_time(whole, timed.times) != NULL;
+    if (stated.size_bytes == 0 || times[0] == '\0') return timed;
     /* An outcome such as "Pain at one week" gives the time of its results that state none. */
     if (evd_title_find_time(evd_text_copy(arena, pooling->outcome).bytes, stated) != NULL) set.has_unstated = false;
-    const char *rest = stated.bytes + stated.size_bytes;
+    const char *replaced = evd_title_replace_time(whole, stated, times, arena);
+    const struct evd_text ending = evd_text_print(arena, ": %s", times);
     /* A proposed name ends in its subgroup, which may be that very time. */
-    bool repeats_times = strncmp(rest, ": ", 2) == 0 && strcmp(rest + 2, times) == 0;
-    if (!repeats_times && covers(evd_meta_time_of(stated), &set)) return name;
-    return evd_text_print(arena, "%.*s%s%s", (int)(stated.bytes - whole), whole, times, repeats_times ? "" : rest);
+    const bool repeats_times = evd_text_ends_with(evd_text_from(whole), ending);
+    if (!repeats_times && covers(evd_meta_time_of(stated), &set)) return timed;
+    timed.name = evd_text_from(replaced);
+    if (repeats_times)
+        timed.name = evd_text_copy(arena, (struct evd_text){replaced, strlen(replaced) - ending.size_bytes});
+    return timed;
 }
 
 struct evd_text evd_title_restricted(struct evd_text title, struct evd_text restricted_to, struct evd_arena *arena) {
@@ -149,5 +172,5 @@ struct evd_text evd_title_restricted(struct evd_text title, struct evd_text rest
 
 struct evd_text evd_finding_name(struct evd_text name, const struct evd_pooling *pooling, struct evd_text subgroup,
                                  struct evd_arena *arena) {
-    return evd_title_restricted(with_pooled_times(name, pooling, subgroup, arena), pooling->restricted_to, arena);
+    return evd_title_restricted(evd_finding_timed(name, pooling, subgroup, arena).name, pooling->restricted_to, arena);
 }

@@ -2,17 +2,20 @@
 
 static void check_row(struct evd_checks *checks, const struct evd_grade_table_view *table,
                       const struct evd_grade_row_view *row) {
-    bool is_outdated = row->state.value == EVD_GRADE_STATE_OUTDATED, has_problem = row->problem.size_bytes > 0;
-    if (!is_outdated && !has_problem) return;
-    const struct evd_text cause = has_problem ? row->problem : row->change;
+    const bool is_outdated = row->state.value == EVD_GRADE_STATE_OUTDATED, has_problem = row->problem.size_bytes > 0;
+    const struct evd_text cause = has_problem ? row->problem : is_outdated ? row->change : row->contradiction;
+    if (cause.size_bytes == 0) return;
     const struct evd_text title = evd_text_cut(table->title, EVD_LIMIT_NAME_BYTES);
     struct evd_checklist_case observed = {
-        .kind = is_outdated ? EVD_CHECKLIST_OUTDATED_RATING : EVD_CHECKLIST_ROW_WITHOUT_RESULT,
+        .kind = is_outdated   ? EVD_CHECKLIST_OUTDATED_RATING
+                : has_problem ? EVD_CHECKLIST_ROW_WITHOUT_RESULT
+                              : EVD_CHECKLIST_CONTRADICTED_RATING,
         .detail = evd_text_print(checks->scratch, EVD_TEXT_FMT " (" EVD_TEXT_FMT "): " EVD_TEXT_FMT,
                                  EVD_TEXT_ARG(row->outcome), EVD_TEXT_ARG(title), EVD_TEXT_ARG(cause))};
     evd_checklist_add_fact(&observed.facts, evd_uuid_part(&table->id));
     evd_checklist_add_fact(&observed.facts, row->id);
     if (row->result != NULL) evd_checklist_add_fact(&observed.facts, evd_uuid_part(&row->result->id));
+    if (row->contradiction.size_bytes > 0) evd_checklist_add_fact(&observed.facts, row->contradiction);
     evd_checklist_add(checks->checklist, observed);
 }
 

@@ -1,4 +1,5 @@
 /* A candidate whose result is of another measure than the analysis's. */
+#include "synthesis/domain/analysis/direction.h"
 #include "synthesis/domain/analysis/study_parts.h"
 #include "synthesis/domain/conversion/candidates.h"
 
@@ -165,18 +166,31 @@ struct evd_obstacle evd_candidate_align_sign(struct evd_candidate *candidate, co
     return none;
 }
 
+/* The lead's sign stands, because the list may be wrong for this result, but somebody has to look. */
+static bool contradicts_direction(const struct evd_candidate *candidate, const struct evd_analysis_rules *rules) {
+    if ((candidate->conversions & EVD_CONVERTS_MEASURES) != EVD_META_BY_LOGISTIC) return false;
+    const int own = evd_converted_direction(rules, candidate->first, candidate->measure),
+              favoured = evd_analysis_favoured_side(rules);
+    return own != 0 && favoured != 0 && candidate->data.is_reversed != ((own != favoured) != candidate->is_opposed);
+}
+
 struct evd_obstacle evd_study_parts_check_signs(const struct evd_study_parts *parts,
                                                 const struct evd_analysis_rules *rules,
                                                 struct evd_analysis_study *view) {
     const struct evd_candidate *first = NULL; /* of those that take their sign from the definition */
+    const struct evd_candidate *contradicted = NULL;
     for (const struct evd_study_part *part = parts->items; part < parts->items + parts->count; part++)
         for (size_t i = 0; i < part->selected.count; i++) {
             const struct evd_candidate *each = part->selected.items[i];
+            if (contradicts_direction(each, rules)) contradicted = each;
             if ((each->conversions & EVD_CONVERTS_MEASURES) == 0 || has_answered_sign(each->first, rules)) continue;
             if (first == NULL) first = each;
             if (may_run_opposite(first->first, each->first, rules))
                 return (struct evd_obstacle){.reason = EVD_UNPOOLED_SHARED_SIGN};
         }
+    if (contradicted != NULL)
+        evd_analysis_study_warn(view, "The sign of its conversion goes against the direction that is recorded for:",
+                                contradicted->first->outcome.name, rules->arena);
     if (first != NULL && siblings_of(first, rules) == UNANSWERED_SIBLINGS)
         evd_analysis_study_warn(
             view, "It has several converted outcomes. Check that its sign is that of:", first->label, rules->arena);

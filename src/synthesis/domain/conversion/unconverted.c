@@ -15,13 +15,6 @@ size_t evd_meta_converted_count(const struct evd_meta_result *result, size_t sub
     return count;
 }
 
-const char *evd_meta_used_estimator(const struct evd_meta_result *result) {
-    bool is_used = result->row_count == 0;
-    for (size_t i = 0; i < result->row_count; i++)
-        is_used |= (result->rows[i].conversions & EVD_CONVERTS_MEASURES) == 0;
-    return is_used ? evd_meta_measure_info(result->settings.measure)->estimator : NULL;
-}
-
 static const struct evd_meta_row *unconverted_among(const struct evd_meta_row *rows, size_t *count,
                                                     struct evd_arena *arena) {
     struct evd_meta_row *kept = EVD_NEW_ARRAY(arena, struct evd_meta_row, *count);

@@ -1,10 +1,49 @@
 #include "evidenced/synthesis/domain/grade/conclusion.h"
 
+#include "evidenced/synthesis/domain/analysis/time_words.h"
+
 #include <assert.h>
 #include <math.h>
 
 /* A ratio that is nearer to 1 is printed as 1.000. A difference has a unit, so any size may matter. */
 static const double LEAST_RATIO_DISTANCE = 5e-4, LEAST_DIFFERENCE = 1e-12;
+
+int evd_conclusion_value(const struct evd_conclusion *conclusion) {
+    if (conclusion->subject.better == 0) return 0;
+    return conclusion->subject.better == EVD_BENEFIT_LOWER ? -conclusion->direction : conclusion->direction;
+}
+
+static enum evd_quantity quantity_of(const struct evd_meta_result *result, int better) {
+    const struct evd_meta_measure_info *measure = evd_meta_measure_info(result->settings.measure);
+    bool has_reversed = false, has_changes = false;
+    for (size_t i = 0; i < result->row_count; i++) {
+        has_reversed |= result->rows[i].data.is_reversed;
+        has_changes |= result->rows[i].data.is_change;
+    }
+    if (better == 0 && has_reversed) return EVD_QUANTITY_REVERSED;
+    if (measure->is_of_odds) return EVD_QUANTITY_ODDS;
+    if (measure->kind == EVD_META_EVENTS) return EVD_QUANTITY_RISK;
+    if (measure->kind == EVD_META_PERSON_TIME) return EVD_QUANTITY_RATE;
+    if (measure->assumption == EVD_ASSUMES_RISK_AT_TIME) return EVD_QUANTITY_HAZARD;
+    if (better != 0) return EVD_QUANTITY_OUTCOME;
+    if (has_changes) return EVD_QUANTITY_CHANGES;
+    return measure->is_standardised ? EVD_QUANTITY_STANDARDISED : EVD_QUANTITY_VALUES;
+}
+
+struct evd_conclusion evd_conclusion_of(struct evd_conclusion_subject subject, const struct evd_meta_result *result,
+                                        const struct evd_meta_fit *fit) {
+    const struct evd_meta_measure_info *measure = evd_meta_measure_info(result->settings.measure);
+    struct evd_conclusion conclusion = {.subject = subject, .quantity = quantity_of(result, subject.better)};
+    if (!evd_quantity_is_of_events(conclusion.quantity)) conclusion.subject.event = EVD_TEXT("");
+    if (fit->status != EVD_META_FITTED) return conclusion;
+    conclusion.kind = measure->has_comparator ? EVD_CONCLUSION_UNSIZED : EVD_CONCLUSION_ONE_GROUP;
+    const double distance = fit->shown.estimate - evd_meta_to_natural(measure->id, 0);
+    if (measure->has_comparator && fabs(distance) > (measure->is_ratio ? LEAST_RATIO_DISTANCE : LEAST_DIFFERENCE))
+        conclusion.direction = distance < 0 ? -1 : 1;
+    return conclusion;
+}
+
+/* Rows of findings. */
 
 static bool is_eventless(const struct evd_evidence *evidence) {
     for (size_t i = 0; i < evidence->row_count; i++) {
@@ -23,7 +62,19 @@ static enum evd_conclusion_kind kind_at(const struct evd_evidence *evidence, siz
                                                                           : EVD_CONCLUSION_TRIVIAL;
 }
 
+bool evd_evidence_contradicts_size(const struct evd_evidence *evidence, int size) {
+    const enum evd_conclusion_kind chosen =
+        size == EVD_SIZE_TRIVIAL ? EVD_CONCLUSION_TRIVIAL : EVD_CONCLUSION_IMPORTANT;
+    bool has_other = false;
+    for (size_t i = 0; size != 0 && i < evidence->effect_count; i++) {
+        if (kind_at(evidence, i) == chosen) return false;
+        has_other |= kind_at(evidence, i) != EVD_CONCLUSION_UNSIZED;
+    }
+    return has_other;
+}
+
 static enum evd_conclusion_kind kind_of(const struct evd_evidence *evidence, int size, bool has_direction) {
+    if (evd_evidence_contradicts_size(evidence, size)) return EVD_CONCLUSION_UNSIZED;
     if (size == EVD_SIZE_TRIVIAL) return EVD_CONCLUSION_TRIVIAL;
     if (size != 0) return has_direction ? EVD_CONCLUSION_IMPORTANT : EVD_CONCLUSION_UNSIZED;
     for (size_t i = 0; i < evidence->effect_count; i++)
@@ -43,20 +94,34 @@ static struct evd_text only_risk(const struct evd_evidence *evidence, enum evd_c
     return has_other ? agreeing : ((struct evd_text){0});
 }
 
-struct evd_conclusion evd_conclusion_of(const struct evd_evidence *evidence, int size) {
+static struct evd_conclusion_subject subject_of(const struct evd_evidence *evidence, struct evd_arena *arena) {
+    const struct evd_grade_row *row = evidence->row;
+    const struct evd_pooling *pooling = evidence->pooling;
+    const struct evd_timed_name timed = evd_finding_timed(row->outcome, pooling, row->subgroup, arena);
+    return (struct evd_conclusion_subject){.scope = pooling->scope,
+                                           .intervention = pooling->view.intervention,
+                                           .comparator = pooling->view.comparator,
+                                           .outcome = evd_text_trim(timed.name),
+                                           .event = pooling->event,
+                                           .time =
+                                               timed.times.size_bytes > 0 ? timed.times : evd_text_trim(row->follow_up),
+                                           .subgroup = row->subgroup,
+                                           .restriction = pooling->restricted_to,
+                                           .outcome_states_time = timed.states_times,
+                                           .is_event_free = evidence->is_event_free,
+                                           .better = pooling->better};
+}
+
+struct evd_conclusion evd_evidence_conclusion(const struct evd_evidence *evidence, int certainty, int size,
+                                              struct evd_arena *arena) {
     assert(evidence->problem == NULL && size >= 0 && size < EVD_END_OF_effect_size);
-    if (is_eventless(evidence)) return (struct evd_conclusion){.kind = EVD_CONCLUSION_NO_EVENTS};
-    if (evidence->fit->status != EVD_META_FITTED) return (struct evd_conclusion){.kind = EVD_CONCLUSION_NONE};
-    if (!evd_meta_measure_info(evidence->measure)->has_comparator)
-        return (struct evd_conclusion){.kind = EVD_CONCLUSION_ONE_GROUP};
-    const double distance = evidence->fit->shown.estimate - evd_meta_to_natural(evidence->measure, 0);
-    const bool is_ratio = evd_meta_measure_info(evidence->measure)->is_ratio;
-    const bool has_direction = fabs(distance) > (is_ratio ? LEAST_RATIO_DISTANCE : LEAST_DIFFERENCE);
-    const int better = evidence->pooling->better;
-    struct evd_conclusion conclusion = {
-        .kind = kind_of(evidence, size, has_direction), .size = size, .is_lower = distance < 0};
-    if (better != 0 && has_direction)
-        conclusion.value = conclusion.is_lower == (better == EVD_BENEFIT_LOWER) ? EVD_VALUE_BENEFIT : EVD_VALUE_HARM;
-    conclusion.risk = only_risk(evidence, conclusion.kind);
+    struct evd_conclusion conclusion =
+        evd_conclusion_of(subject_of(evidence, arena), &evidence->pooling->meta, evidence->fit);
+    conclusion.certainty = certainty;
+    if (is_eventless(evidence)) conclusion.kind = EVD_CONCLUSION_NO_EVENTS;
+    if (conclusion.kind != EVD_CONCLUSION_UNSIZED) return conclusion;
+    conclusion.kind = kind_of(evidence, size, conclusion.direction != 0);
+    if (conclusion.kind == EVD_CONCLUSION_IMPORTANT) conclusion.size = size;
+    if (certainty != EVD_CERTAINTY_VERY_LOW) conclusion.risk = only_risk(evidence, conclusion.kind);
     return conclusion;
 }

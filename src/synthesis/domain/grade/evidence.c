@@ -43,8 +43,7 @@ static bool is_subgroup_of(const struct evd_evidence *evidence, struct evd_text 
     const struct evd_text stored = evidence->row->subgroup;
     return evd_text_equal(name, stored) ||
            (evd_text_equal(stored, EVD_TEXT("All participants")) &&
-            evd_text_equal(name,
-                           evd_text_from(evd_review_sentence(evidence->pooling->scope, "All {subjects}", arena))));
+            evd_text_equal(name, evd_text_from(evd_review_everybody(evidence->pooling->scope, arena))));
 }
 
 /* Returns the problem, or NULL. */
@@ -102,7 +101,11 @@ static void count_studies(struct evd_evidence *evidence, struct evd_arena *arena
     for (size_t i = 0; i < evidence->row_count; i++) {
         const struct evd_meta_row *row = evidence->rows[i].row;
         const bool is_new = is_new_in(&all, row->study_id);
+        const enum evd_study_design design =
+            evidence->rows[i].shown == NULL ? EVD_DESIGN_UNSTATED : evidence->rows[i].shown->design;
         evidence->study_count += is_new;
+        evidence->trial_count += is_new && design == EVD_DESIGN_TRIAL;
+        evidence->observational_count += is_new && evd_design_is_observational(design);
         evidence->retracted_count += is_new && evd_uuids_contain(evidence->pooling->retracted, row->study_id);
         /* A converted row is an estimate that keeps its effective sizes. */
         evidence->has_clusters |=

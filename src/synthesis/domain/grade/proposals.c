@@ -5,6 +5,7 @@
 #include "evidenced/synthesis/domain/analysis/method.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
 #include "evidenced/synthesis/domain/grade/evidence.h"
+#include "evidenced/synthesis/domain/wording/names.h"
 
 #include <assert.h>
 #include <string.h>
@@ -66,7 +67,7 @@ static struct evd_text without_grouping(struct evd_text name) {
     return name;
 }
 
-/* It must fit into a sentence. If the title has a time already, evd_finding_name replaces that by the subgroup's. */
+/* If the title has a time already, evd_finding_name replaces that by the subgroup's. */
 static struct evd_text outcome_name(const struct evd_pooling *pooling, struct evd_text subgroup,
                                     struct evd_arena *arena) {
     const struct evd_analysis_definition *definition = pooling->view.analysis->definition;
@@ -75,7 +76,7 @@ static struct evd_text outcome_name(const struct evd_pooling *pooling, struct ev
     bool is_time =
         definition->subgroups_within.value == EVD_WITHIN_TIME && evd_follow_up_of(subgroup).kind == EVD_FOLLOW_UP_DAYS;
     if (is_time && strstr(evd_text_copy(arena, name).bytes, " at ") == NULL)
-        return evd_names_join(without_grouping(name), " at ", subgroup, arena);
+        return evd_name_with_time(without_grouping(name), subgroup, arena);
     return evd_names_join(name, ": ", subgroup, arena);
 }
 

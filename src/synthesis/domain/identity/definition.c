@@ -11,9 +11,10 @@ static struct evd_text after(struct evd_text text, size_t skipped) {
 
 bool evd_title_rest_is_time(struct evd_text rest, const void *definition) {
     const struct evd_texts times = ((const struct evd_analysis_definition *)definition)->times;
-    const size_t skipped = evd_text_starts_with(rest, EVD_TEXT(" at ")) ? 4
-                           : evd_text_starts_with(rest, EVD_TEXT(", ")) ? 2
-                                                                        : 0;
+    const bool is_bracketed = evd_text_starts_with(rest, EVD_TEXT(" (")) && evd_text_ends_with(rest, EVD_TEXT(")"));
+    size_t skipped = is_bracketed || evd_text_starts_with(rest, EVD_TEXT(", ")) ? 2 : 0;
+    if (evd_text_starts_with(rest, EVD_TEXT(" at "))) skipped = 4;
+    rest.size_bytes -= is_bracketed;
     if (skipped == 0) return rest.size_bytes == 0;
     for (size_t i = 0; i < times.count; i++)
         if (evd_text_equal_ignoring_case(times.items[i], after(rest, skipped))) return true;

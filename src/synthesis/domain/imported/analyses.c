@@ -2,6 +2,7 @@
 #include "evidenced/synthesis/domain/analysis/pooling.h"
 #include "evidenced/synthesis/domain/analysis/proposals.h"
 #include "evidenced/synthesis/domain/imported/questions.h"
+#include "evidenced/synthesis/domain/manuscript/meta_text.h"
 #include "synthesis/domain/imported/mapping.h"
 #include "synthesis/domain/imported/parts.h"
 
@@ -138,7 +139,7 @@ static struct evd_analysis_definition *definition_of(const struct evd_imported_p
     if (definition->times.count == 0) definition->times = only(EVD_TEXT(EVD_IMPORTED_NO_TIME), arena);
     if (given->subgroup_count == 0) return definition;
     definition->subgroups_within = evd_name_of(EVD_WITHIN_PARTICIPANTS);
-    definition->subgroup_heading = EVD_TEXT("The review’s categories"); /* a file does not say by what */
+    definition->subgroup_heading = EVD_TEXT(EVD_UNNAMED_GROUPING);
     definition->subgroups.items = EVD_NEW_ARRAY(arena, struct evd_listed_subgroup, given->subgroup_count);
     definition->subgroups.count = given->subgroup_count;
     for (size_t i = 0; i < given->subgroup_count; i++)

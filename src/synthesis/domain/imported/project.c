@@ -226,12 +226,12 @@ struct evd_imported_project *evd_imported_project_plan(const struct evd_imported
                                                        struct evd_arena *scratch) {
     struct evd_imported_project *project = EVD_NEW(arena, struct evd_imported_project);
     struct planning *planning = EVD_NEW(arena, struct planning); /* the project keeps its data */
-    *planning =
-        (struct planning){.project = project,
-                          .form.id = form,
-                          .data = {.arena = arena, .scope = {(int)review->question_type, (int)review->subjects}},
-                          .arena = arena,
-                          .scratch = scratch};
+    *planning = (struct planning){
+        .project = project,
+        .form.id = form,
+        .data = {.arena = arena, .scope = {.kind = (int)review->question_type, .subjects = (int)review->subjects}},
+        .arena = arena,
+        .scratch = scratch};
     project->data = &planning->data;
     project->review = review;
     project->form = form;

@@ -17,13 +17,14 @@ static bool has_zero_cell(const struct evd_meta_data *data) {
 }
 
 /*
- * Have most of its results, and at least two, been in an earlier analysis? Adds them to `seen`.
- * One of them must lack a zero cell: rare outcomes of a trial often have the same counts, such as 1 and 0.
+ * If most of its results, and at least two, have been in earlier analyses: the one that first had one of them. Else
+ * nil. That result must lack a zero cell: rare outcomes of a trial often have the same counts, such as 1 and 0. Adds
+ * its results to `seen`.
  */
-static bool repeats_results(struct evd_uuid_map *seen, const struct evd_pooling *pooling, struct evd_arena *scratch) {
-    struct evd_analysis_definition *own = pooling->view.analysis->definition;
+static evd_uuid repeated_analysis(struct evd_uuid_map *seen, const struct evd_pooling *pooling,
+                                  struct evd_arena *scratch) {
+    evd_uuid *own = evd_arena_copy(seen->arena, &pooling->view.analysis->id, sizeof *own), earlier = evd_uuid_nil();
     size_t count = 0, repeated = 0;
-    bool is_distinctive = false;
     for (size_t i = 0; i < pooling->meta.row_count; i++) {
         const struct evd_meta_row_result *row = &pooling->meta.row_results[i];
         /* Trials without events look alike for every outcome. */
@@ -31,14 +32,14 @@ static bool repeats_results(struct evd_uuid_map *seen, const struct evd_pooling 
         const struct evd_text parts[] = {evd_uuid_part(&pooling->meta.rows[i].study_id),
                                          evd_text_print(scratch, "%.6g %.6g", row->shown.estimate, row->shown.lower)};
         const evd_uuid key = evd_uuid_derive("result", parts, EVD_COUNT_OF(parts));
-        const void *first = evd_uuid_map_get(seen, key);
+        const evd_uuid *first = evd_uuid_map_get(seen, key);
         count++;
         const bool is_repeated = first != NULL && first != own;
         repeated += is_repeated;
-        is_distinctive |= is_repeated && !has_zero_cell(&pooling->meta.rows[i].data);
+        if (is_repeated && evd_uuid_is_nil(earlier) && !has_zero_cell(&pooling->meta.rows[i].data)) earlier = *first;
         if (first == NULL) evd_uuid_map_put(seen, key, own);
     }
-    return is_distinctive && repeated > 1 && 2 * repeated > count;
+    return repeated > 1 && 2 * repeated > count ? earlier : evd_uuid_nil();
 }
 
 /* As "Pain: adults and children" follows "Pain". */
@@ -69,7 +70,8 @@ void evd_imported_role_propose(struct evd_imported_roles *roles, const struct ev
                                struct evd_arena *scratch) {
     static const struct evd_text sensitivity = EVD_TEXT_INIT("sensitivity analys"),
                                  subgroup = EVD_TEXT_INIT("subgroup");
-    const bool repeats = repeats_results(&roles->results, pooling, scratch), has_subgroups = given->subgroup_count > 1;
+    const evd_uuid repeated = repeated_analysis(&roles->results, pooling, scratch);
+    const bool repeats = !evd_uuid_is_nil(repeated), has_subgroups = given->subgroup_count > 1;
     int role = 0; /* left to evd_imported_roles_finish */
     assert(given >= review->analyses && given < review->analyses + review->analysis_count);
     const bool says_sensitivity =
@@ -86,6 +88,8 @@ void evd_imported_role_propose(struct evd_imported_roles *roles, const struct ev
         role = EVD_ANALYSIS_MAIN;
     roles->has_main |= role == EVD_ANALYSIS_MAIN;
     pooling->view.analysis->definition->role = evd_name_of(role);
+    if (role == EVD_ANALYSIS_SUBGROUP || role == EVD_ANALYSIS_SENSITIVITY)
+        pooling->view.analysis->definition->main_analysis = repeated;
 }
 
 void evd_imported_roles_finish(const struct evd_imported_roles *roles, struct evd_analysis_plan *plan) {

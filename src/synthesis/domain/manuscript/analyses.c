@@ -37,6 +37,31 @@ static uint64_t group_of(struct evd_text number) {
     return number.size_bytes > 0 && evd_text_to_u64(digits, &group) ? group : 0;
 }
 
+static bool have_same_total(const struct evd_written_analysis *a, const struct evd_written_analysis *b) {
+    return a->has_total && evd_text_equal(a->estimate, b->estimate) && evd_text_equal(a->spread, b->spread) &&
+           evd_text_equal(a->sides, b->sides);
+}
+
+/* An import of an earlier release named no main analysis, and gave each analysis an outcome of its own. */
+static const struct evd_written_analysis *main_of(struct evd_written_analyses analyses,
+                                                  const struct evd_written_analysis *analysis) {
+    if (analysis->role != EVD_ANALYSIS_SUBGROUP && analysis->role != EVD_ANALYSIS_SENSITIVITY) return NULL;
+    for (const struct evd_written_analysis *each = analyses.items; each < analyses.items + analyses.count; each++)
+        if (evd_uuid_is_nil(analysis->main_id) ? each->role == EVD_ANALYSIS_MAIN && have_same_total(analysis, each)
+                                               : evd_uuid_equal(each->id, analysis->main_id))
+            return each;
+    return NULL;
+}
+
+static void attach_to_main(struct evd_written_analyses analyses, struct evd_written_analysis *analysis) {
+    analysis->main = main_of(analyses, analysis);
+    if (analysis->main == NULL) return;
+    analysis->repeats_total = have_same_total(analysis, analysis->main);
+    analysis->funnel = (struct evd_figure_pages){0};
+    analysis->further_tests = (struct evd_small_studies_cells){0};
+    analysis->is_tested = analysis->is_asymmetric = analysis->has_corrected_test = false;
+}
+
 void evd_analyses_number(struct evd_written_analyses analyses, struct evd_arena *arena) {
     struct evd_written_analysis *const end = analyses.items + analyses.count;
     bool has_main = false;
@@ -60,6 +85,8 @@ void evd_analyses_number(struct evd_written_analyses analyses, struct evd_arena 
             each->number = evd_text_copy(arena, each->number);
         }
     }
+    for (struct evd_written_analysis *each = analyses.items; each < end; each++)
+        attach_to_main(analyses, each);
 }
 
 /* Which analyses have the same text. */
@@ -128,10 +155,23 @@ static bool has_sentence(struct evd_text text, struct evd_text sentence) {
 }
 
 /* The paper describes the main analyses, and the supplement how the further ones differ. */
-enum audience { OF_MAIN, OF_FURTHER, OF_DIFFERENCES /* the further ones, without what all share */, OF_ALL };
+enum audience {
+    OF_MAIN,
+    OF_FURTHER,
+    OF_DIFFERENCES, /* the further ones, without what all share */
+    OF_INDEPENDENT  /* those that belong to no other */
+};
 
 static bool is_among(const struct evd_written_analysis *analysis, enum audience audience) {
-    return audience == OF_ALL || (audience == OF_MAIN) == (analysis->role == EVD_ANALYSIS_MAIN);
+    if (audience == OF_INDEPENDENT) return analysis->main == NULL;
+    return (audience == OF_MAIN) == (analysis->role == EVD_ANALYSIS_MAIN);
+}
+
+static size_t count_independent(struct evd_written_analyses analyses) {
+    size_t count = 0;
+    for (size_t i = 0; i < analyses.count; i++)
+        count += is_among(&analyses.items[i], OF_INDEPENDENT);
+    return count;
 }
 
 static size_t count_main(struct evd_written_analyses analyses) {
@@ -365,9 +405,11 @@ static void add_measures(struct evd_written_analyses analyses, struct evd_builde
 }
 
 static void add_reporting_bias_methods(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    const size_t count = count_independent(analyses);
     size_t funnels = 0;
     bool has_exception = false, has_unsought = false, has_missing = false;
     for (const struct evd_written_analysis *each = analyses.items; each < analyses.items + analyses.count; each++) {
+        if (each->main != NULL) continue;
         funnels += each->funnel.count > 0;
         has_unsought |= each->has_unsought;
         has_missing |= each->without_outcome > 0;
@@ -376,18 +418,22 @@ static void add_reporting_bias_methods(struct evd_written_analyses analyses, str
     evd_prose_section(builder, 2, "reporting-bias-methods", "Assessment of reporting bias");
     if (has_missing || !has_unsought)
         evd_builder_print(builder, "%s outcome was sought and not found. ",
-                          analyses.count == 1 ? "We counted the included studies in which the"
-                                              : "For each analysis, we counted the included studies in which its");
+                          count == 1 ? "We counted the included studies in which the"
+                                     : "For each analysis, we counted the included studies in which its");
     if (has_unsought)
-        evd_builder_print(builder, "We could not tell whether a study had reported an outcome if its data were "
-                                   "imported or collected without it. ");
-    (void)add_topic(analyses, EVD_META_SMALL_STUDIES, OF_ALL, true, builder);
-    if (funnels < analyses.count)
+        evd_builder_print(
+            builder,
+            "Where we could not tell whether a study had reported an outcome, we did not count it as missing. ");
+    (void)add_topic(analyses, EVD_META_SMALL_STUDIES, OF_INDEPENDENT, true, builder);
+    if (funnels < count)
         evd_builder_print(builder, "%s, because we %srequired at least %d studies pooled in one model. ",
-                          funnels == 0                    ? "No funnel plot was drawn"
-                          : funnels + 1 == analyses.count ? "The other analysis has no funnel plot"
-                                                          : "The other analyses have no funnel plot",
+                          funnels == 0           ? "No funnel plot was drawn"
+                          : funnels + 1 == count ? "The other analysis has no funnel plot"
+                                                 : "The other analyses have no funnel plot",
                           has_exception ? "otherwise " : "", EVD_META_FUNNEL_MIN_STUDIES);
+    if (count < analyses.count)
+        evd_builder_print(builder,
+                          "We did not repeat this assessment for the subgroup or sensitivity analyses of an outcome. ");
 }
 
 static void add_retraction_methods(struct evd_written_analyses analyses, struct evd_builder *builder) {
@@ -448,33 +494,50 @@ static void add_estimate(const struct evd_written_analysis *analysis, struct evd
     evd_builder_print(builder, "). ");
 }
 
+static void add_own_total(const struct evd_written_analyses *analyses, const struct evd_written_analysis *analysis,
+                          struct evd_text remarks, struct evd_builder *builder) {
+    add_estimate(analysis, builder);
+    if (!evd_grade_concludes(&analyses->certainty, analysis->id)) evd_prose_sentence(builder, analysis->direction);
+    evd_prose_sentence(builder, analysis->spread);
+    evd_prose_sentence(builder, remarks);
+    if (analyses->retractions != NULL)
+        evd_retractions_write_analysed(analyses->retractions, analysis->row_studies, analysis->without_retracted,
+                                       builder);
+}
+
+static void add_repeated_total(const struct evd_written_analysis *analysis, struct evd_text remarks,
+                               struct evd_builder *builder) {
+    evd_builder_print(builder, "The total is that of analysis %s (", analysis->main->number.bytes);
+    evd_builder_refer(builder, evd_builder_id(builder, "forest", analysis->id));
+    evd_builder_print(builder, "). ");
+    evd_prose_sentence(builder, remarks);
+}
+
 static void add_analysis(const struct evd_written_analyses *analyses, size_t at, struct evd_builder *builder) {
     const struct evd_written_analysis *analysis = &analyses->items[at];
     const struct evd_text title = evd_text_print(evd_builder_arena(builder), "Analysis %s: " EVD_TEXT_FMT,
                                                  analysis->number.bytes, EVD_TEXT_ARG(analysis->title)),
-                          results = analysis->results;
-    size_t first_bytes = 0;
-    while (first_bytes < results.size_bytes && results.bytes[first_bytes] != '\n')
-        first_bytes++;
+                          results = analysis->repeats_total ? analysis->grouping : analysis->results;
+    struct evd_text first = {results.bytes, 0};
+    while (first.size_bytes < results.size_bytes && results.bytes[first.size_bytes] != '\n')
+        first.size_bytes++;
     evd_builder_section(builder, 3, evd_builder_id(builder, "analysis", analysis->id), title)->analysis = analysis->id;
     if (analysis->role != EVD_ANALYSIS_MAIN) evd_builder_begin_supplement(builder);
-    add_estimate(analysis, builder);
-    if (!evd_grade_concludes(&analyses->certainty, analysis->id)) evd_prose_sentence(builder, analysis->direction);
-    evd_prose_sentence(builder, analysis->spread);
-    evd_prose_sentence(builder, (struct evd_text){results.bytes, first_bytes});
-    if (analyses->retractions != NULL)
-        evd_retractions_write_analysed(analyses->retractions, analysis->row_studies, analysis->without_retracted,
-                                       builder);
-    evd_grade_write_certainty(&analyses->certainty, analysis->id, builder);
+    if (analysis->repeats_total)
+        add_repeated_total(analysis, first, builder);
+    else
+        add_own_total(analyses, analysis, first, builder);
+    evd_grade_write_certainty(&analyses->certainty, analysis->id, analysis->title, builder);
     evd_not_pooled_write_reference(analysis->not_pooled, builder);
     if (analysis->open_findings > 0)
         evd_builder_gap_at(builder, EVD_PLACE_ANALYSES, analysis->id,
                            "The checks have %s on this analysis, so its result may change.",
                            evd_prose_count(builder, analysis->open_findings, "open problem", "open problems"));
-    if (first_bytes < results.size_bytes)
-        evd_prose_lines(builder, (struct evd_text){results.bytes + first_bytes, results.size_bytes - first_bytes});
+    if (first.size_bytes < results.size_bytes)
+        evd_prose_lines(builder,
+                        (struct evd_text){results.bytes + first.size_bytes, results.size_bytes - first.size_bytes});
     evd_builder_begin_supplement(builder);
-    evd_prose_lines(builder, analysis->details);
+    if (!analysis->repeats_total) evd_prose_lines(builder, analysis->details);
     if (analysis->role == EVD_ANALYSIS_MAIN) evd_builder_end_supplement(builder);
     add_plot(analysis, EVD_FIGURE_FOREST, builder);
     add_plot(analysis, EVD_FIGURE_BUBBLE, builder);
@@ -482,38 +545,38 @@ static void add_analysis(const struct evd_written_analyses *analyses, size_t at,
 
 static void add_asymmetry(struct evd_written_analyses analyses, struct evd_builder *builder) {
     struct scope scope = scope_new(analyses, builder);
-    bool is_tested = false, is_biased = false;
+    bool is_tested = false;
     for (size_t i = 0; i < analyses.count; i++) {
         scope_set(&scope, i, analyses.items[i].is_asymmetric);
         is_tested |= analyses.items[i].is_tested;
-        is_biased |= analyses.items[i].is_asymmetric && analyses.items[i].has_biased_test;
     }
     if (scope.count > 0)
         evd_builder_print(builder, "The regression test indicated funnel plot asymmetry at the 5%% level in %s %s. ",
                           scope.count == 1 ? "analysis" : "analyses", numbers_of(scope, builder));
     else if (is_tested)
-        evd_builder_print(builder, "No regression test indicated funnel plot asymmetry at the 5%% level. ");
-    if (is_biased) evd_builder_print(builder, "%s ", EVD_ASYMMETRY_CAUTION);
+        evd_builder_print(builder, "The regression test did not indicate funnel plot asymmetry at the 5%% level. ");
+    (void)add_topic(analyses, EVD_META_ASYMMETRY_CAUTIONS, OF_INDEPENDENT, true, builder);
 }
 
 static void add_missing_outcomes(struct evd_written_analyses analyses, struct evd_builder *builder) {
     int64_t most = 0;
     bool has_unsought = false;
+    const size_t count = count_independent(analyses);
     for (size_t i = 0; i < analyses.count; i++) {
+        if (analyses.items[i].main != NULL) continue;
         if (analyses.items[i].without_outcome > most) most = analyses.items[i].without_outcome;
         has_unsought |= analyses.items[i].has_unsought;
     }
     if (most > 0)
-        evd_builder_print(builder, "%s was not found in %s%s",
-                          analyses.count > 1 ? "An analysis's outcome" : "The outcome",
-                          analyses.count > 1 && most > 1 ? "up to " : "",
+        evd_builder_print(builder, "%s was not found in %s%s", count > 1 ? "An analysis's outcome" : "The outcome",
+                          count > 1 && most > 1 ? "up to " : "",
                           evd_prose_count(builder, most, "included study", "included studies"));
     else if (has_unsought)
         evd_builder_print(
             builder, "It is not known for every study whether it reported each outcome, so results may be missing");
     else
-        evd_builder_print(builder, "No included study was found to lack %s outcome",
-                          analyses.count > 1 ? "an analysed" : "the");
+        evd_builder_print(builder, "We found no included study that omitted %s outcome",
+                          count > 1 ? "an analysed" : "the");
     evd_builder_print(builder, " (");
     evd_builder_refer(builder, "reporting-bias-table");
     evd_builder_print(builder, "). ");
@@ -524,11 +587,8 @@ static void add_uncounted(bool has_comparisons, bool has_unsought, bool has_rest
     if (has_comparisons)
         evd_builder_print(builder, "Studies that are known to make only other comparisons are not counted.");
     if (has_unsought)
-        evd_builder_print(
-            builder,
-            "%s the outcome was not sought, because the form did not ask for it at the time or their data were "
-            "imported without it. They may have reported it.",
-            has_comparisons ? " Nor are those in which" : "Studies are not counted if");
+        evd_builder_print(builder, "%s the outcome was not sought. They may have reported it.",
+                          has_comparisons ? " Nor are those in which" : "Studies are not counted if");
     if (has_restriction)
         evd_builder_print(builder,
                           "%sA restricted analysis does not count the studies that are outside its restriction.",
@@ -547,35 +607,50 @@ static void add_study_counts(const struct evd_written_analysis *analysis, struct
     evd_builder_print(builder, "%lld", (long long)analysis->left_out);
 }
 
+static void add_test(const struct evd_written_analysis *analysis, bool names_test, struct evd_builder *builder) {
+    const bool has_test = analysis->small_studies.size_bytes > 0;
+    evd_builder_cell(builder);
+    if (analysis->funnel.count == 0) {
+        evd_builder_print(builder, "Not done");
+        return;
+    }
+    if (has_test && names_test)
+        evd_builder_print(builder, "%s: ", evd_asymmetry_test_name(analysis->has_corrected_test));
+    if (has_test) evd_builder_print(builder, EVD_TEXT_FMT " (", EVD_TEXT_ARG(analysis->small_studies));
+    evd_builder_refer(builder, evd_builder_id(builder, "funnel", analysis->id));
+    if (has_test) evd_builder_print(builder, ")");
+}
+
 static void add_reporting_bias(struct evd_written_analyses analyses, struct evd_builder *builder) {
-    bool names_tests = false;
-    for (size_t i = 0; i < analyses.count; i++)
+    bool names_tests = false, has_tests = false, has_funnels = false;
+    for (size_t i = 0; i < analyses.count; i++) {
         names_tests |= analyses.items[i].has_corrected_test;
+        has_tests |= analyses.items[i].is_tested;
+        has_funnels |= analyses.items[i].funnel.count > 0;
+    }
     bool has_unsought = false, has_restriction = false;
     evd_prose_section(builder, 2, "reporting-bias", "Reporting bias");
     add_missing_outcomes(analyses, builder);
     add_asymmetry(analyses, builder);
     evd_builder_begin_supplement(builder);
     evd_builder_table(builder, "reporting-bias-table");
-    evd_builder_print(builder, "%s", evd_builder_worded(builder, "Missing results and {asymmetry}"));
+    evd_builder_print(builder, "%s",
+                      has_funnels ? evd_builder_worded(builder, "Missing results and {asymmetry}") : "Missing results");
     evd_builder_headings(builder,
                          (const char *const[]){"Analysis", "Studies with a result", "Studies without this outcome",
                                                "Studies left out for other reasons",
-                                               names_tests ? "Test of asymmetry" : "Egger's test", NULL});
+                                               !has_funnels                ? NULL
+                                               : names_tests || !has_tests ? "Asymmetry"
+                                                                           : "Egger's test",
+                                               NULL});
     for (size_t i = 0; i < analyses.count; i++) {
         const struct evd_written_analysis *analysis = &analyses.items[i];
+        if (analysis->main != NULL) continue;
         has_unsought |= analysis->has_unsought;
         has_restriction |= analysis->is_restricted;
         begin_row(analysis, builder);
         add_study_counts(analysis, builder);
-        evd_builder_cell(builder);
-        if (names_tests && analysis->funnel.count > 0)
-            evd_builder_print(builder, "%s: ", evd_asymmetry_test_name(analysis->has_corrected_test));
-        evd_builder_text(builder, analysis->funnel.count > 0 ? analysis->small_studies : EVD_TEXT("Not done"));
-        if (analysis->funnel.count == 0) continue;
-        evd_builder_print(builder, " (");
-        evd_builder_refer(builder, evd_builder_id(builder, "funnel", analysis->id));
-        evd_builder_print(builder, ")");
+        if (has_funnels) add_test(analysis, names_tests, builder);
     }
     add_uncounted(!compare_nothing(analyses, builder), has_unsought, has_restriction, builder);
     evd_small_studies_write_table(analyses, builder);
@@ -590,6 +665,7 @@ void evd_analyses_write_results(struct evd_written_analyses analyses, struct evd
         has_rows |= analyses.items[i].forest.count > 0;
     evd_prose_section(builder, 2, "analyses", "Results of the studies and syntheses");
     if (!has_rows) evd_builder_gap(builder, EVD_PLACE_ANALYSES, "No analysis has a result yet.");
+    (void)add_topic(analyses, EVD_META_MODEL_CAUTIONS, OF_INDEPENDENT, true, builder);
     for (size_t i = 0; i < analyses.count; i++)
         add_analysis(&analyses, i, builder);
     evd_further_write_results(analyses, builder);

@@ -62,19 +62,14 @@ static void add_undone(int64_t count, struct evd_builder *builder) {
 static void add_amendments(const struct evd_protocol *protocol, bool has_imported_analyses,
                            struct evd_builder *builder) {
     evd_prose_section(builder, 2, "amendments", "Amendments");
-    if (has_imported_analyses)
-        evd_builder_print(builder, "The published review's analyses were imported with it, and its file does not show "
-                                   "whether they were planned in advance. ");
-    else if (protocol->has_late_analyses)
-        evd_builder_print(builder, "The analyses were first entered after data extraction had begun, so the records do "
-                                   "not show whether they were planned in advance. ");
+    if (has_imported_analyses || protocol->has_late_analyses || protocol->has_late_methods)
+        evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Say whether the %s planned in advance: %s. ",
+                        has_imported_analyses || protocol->has_late_analyses ? "analyses were"
+                                                                             : "statistical model was",
+                        has_imported_analyses ? "the imported file does not show that" : "the data were entered first");
     if (protocol->amendments.count == 0) {
         evd_builder_print(builder,
-                          "The review's records show no %schange to the question, the criteria, the outcomes or the "
-                          "analyses after the work on them began. ",
-                          protocol->undone_settings > 0 ? "lasting "
-                          : protocol->has_late_analyses ? "other "
-                                                        : "");
+                          "No amendment to the question, the criteria, the outcomes or the analyses is recorded. ");
         add_undone(protocol->undone_settings, builder);
         return;
     }

@@ -224,21 +224,31 @@ static void add_large_tau2(const struct evd_meta_result *result, const struct ev
 
 static const char *small_counts_caution(enum evd_meta_measure measure) {
     if (evd_meta_measure_info(measure)->kind == EVD_META_PERSON_TIME)
-        return "At least a quarter of the results have fewer than five events. Inverse-variance weights then tend to "
-               "give too high a rate, which a Poisson-normal model (GLMM) avoids.";
-    return "In at least a quarter of the results, fewer than five {subjects} had the event, or fewer than five did "
-           "not. Inverse-variance weights then bias a proportion towards 0.5, which a binomial-normal model (GLMM) "
-           "avoids.";
+        return "At least a quarter of the results have fewer than five events, so inverse-variance weights tend to "
+               "give "
+               "too high a rate, which a Poisson-normal model (GLMM) avoids.";
+    return "In at least a quarter of the results, fewer than five {subjects} had the event or fewer than five did not, "
+           "so "
+           "inverse-variance weights bias the proportion towards 50%, which a binomial-normal model (GLMM) avoids.";
 }
 
-void evd_meta_write_cautions(const struct evd_meta_report *report, struct evd_buffer *out) {
+void evd_meta_add_model_cautions(const struct evd_meta_report *report, struct evd_buffer *out) {
+    evd_meta_say_if(report, report->result->suggests_glmm, small_counts_caution(report->result->settings.measure), out);
+}
+
+void evd_meta_add_total_cautions(const struct evd_meta_report *report, struct evd_buffer *out) {
+    const struct evd_meta_result *result = report->result;
+    const struct evd_meta_format format = evd_meta_format_of(result, out->arena);
+    evd_meta_add_unconverted_result(report, out);
+    add_fragility(&format, &result->overall, "the total", out);
+    add_large_tau2(result, &result->overall, "the total", out);
+}
+
+void evd_meta_add_subgroup_cautions(const struct evd_meta_report *report, struct evd_buffer *out) {
     const struct evd_meta_result *result = report->result;
     const struct evd_meta_format format = evd_meta_format_of(result, out->arena);
     const size_t *order = evd_meta_subgroup_order(report, out->arena);
-    evd_meta_add_unconverted_result(report, out);
-    evd_meta_say_if(report, result->suggests_glmm, small_counts_caution(result->settings.measure), out);
-    add_fragility(&format, &result->overall, "the total", out);
-    add_large_tau2(result, &result->overall, "the total", out);
+    if (result->subgroup_count == 1 && evd_meta_fit_pools(&result->overall)) return; /* those of the total again */
     for (size_t i = 0; i < result->subgroup_count; i++) {
         const struct evd_meta_subgroup *subgroup = &result->subgroups[order[i]];
         const char *name = evd_meta_name(subgroup->name, "Not stated", out->arena);
@@ -246,4 +256,10 @@ void evd_meta_write_cautions(const struct evd_meta_report *report, struct evd_bu
         add_fragility(&format, &subgroup->fit, subject, out);
         add_large_tau2(result, &subgroup->fit, subject, out);
     }
+}
+
+void evd_meta_write_cautions(const struct evd_meta_report *report, struct evd_buffer *out) {
+    evd_meta_add_total_cautions(report, out);
+    evd_meta_add_model_cautions(report, out);
+    evd_meta_add_subgroup_cautions(report, out);
 }

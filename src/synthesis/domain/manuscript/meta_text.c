@@ -6,11 +6,33 @@
 #include <assert.h>
 #include <math.h>
 
+/* A reported or converted SMD has no known correction for small samples. */
+static size_t count_by_estimator(const struct evd_meta_result *result) {
+    size_t count = 0;
+    for (size_t i = 0; i < result->row_count; i++)
+        count += result->rows[i].data.kind == EVD_META_MEANS;
+    return count;
+}
+
+const char *evd_meta_measure_text(const struct evd_meta_result *result, struct evd_arena *arena) {
+    const struct evd_meta_measure_info *info = evd_meta_measure_info(result->settings.measure);
+    const size_t count = count_by_estimator(result);
+    if (info->estimator == NULL || (count == 0 && result->row_count > 0)) return info->name;
+    return EVD_META_PRINT(arena, "%s as %s%s", info->name, info->estimator,
+                          count < result->row_count ? " where calculated from means" : "");
+}
+
+const char *evd_meta_heading(const struct evd_meta_result *result) {
+    const struct evd_meta_measure_info *info = evd_meta_measure_info(result->settings.measure);
+    return info->estimator != NULL && count_by_estimator(result) < result->row_count ? info->abbreviation
+                                                                                     : info->heading;
+}
+
 const char *evd_meta_axis_title(const struct evd_meta_report *report, struct evd_arena *arena) {
-    enum evd_meta_measure measure = report->result->settings.measure;
-    const char *heading = evd_meta_measure_info(measure)->heading;
-    if (report->unit.size_bytes == 0 || !evd_meta_measure_info(measure)->has_unit) return heading;
-    return EVD_META_PRINT(arena, "%s (%s)", heading, evd_meta_name(report->unit, "", arena));
+    const char *heading = evd_meta_heading(report->result);
+    if (report->unit.size_bytes > 0 && evd_meta_measure_info(report->result->settings.measure)->has_unit)
+        heading = EVD_META_PRINT(arena, "%s (%s)", heading, evd_meta_name(report->unit, "", arena));
+    return EVD_META_PRINT(arena, "%s%s", heading, evd_meta_event(report, arena));
 }
 
 const char *evd_meta_scale_title(const struct evd_meta_report *report, bool is_logarithmic, struct evd_arena *arena) {
@@ -40,22 +62,38 @@ const char *evd_meta_row_noun(const struct evd_meta_result *result, size_t count
 
 const char *evd_meta_event(const struct evd_meta_report *report, struct evd_arena *arena) {
     const enum evd_meta_kind kind = evd_meta_measure_info(report->result->settings.measure)->kind;
-    if (kind == EVD_META_MEANS || kind == EVD_META_R) return "";
-    return evd_name_in_sentence(evd_text_from(evd_meta_name(report->event, "", arena)), arena).bytes;
+    const char *event = evd_meta_name(report->event, "", arena);
+    if (kind == EVD_META_MEANS || kind == EVD_META_R || event[0] == '\0') return "";
+    return evd_text_equal_ignoring_case(report->event, report->outcome) ? ""
+                                                                        : EVD_META_PRINT(arena, " (event: %s)", event);
 }
 
-static const char *quantity_of(const struct evd_meta_report *report) {
-    const struct evd_meta_measure_info *info = evd_meta_measure_info(report->result->settings.measure);
-    if (info->is_of_odds) return "odds";
-    if (info->assumption == EVD_ASSUMES_RISK_AT_TIME) return "hazard";
-    if (info->assumption == EVD_ASSUMES_RATE) return "rate";
-    if (info->assumption != EVD_ASSUMES_RISK) return "values";
-    return report->direction == EVD_META_HIGHER_IS_BETTER ? "probability" : "risk";
+const char *evd_meta_grouping(const struct evd_meta_report *report, struct evd_arena *arena) {
+    const char *name = evd_meta_name(report->subgroup_by, "", arena);
+    return name[0] == '\0' || strcmp(name, EVD_UNNAMED_GROUPING) == 0 ? "" : EVD_META_PRINT(arena, " (%s)", name);
 }
 
-const char *evd_meta_quantity(const struct evd_meta_report *report, struct evd_arena *arena) {
-    const char *event = evd_meta_event(report, arena);
-    return EVD_META_PRINT(arena, "%s%s%s", quantity_of(report), event[0] != '\0' ? " of " : "", event);
+struct evd_conclusion evd_meta_conclusion(const struct evd_meta_report *report, struct evd_arena *arena) {
+    static const int sides[] = {
+        [EVD_META_LOWER_IS_BETTER] = EVD_BENEFIT_LOWER, [EVD_META_HIGHER_IS_BETTER] = EVD_BENEFIT_HIGHER};
+    const char *title = evd_meta_title(report, arena); /* it has the restriction */
+    const struct evd_text time = evd_text_from(evd_meta_pooled_times(report, arena));
+    struct evd_conclusion_subject subject = {.scope = report->scope,
+                                             .intervention = report->intervention,
+                                             .comparator = report->comparator,
+                                             .outcome = report->outcome,
+                                             .event = report->event,
+                                             .time = time,
+                                             .restriction = report->restricted_to,
+                                             .better = sides[report->direction]};
+    /* A title such as "Primary analysis" cannot stand for the outcome. */
+    if (strcasestr(title, evd_meta_name(report->outcome, "", arena)) != NULL) {
+        subject.outcome = evd_text_from(title);
+        subject.restriction = (struct evd_text){0};
+        subject.outcome_states_time = evd_meta_times_differ(report, true);
+    }
+    subject.outcome_states_time |= evd_title_find_time(evd_text_copy(arena, subject.outcome).bytes, time) != NULL;
+    return evd_conclusion_of(subject, report->result, &report->result->overall);
 }
 
 const char *evd_meta_count(const struct evd_meta_result *result, size_t row_count, size_t study_count,
@@ -141,6 +179,7 @@ bool evd_meta_row_has_mark(const struct evd_meta_report *report, size_t row, enu
     case EVD_META_MARK_DIVIDED: return data->has_divided_arm;
     case EVD_META_MARK_SHARED: return detail.shares_control;
     case EVD_META_MARK_CONVERTED: return evd_conversions_are_chosen(result->rows[row].conversions);
+    case EVD_META_MARK_OBSERVATIONAL: return detail.is_observational;
     case EVD_META_MARKS: break;
     }
     return false;

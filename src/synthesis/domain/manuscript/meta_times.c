@@ -52,15 +52,14 @@ static const char *title_with_times(const struct evd_meta_report *report, struct
     const char *title =
         evd_meta_name(report->title.size_bytes > 0 ? report->title : report->outcome, "Meta-analysis", arena);
     const char *times = evd_meta_pooled_times(report, arena);
-    if (times[0] == '\0' || evd_title_find_time(title, evd_text_from(times)) != NULL) return title;
-    const struct evd_text named = time_in(title, report);
-    if (named.size_bytes > 0)
-        return EVD_META_PRINT(arena, "%.*s%s%s", (int)(named.bytes - title), title, times,
-                              named.bytes + named.size_bytes);
+    if (times[0] == '\0') return title;
+    const char *found = evd_title_find_time(title, evd_text_from(times));
+    const struct evd_text named = found != NULL ? ((struct evd_text){found, strlen(times)}) : time_in(title, report);
+    if (named.size_bytes > 0) return evd_title_replace_time(title, named, times, arena);
     if (!evd_meta_times_differ(report, true)) return title;
-    bool is_plain = strpbrk(title, "0123456789(),:;") == NULL && strstr(title, " at ") == NULL;
-    return is_plain ? EVD_META_PRINT(arena, "%s at %s", title, times)
-                    : EVD_META_PRINT(arena, "%s (results at %s)", title, times);
+    if (strpbrk(title, "0123456789(),:;") == NULL && strstr(title, " at ") == NULL)
+        return evd_name_with_time(evd_text_from(title), evd_text_from(times), arena).bytes;
+    return EVD_META_PRINT(arena, "%s (time points: %s)", title, times);
 }
 
 const char *evd_meta_title(const struct evd_meta_report *report, struct evd_arena *arena) {

@@ -150,7 +150,7 @@ struct evd_trim_fill evd_trim_fill_of(const struct evd_meta_result *result, stru
     fit.is_right = regression.coefficients[1].estimate < 0;
     const double sign = fit.is_right ? -1 : 1;
     struct funnel funnel = funnel_of(result, fit.model, sign, arena);
-    const double centre = trim(&funnel, result->settings.trims_by_r0, &fit.filled_count);
+    const double centre = trim(&funnel, result->settings.asymmetry.trims_by_r0, &fit.filled_count);
     if (isnan(centre)) return not_converged;
 
     fit.filled = EVD_NEW_ARRAY(arena, struct evd_filled_row, fit.filled_count);

@@ -1,5 +1,6 @@
 #include "evidenced/synthesis/domain/small_studies/view.h"
 
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/wording/numbers.h"
 
 static struct evd_analysis_rank_test *begg_of(const struct evd_begg_test *test, struct evd_arena *arena) {
@@ -21,8 +22,12 @@ static struct evd_analysis_trim_fill *trim_fill_of(const struct evd_trim_fill *f
 }
 
 struct evd_analysis_small_studies *evd_small_studies_view(const struct evd_small_studies *tests,
+                                                          struct evd_asymmetry_methods chosen,
                                                           struct evd_arena *arena) {
-    const struct evd_analysis_small_studies view = {.begg = begg_of(&tests->begg, arena),
-                                                    .trim_fill = trim_fill_of(&tests->trim_fill, arena)};
+    struct evd_analysis_small_studies view = {.begg = begg_of(&tests->begg, arena),
+                                              .trim_fill = trim_fill_of(&tests->trim_fill, arena)};
+    if (!chosen.omits_regression) EVD_LIST_PUT(arena, view.chosen, NULL, &EVD_TEXT("regression"));
+    if (chosen.has_begg) EVD_LIST_PUT(arena, view.chosen, NULL, &EVD_TEXT("begg"));
+    if (chosen.has_trim_fill) EVD_LIST_PUT(arena, view.chosen, NULL, &EVD_TEXT("trimAndFill"));
     return evd_arena_copy(arena, &view, sizeof view);
 }

@@ -18,13 +18,10 @@ static struct evd_text joined(struct evd_text first, struct evd_text second, str
 /* One row. */
 
 static int direction_of(const struct evd_conclusion *found) {
-    switch (found->value) {
-    case EVD_VALUE_BENEFIT: return EVD_CONCLUDES_BENEFIT;
-    case EVD_VALUE_HARM: return EVD_CONCLUDES_HARM;
-    case EVD_VALUE_UNKNOWN: break;
-    }
+    const int value = evd_conclusion_value(found);
+    if (value != 0) return value > 0 ? EVD_CONCLUDES_BENEFIT : EVD_CONCLUDES_HARM;
     if (found->kind != EVD_CONCLUSION_IMPORTANT) return 0;
-    return found->is_lower ? EVD_CONCLUDES_LOWER : EVD_CONCLUDES_HIGHER;
+    return found->direction < 0 ? EVD_CONCLUDES_LOWER : EVD_CONCLUDES_HIGHER;
 }
 
 static void add_effect(struct evd_grade_conclusion *conclusion, struct evd_conclusion found) {
@@ -36,6 +33,19 @@ static void add_effect(struct evd_grade_conclusion *conclusion, struct evd_concl
     if (found.kind == EVD_CONCLUSION_IMPORTANT) conclusion->size = evd_name_of(sizes[found.size]);
     if (found.kind == EVD_CONCLUSION_IMPORTANT || found.kind == EVD_CONCLUSION_UNSIZED)
         conclusion->direction = evd_name_of(direction_of(&found));
+}
+
+static struct evd_text if_any(struct evd_text text) {
+    return text.size_bytes == 0 ? ((struct evd_text){0}) : evd_text_cut(text, EVD_LIMIT_TEXT_BYTES);
+}
+
+static void add_subject(struct evd_grade_conclusion *conclusion, const struct evd_conclusion_subject *subject) {
+    conclusion->intervention = if_any(subject->intervention);
+    conclusion->comparator = if_any(subject->comparator);
+    conclusion->outcome = if_any(subject->outcome);
+    conclusion->event = if_any(subject->event);
+    conclusion->time = if_any(subject->time);
+    conclusion->subgroup = if_any(subject->subgroup);
 }
 
 struct evd_grade_conclusion *evd_row_conclusion(const struct evd_grade_row_view *row,
@@ -54,11 +64,13 @@ struct evd_grade_conclusion *evd_row_conclusion(const struct evd_grade_row_view 
         conclusion.statement =
             joined(evd_text_trim(stored->narrative), conclusion.is_by_authors ? row->statement : EVD_TEXT(""), arena);
         conclusion.is_by_authors = true;
-    } else if (conclusion.certainty.value != EVD_CERTAINTY_VERY_LOW) {
-        add_effect(&conclusion, evd_conclusion_of(evidence, is_current ? judgement->size.value : 0));
-    }
-    if (evidence != NULL)
+    } else {
+        const struct evd_conclusion found = evd_evidence_conclusion(evidence, conclusion.certainty.value,
+                                                                    is_current ? judgement->size.value : 0, arena);
+        add_subject(&conclusion, &found.subject);
+        if (found.certainty != EVD_CERTAINTY_VERY_LOW) add_effect(&conclusion, found);
         conclusion.restriction = evd_restrictions_digest(evidence->pooling->view.analysis->definition, arena);
+    }
     conclusion.statement = evd_text_cut(conclusion.statement, EVD_LIMIT_TEXT_BYTES);
     return evd_arena_copy(arena, &conclusion, sizeof conclusion);
 }
@@ -127,6 +139,12 @@ static bool sizes_differ(int before, int after) {
     return before != EVD_CONCLUDES_IMPORTANT && after != EVD_CONCLUDES_IMPORTANT;
 }
 
+/* The other parts of the subject are labels, and a rename changes no conclusion. */
+static bool times_differ(const struct evd_grade_conclusion *before, const struct evd_grade_conclusion *after) {
+    return before->time.size_bytes > 0 && after->time.size_bytes > 0 &&
+           !evd_text_equal_ignoring_case(before->time, after->time);
+}
+
 static bool statements_differ(const struct evd_grade_conclusion *before, const struct evd_grade_conclusion *after) {
     return (before->is_by_authors || after->is_by_authors) && before->statement.size_bytes > 0 &&
            after->statement.size_bytes > 0 && !evd_text_equal(before->statement, after->statement);
@@ -141,6 +159,7 @@ static void find_parts(struct evd_conclusion_change *change, struct evd_arena *a
                  {EVD_TEXT("size"), sizes_differ(was->size.value, is->size.value)},
                  {EVD_TEXT("certainty"),
                   was->certainty.value != 0 && is->certainty.value != 0 && was->certainty.value != is->certainty.value},
+                 {EVD_TEXT("time"), times_differ(was, is)},
                  {EVD_TEXT("restriction"), !evd_uuid_equal(was->restriction, is->restriction)},
                  {EVD_TEXT("wording"), statements_differ(was, is)}};
     change->parts.items = EVD_NEW_ARRAY(arena, struct evd_text, EVD_COUNT_OF(parts));

@@ -50,6 +50,14 @@ struct evd_meta_format evd_meta_format_of_view(const struct evd_analysis_result 
     return format_for(measure, widths, count, arena);
 }
 
+/* A proportion is never rounded to 0% or 100%. */
+static const char *percent_text(const struct evd_meta_format *format, double value) {
+    const double to_bound = fmin(value, 1 - value);
+    const int decimals = (int)fmax(format->decimals, to_bound > 0 ? -floor(log10(to_bound)) : 0) - 2;
+    return evd_text_print(format->arena, "%s%%", evd_meta_fixed(100 * value, (int)fmax(1, decimals), format->arena))
+        .bytes;
+}
+
 const char *evd_meta_value_text(const struct evd_meta_format *format, double value) {
     enum evd_meta_scale scale = evd_meta_measure_info(format->measure)->scale;
     int decimals = format->decimals;
@@ -57,8 +65,7 @@ const char *evd_meta_value_text(const struct evd_meta_format *format, double val
     if (scale == EVD_META_LOG && value < 1e-100 && (value > 0 || !can_be_zero)) return "<10⁻¹⁰⁰";
     if (scale == EVD_META_LOG && value > 0)
         decimals = (int)fmax(decimals, -floor(log10(value))); /* a ratio is never rounded to 0.00 */
-    if (scale == EVD_META_LOGIT && value > 0 && value < 1)    /* nor is a proportion, or to 1.00 */
-        decimals = (int)fmax(decimals, -floor(log10(fmin(value, 1 - value))));
+    if (scale == EVD_META_LOGIT) return percent_text(format, value);
     return evd_meta_fixed(value, decimals, format->arena);
 }
 

@@ -17,16 +17,17 @@ const char *evd_meta_name(struct evd_text text, const char *fallback, struct evd
     return name;
 }
 
-static struct evd_text in_lower_case(struct evd_text name, struct evd_arena *arena) {
-    if (name.size_bytes < 2 || name.bytes[0] < 'A' || name.bytes[0] > 'Z' || name.bytes[1] < 'a' || name.bytes[1] > 'z')
-        return name;
-    for (size_t i = 1; i < name.size_bytes; i++) {
-        const struct evd_text rest = {name.bytes + i, name.size_bytes - i};
-        if ((rest.bytes[0] >= 'A' && rest.bytes[0] <= 'Z') || rest.bytes[0] == '\'' ||
-            evd_text_starts_with(rest, EVD_TEXT("’")))
-            return name;
-    }
-    return evd_text_print(arena, "%c%.*s", name.bytes[0] - 'A' + 'a', (int)name.size_bytes - 1, name.bytes + 1);
+bool evd_time_follows_at(struct evd_text time) {
+    for (size_t i = 0; i < time.size_bytes; i++)
+        if (evd_ascii_lower(time.bytes[i]) != time.bytes[i] || time.bytes[i] == '(') return false;
+    return time.size_bytes > 0 && time.bytes[0] >= '0' && time.bytes[0] <= '9';
+}
+
+struct evd_text evd_name_with_time(struct evd_text name, struct evd_text time, struct evd_arena *arena) {
+    if (time.size_bytes == 0 || name.size_bytes == 0) return name.size_bytes == 0 ? time : name;
+    if (evd_time_follows_at(time))
+        return evd_text_print(arena, EVD_TEXT_FMT " at " EVD_TEXT_FMT, EVD_TEXT_ARG(name), EVD_TEXT_ARG(time));
+    return evd_text_print(arena, EVD_TEXT_FMT " (" EVD_TEXT_FMT ")", EVD_TEXT_ARG(name), EVD_TEXT_ARG(time));
 }
 
 /* Is there a full stop at `at`? That of "vs.", "St." or "i.v." ends no sentence, but that of "day 3." does. */
@@ -43,18 +44,4 @@ static bool ends_sentence(struct evd_text name, size_t at) {
 struct evd_text evd_name_without_stop(struct evd_text name) {
     if (name.size_bytes > 0 && ends_sentence(name, name.size_bytes - 1)) name.size_bytes--;
     return name;
-}
-
-static bool has_stop_before_capital(struct evd_text name) {
-    for (size_t at = 0; at + 2 < name.size_bytes; at++)
-        if (name.bytes[at] == '.' && name.bytes[at + 1] == ' ' && name.bytes[at + 2] >= 'A' &&
-            name.bytes[at + 2] <= 'Z')
-            return true;
-    return false;
-}
-
-struct evd_text evd_name_in_sentence(struct evd_text name, struct evd_arena *arena) {
-    name = evd_text_trim(name);
-    return has_stop_before_capital(name) ? evd_text_print(arena, "“" EVD_TEXT_FMT "”", EVD_TEXT_ARG(name))
-                                         : in_lower_case(name, arena);
 }

@@ -45,6 +45,13 @@ struct evd_review_words evd_review_words_of(struct evd_review_scope scope) {
     words.nobody = noun->none;
     words.everybody = noun->all;
     words.counts_by_noun = noun->is_counted;
+    if (scope.subjects == EVD_SUBJECTS_OTHER && scope.subjects_name != NULL) {
+        words.subjects = scope.subjects_name;
+        words.subject = NULL;
+        words.nobody = "none";
+        words.everybody = "all";
+        words.counts_by_noun = true;
+    }
     if (!noun->is_in_trials) {
         words.trial = "study";
         words.trials = "studies";
@@ -55,31 +62,30 @@ struct evd_review_words evd_review_words_of(struct evd_review_scope scope) {
 static const char *word_named(const struct evd_review_words *words, struct evd_text name) {
     const struct {
         const char *name, *word;
-    } named[] = {{"subject", words->subject}, {"subjects", words->subjects},
-                 {"treated", words->treated}, {"untreated", words->untreated},
-                 {"nobody", words->nobody},   {"everybody", words->everybody},
-                 {"arm", words->arm},         {"arms", words->arms},
-                 {"control", words->control}, {"trial", words->trial},
-                 {"trials", words->trials},   {"effect", words->effect},
-                 {"effects", words->effects}, {"relation", words->relation},
-                 {"measure", words->measure}, {"asymmetry", words->asymmetry}};
+    } named[] = {{"subjects", words->subjects}, {"treated", words->treated},     {"untreated", words->untreated},
+                 {"nobody", words->nobody},     {"everybody", words->everybody}, {"arm", words->arm},
+                 {"arms", words->arms},         {"control", words->control},     {"trial", words->trial},
+                 {"trials", words->trials},     {"effect", words->effect},       {"effects", words->effects},
+                 {"relation", words->relation}, {"measure", words->measure},     {"asymmetry", words->asymmetry}};
     for (size_t i = 0; i < EVD_COUNT_OF(named); i++)
         if (evd_text_equal_ignoring_case(name, evd_text_from(named[i].name))) return named[i].word;
     return NULL;
 }
 
 const char *evd_review_capitalised(const char *word, struct evd_arena *arena) {
-    assert(word[0] >= 'a' && word[0] <= 'z');
+    if (word[0] < 'a' || word[0] > 'z') return word;
     return evd_text_print(arena, "%c%s", word[0] - 'a' + 'A', word + 1).bytes;
 }
 
 const char *evd_review_sentence(struct evd_review_scope scope, const char *sentence, struct evd_arena *arena) {
     const struct evd_review_words words = evd_review_words_of(scope);
-    for (const char *open; (open = strchr(sentence, '{')) != NULL;) {
+    size_t done_bytes = 0; /* a name of the subjects may have braces */
+    for (const char *open; (open = strchr(sentence + done_bytes, '{')) != NULL;) {
         const struct evd_text name = {open + 1, strcspn(open + 1, "}")};
         const char *word = word_named(&words, name);
         assert(word != NULL && name.bytes[name.size_bytes] == '}');
         if (evd_ascii_lower(name.bytes[0]) != name.bytes[0]) word = evd_review_capitalised(word, arena);
+        done_bytes = (size_t)(open - sentence) + strlen(word);
         sentence =
             evd_text_print(arena, "%.*s%s%s", (int)(open - sentence), sentence, word, name.bytes + name.size_bytes + 1)
                 .bytes;
@@ -87,9 +93,15 @@ const char *evd_review_sentence(struct evd_review_scope scope, const char *sente
     return sentence;
 }
 
+const char *evd_review_everybody(struct evd_review_scope scope, struct evd_arena *arena) {
+    if (scope.subjects == 0) scope.subjects = EVD_SUBJECTS_PEOPLE;
+    scope.subjects_name = NULL;
+    return evd_review_sentence(scope, "All {subjects}", arena);
+}
+
 const char *evd_review_size_text(struct evd_review_scope scope, const char *digits, struct evd_arena *arena) {
     const struct evd_review_words words = evd_review_words_of(scope);
-    if (!words.counts_by_noun) return evd_text_print(arena, " (n = %s)", digits).bytes;
-    return evd_text_print(arena, " with %s %s", digits, strcmp(digits, "1") == 0 ? words.subject : words.subjects)
-        .bytes;
+    const char *noun = strcmp(digits, "1") == 0 ? words.subject : words.subjects;
+    if (!words.counts_by_noun || noun == NULL) return evd_text_print(arena, " (n = %s)", digits).bytes;
+    return evd_text_print(arena, " with %s %s", digits, noun).bytes;
 }

@@ -201,10 +201,11 @@ struct evd_forest_layout evd_forest_lay_out(const struct evd_meta_report *report
                  {.name = evd_meta_name(report->comparator, evd_review_sentence(report->scope, "{Untreated}", arena),
                                         arena)}},
         .axis.is_logarithmic = info->scale == EVD_META_LOG,
+        .axis.is_percent = info->scale == EVD_META_LOGIT,
         .has_null = info->no_effect != NULL,
     };
     struct widths widths = {.label = MIN_LABEL_WIDTH};
-    widen(&widths.effect, info->heading);
+    widen(&widths.effect, evd_meta_heading(result));
     measure_line(&widths, &layout.total);
     bool shows_times = evd_meta_times_differ(report, false);
     for (size_t i = 0; i < result->row_count; i++) {

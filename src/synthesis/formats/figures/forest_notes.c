@@ -89,9 +89,12 @@ static void draw_bias_key(struct notes *notes, const struct evd_meta_report *rep
         evd_buffer_print(&key, "%s", column == 0 ? "Risk of bias: " : LEFT_TO_RIGHT_MARK "; ");
         if (report->bias_column_count > 1) evd_buffer_print(&key, "(%zu) ", column + 1);
         evd_buffer_print(&key, "%s", evd_meta_name(report->bias_columns[column], "", arena));
-        for (size_t i = 0; i < report->result->row_count; i++)
-            if (report->result->rows[i].judgements != NULL) is_used[report->result->rows[i].judgements[column]] = true;
+        for (size_t i = 0; i < report->result->row_count; i++) {
+            const enum evd_judgement *judgements = report->result->rows[i].judgements;
+            is_used[judgements == NULL ? EVD_JUDGEMENT_NONE : judgements[column]] = true;
+        }
     }
+    if (is_used[EVD_JUDGEMENT_NONE]) evd_buffer_print(&key, LEFT_TO_RIGHT_MARK ". A dot (·) means no judgement.");
     notes->y += FOREST_GAP;
     draw_note(notes, "", evd_text_copy(arena, evd_buffer_text(&key)).bytes);
     int x = FOREST_MARGIN, y = notes->y + FOREST_ROW_PADDING;
@@ -157,7 +160,7 @@ static void draw_not_estimable(struct notes *notes, const struct evd_meta_report
 void evd_forest_draw_notes(const struct evd_meta_report *report, int width, struct evd_strip *strip) {
     struct evd_buffer *out = &strip->markup;
     struct notes notes = {.strip = strip, .out = out, .y = strip->height, .width = width};
-    draw_cautions(&notes, report);
+    if (!report->omits_cautions) draw_cautions(&notes, report);
     draw_any(&notes, evd_meta_direction_note(report));
     draw_any(&notes, evd_meta_stated_size_note(report, out->arena));
     draw_any(&notes, evd_meta_time_note(report, !strip->is_paged, out->arena));

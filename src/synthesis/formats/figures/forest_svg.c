@@ -1,5 +1,6 @@
 #include "synthesis/formats/figures/forest.h"
 
+#include "evidenced/synthesis/domain/manuscript/conclusion_text.h"
 #include "evidenced/synthesis/domain/manuscript/meta_sentences.h"
 #include "evidenced/synthesis/domain/manuscript/results/figure_notes.h"
 #include "evidenced/synthesis/domain/manuscript/results/plot_notes.h"
@@ -117,9 +118,12 @@ static void draw_row(struct drawing *drawing, size_t index, const struct evd_for
                 x_of(drawing, row->shown.estimate) - side / 2, drawing->y + (FOREST_ROW_HEIGHT - side) / 2, side, side);
         draw_interval(drawing, row->shown, "stroke=\"#000\"");
     }
-    for (size_t i = 0; judgements != NULL && i < layout->columns.bias_count; i++) {
-        enum evd_judgement judgement = judgements[layout->columns.bias_first + i];
-        if (judgement != EVD_JUDGEMENT_NONE)
+    for (size_t i = 0; i < layout->columns.bias_count; i++) {
+        enum evd_judgement judgement =
+            judgements == NULL ? EVD_JUDGEMENT_NONE : judgements[layout->columns.bias_first + i];
+        if (judgement == EVD_JUDGEMENT_NONE)
+            evd_plot_text(drawing->out, bias_centre(layout, i), drawing->y + FOREST_ROW_PADDING, EVD_PLOT_MIDDLE, "·");
+        else
             evd_bias_draw_light(drawing->out, judgement, bias_centre(layout, i), drawing->y + MIDDLE);
     }
     end_group(drawing);
@@ -219,8 +223,7 @@ static void draw_heading(struct drawing *drawing) {
                                                           EVD_PLOT_END, arm->name));
     drawing->y += height;
     if (layout->columns.has_plot)
-        evd_plot_text(out, layout->effect_end, drawing->y - LINE, EVD_PLOT_END,
-                      evd_meta_measure_info(drawing->result->settings.measure)->heading);
+        evd_plot_text(out, layout->effect_end, drawing->y - LINE, EVD_PLOT_END, evd_meta_heading(drawing->result));
     if (bias_columns > 0)
         evd_plot_text(out, right, drawing->y - LINE, EVD_PLOT_END, is_one_judgement ? "Risk of" : "Risk of bias");
     for (size_t i = 0; i < bias_columns; i++)
@@ -327,18 +330,6 @@ void evd_forest_draw_table(const struct evd_forest_layout *layout, struct evd_st
     strip->height = drawing.y;
 }
 
-/* Without a direction, or in an association, nothing is favoured: the label says in which arm the outcome is lower. */
-static const char *side_label(const struct evd_forest_layout *layout, bool is_left, struct evd_arena *arena) {
-    enum evd_meta_direction direction = layout->report->direction;
-    if (!evd_review_words_of(layout->report->scope).may_favour)
-        return EVD_META_PRINT(arena, "%s %s with %s", is_left ? "Lower" : "Higher",
-                              evd_meta_quantity(layout->report, arena), layout->arms[0].name);
-    if (direction == EVD_META_DIRECTION_UNKNOWN)
-        return EVD_META_PRINT(arena, "%s with %s", is_left ? "Lower" : "Higher", layout->arms[0].name);
-    return EVD_META_PRINT(arena, "Favours %s",
-                          layout->arms[is_left == (direction == EVD_META_LOWER_IS_BETTER) ? 0 : 1].name);
-}
-
 static bool shows_null(const struct evd_forest_layout *layout) {
     return layout->has_null && evd_axis_side(&layout->axis, 0) == 0;
 }
@@ -364,11 +355,12 @@ static void draw_axis(struct drawing *drawing) {
     evd_axis_draw(&layout->axis, drawing->y, out);
     drawing->y += EVD_AXIS_HEIGHT;
     if (evd_meta_measure_info(drawing->result->settings.measure)->has_comparator) {
+        const struct evd_conclusion conclusion = evd_meta_conclusion(layout->report, out->arena);
         int width = (int)fmin(null, layout->width - null) - FOREST_MARGIN - FOREST_GAP;
         int left = evd_plot_paragraph(out, null - FOREST_GAP, drawing->y, width, EVD_PLOT_END,
-                                      side_label(layout, true, out->arena));
-        int right =
-            evd_plot_paragraph(out, null + FOREST_GAP, drawing->y, width, "", side_label(layout, false, out->arena));
+                                      evd_conclusion_side(conclusion, -1, out->arena));
+        int right = evd_plot_paragraph(out, null + FOREST_GAP, drawing->y, width, "",
+                                       evd_conclusion_side(conclusion, 1, out->arena));
         drawing->y += (int)fmax(left, right) + FOREST_ROW_PADDING;
         if (shows_null(layout)) centre = null;
     }

@@ -39,7 +39,8 @@ struct axes {
 
 /* Without imputed rows unless trim and fill is done. */
 static struct evd_trim_fill trim_fill_of(const struct evd_meta_report *report) {
-    return report->small_studies == NULL ? ((struct evd_trim_fill){0}) : report->small_studies->trim_fill;
+    const bool is_chosen = report->small_studies != NULL && report->result->settings.asymmetry.has_trim_fill;
+    return is_chosen ? report->small_studies->trim_fill : (struct evd_trim_fill){0};
 }
 
 static double largest_se_of(const struct axes *axes) {
@@ -155,12 +156,12 @@ static int draw_plot(const struct evd_meta_report *report, int top, struct evd_b
 
 static struct evd_text description_of(const struct evd_meta_report *report, struct evd_arena *arena) {
     const struct evd_text note = evd_meta_funnel_note(report->result, arena);
-    const struct evd_small_studies *tests = report->small_studies;
-    if (tests == NULL) return note;
-    const struct evd_text cautions = evd_small_studies_cautions(report->result, arena);
-    return evd_text_print(arena, "%s %s %s%s" EVD_TEXT_FMT, note.bytes, evd_begg_sentence(&tests->begg, arena),
-                          evd_trim_fill_sentence(report->result, &tests->trim_fill, arena),
-                          cautions.size_bytes > 0 ? " " : "", EVD_TEXT_ARG(cautions));
+    if (report->small_studies == NULL) return note;
+    const struct evd_text tests = evd_small_studies_text(report->result, report->small_studies, arena),
+                          cautions =
+                              report->omits_cautions ? EVD_TEXT("") : evd_small_studies_cautions(report->result, arena);
+    return evd_text_print(arena, "%s%s" EVD_TEXT_FMT "%s" EVD_TEXT_FMT, note.bytes, tests.size_bytes > 0 ? " " : "",
+                          EVD_TEXT_ARG(tests), cautions.size_bytes > 0 ? " " : "", EVD_TEXT_ARG(cautions));
 }
 
 static struct evd_figure figure_of(const struct evd_meta_report *report, struct evd_arena *arena) {

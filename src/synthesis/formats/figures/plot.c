@@ -115,6 +115,7 @@ int evd_axis_side(const struct evd_axis *axis, double value) {
 }
 
 static const char *tick_label(const struct evd_axis *axis, size_t tick, struct evd_arena *arena) {
+    if (axis->is_percent) return EVD_META_PRINT(arena, "%s%%", evd_meta_number(100 * axis->ticks[tick], arena));
     return evd_meta_number(axis->is_logarithmic ? exp(axis->ticks[tick]) : axis->ticks[tick], arena);
 }
 

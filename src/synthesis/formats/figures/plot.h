@@ -29,6 +29,7 @@ enum { EVD_AXIS_MAX_TICKS = 16, EVD_AXIS_HEIGHT = 26 };
 /* It runs from its first tick to its last. On a logarithmic axis, all values are natural logarithms. */
 struct evd_axis {
     bool is_logarithmic;
+    bool is_percent; /* only its labels */
     int start, length;
     double ticks[EVD_AXIS_MAX_TICKS];
     size_t tick_count;

@@ -87,8 +87,12 @@ static struct evd_meta_report forest_report(const struct evd_pooling *pooling, s
                                      .subgroup_order = pooling->subgroup_order.items,
                                      .subgroup_order_count = pooling->subgroup_order.count,
                                      .axis = axis_of(definition, arena)};
+    bool has_trial = false;
+    for (size_t i = 0; i < view->rows.count; i++)
+        has_trial |= pooling->details[i].design == EVD_DESIGN_TRIAL;
     for (size_t i = 0; i < view->rows.count; i++) {
         details[i] = detail_of(&pooling->details[i], arena);
+        details[i].is_observational = has_trial && evd_design_is_observational(pooling->details[i].design);
         if (details[i].is_new) report.new_since = pooling->details[i].new_since;
     }
     add_studies(&report, view, arena);
@@ -113,7 +117,7 @@ static void show_funnel(const struct evd_meta_report *report, struct evd_analysi
                         struct evd_arena *arena) {
     const struct evd_text cautions = evd_small_studies_cautions(report->result, arena);
     view->funnel = evd_meta_written(evd_meta_write_funnel, report, arena);
-    view->small_studies = evd_small_studies_view(report->small_studies, arena);
+    view->small_studies = evd_small_studies_view(report->small_studies, report->result->settings.asymmetry, arena);
     if (cautions.size_bytes > 0) view->small_studies->cautions = cautions;
 }
 

@@ -235,6 +235,7 @@ static void pool_analyses(struct evd_manuscript_reading *reading) {
         struct evd_written_analysis *written = &reading->analyses.items[reading->analyses.count++];
         *written = evd_analysis_write(&writing, i, size_bytes <= EVD_MANUSCRIPT_BYTES);
         written->open_findings = count_open_findings(reading->checks, written->id);
+        written->main_id = evd_analysis_main_of(stored->plan, stored->items[i].definition);
         size_bytes += written->size_bytes;
     }
     for (size_t i = 0; i < reading->analyses.count; i++)

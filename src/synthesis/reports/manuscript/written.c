@@ -30,7 +30,8 @@ static struct evd_analysis_plots plots_left_out(const struct evd_meta_report *re
 static const struct evd_written_analysis *written_of(const struct evd_pooling *pooling, bool keeps_plots,
                                                      struct evd_arena *arena, struct evd_arena *scratch) {
     static const struct evd_figure_renderer without_plots = {.analysis = plots_left_out};
-    const struct evd_meta_report meta = evd_analysis_report(pooling, scratch);
+    struct evd_meta_report meta = evd_analysis_report(pooling, scratch);
+    meta.omits_cautions = true;
     struct evd_written_analysis written = evd_written_analysis_of(
         &meta, &pooling->view, keeps_plots ? &evd_journal_renderer : &without_plots, arena, scratch);
     if (pooling->without_retracted != NULL)

@@ -1,4 +1,5 @@
 #include "synthesis/reports/analyses/analyses.h"
+#include "evidenced/synthesis/domain/wording/names.h"
 #include "evidenced/synthesis/reports/stored/analysis_plan.h"
 #include "evidenced/synthesis/reports/stored/protocol.h"
 #include "synthesis/reports/versions/parts.h"
@@ -23,8 +24,10 @@ struct evd_outcome evd_report_analyses_read(struct evd_call *call, struct evd_re
     struct evd_protocol protocol;
     const struct evd_outcome read = evd_protocol_read(call, report->request.stamp, EVD_PROTOCOL_STATEMENTS, &protocol);
     if (read.code != EVD_OK) return read;
-    analyses->data.scope = (struct evd_review_scope){.kind = protocol.statements->kind.value,
-                                                     .subjects = protocol.statements->subjects.value};
+    analyses->data.scope = (struct evd_review_scope){
+        .kind = protocol.statements->kind.value,
+        .subjects = protocol.statements->subjects.value,
+        .subjects_name = evd_meta_name(protocol.statements->subjects_name, NULL, report->totals)};
     if ((report->request.parts & EVD_REPORT_ONE_ANALYSIS) != 0) {
         analyses->items = evd_analysis_find(plan, call->ids.analysis);
         analyses->count = 1;

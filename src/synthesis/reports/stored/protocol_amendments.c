@@ -111,12 +111,14 @@ static void add_plan_edits(struct changes *changes, const struct source *source,
     struct evd_arena *arena = evd_call_arena(changes->reading->call);
     const struct evd_analysis_plan *before = labelled(changes, earlier, later),
                                    *after = labelled(changes, later, later);
+    const struct evd_plan_ends ends = {.before = before, .after = after, .is_published = true};
+    add_edit(changes, source, evd_plan_change(ends, evd_methods_subject(), arena));
     if (after->analyses.count > 0 && later->base.stamp < changes->planned) changes->planned = later->base.stamp;
     for (size_t i = 0; i < before->analyses.count; i++)
-        add_edit(changes, source, evd_plan_change(before, after, before->analyses.items[i].id, arena));
+        add_edit(changes, source, evd_plan_change(ends, before->analyses.items[i].id, arena));
     for (size_t i = 0; i < after->analyses.count; i++)
         if (evd_analysis_find(before, after->analyses.items[i].id) == NULL)
-            add_edit(changes, source, evd_plan_change(before, after, after->analyses.items[i].id, arena));
+            add_edit(changes, source, evd_plan_change(ends, after->analyses.items[i].id, arena));
 }
 
 /* `before` is NULL for the first version. */
@@ -184,7 +186,9 @@ static struct evd_protocol_change compare_ends(void *self, const struct evd_plan
     if (!is_whole(history->in, before) || !is_whole(history->in, after))
         changes->reading->is_corrupt = true;
     else if (history->in == EVD_IN_ANALYSIS_PLAN)
-        net = evd_plan_change(labelled(changes, before, after), labelled(changes, after, after),
+        net = evd_plan_change((struct evd_plan_ends){.before = labelled(changes, before, after),
+                                                     .after = labelled(changes, after, after),
+                                                     .is_published = first->period > 0},
                               first->change.amendment.subject, evd_call_arena(call));
     else
         net = compare(history, scoped(start, before, evd_call_arena(call)), scoped(end, after, evd_call_arena(call)),
@@ -371,4 +375,5 @@ void evd_protocol_read_amendments(struct evd_protocol_reading *reading) {
     reading->protocol.amendments.count = net.count - unlisted;
     reading->protocol.unlisted_amendments = (int64_t)unlisted;
     reading->protocol.undone_settings = net.undone_count;
+    reading->protocol.has_late_methods = net.has_late_choices;
 }

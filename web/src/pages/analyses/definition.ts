@@ -34,6 +34,8 @@ export const MODELS: Record<ModelChoice, string> = {
   mantelHaenszel: 'Common effect (Mantel-Haenszel)',
 };
 
+export const TRIM_AND_FILL = { L0: 'With the usual estimator, L0', R0: 'With the estimator R0' };
+
 export const CHANGE_DIRECTIONS: Record<Direction, string> = {
   lower: 'A lower change is better',
   higher: 'A higher change is better',
@@ -65,7 +67,7 @@ export const SETTINGS: Record<Setting, string> = {
   withoutHighRisk: 'Leave out studies at high risk of bias',
   exclusions: 'Studies left out',
   restrictions: 'Only some studies or experiments',
-  trimFillEstimator: 'Estimator of trim and fill',
+  trimFillEstimator: 'Trim and fill',
   choices: 'Chosen results',
   window: 'Window of time',
   changes: 'Direction of changes from baseline',
@@ -85,6 +87,7 @@ export const SETTINGS: Record<Setting, string> = {
   totals: 'Totals',
   sharedControl: 'A control that rows share',
   role: 'Role in the paper',
+  mainAnalysisId: 'Belongs to',
   order: 'Order of the rows',
   axisFrom: 'Left end of the axis',
   axisTo: 'Right end of the axis',

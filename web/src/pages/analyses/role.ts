@@ -13,3 +13,6 @@ export const ROLE_NAMES: Record<Role, string> = {
 /** With the daemon's default. */
 export const roleOf = ({ role, withoutHighRisk }: Definition): Role =>
   role ?? (withoutHighRisk ? 'sensitivity' : 'main');
+
+/** The other two roles belong to such an analysis. */
+export const standsAlone = (definition: Definition): boolean => ['main', 'other'].includes(roleOf(definition));

@@ -61,7 +61,7 @@ export function PlanDialog({ outcomes, sorting, scope, onClose }: Props) {
           </div>
         )}
         <p class="muted">
-          It uses a random-effects model. Open the analysis afterwards to change that, or to add subgroups.
+          It uses the protocol’s statistical methods. Open the analysis afterwards to change those, or to add subgroups.
         </p>
       </Form>
       <Button onClick={onClose}>Cancel</Button>

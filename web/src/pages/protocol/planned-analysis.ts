@@ -53,6 +53,10 @@ export function plannableOutcomes(forms: FormOutcomes[]): ListedOutcome[] {
     .filter(({ type }) => MEASURES_OF[type].length > 0);
 }
 
+/** As the daemon proposes it: only a duration follows “at”. */
+const nameWithTime = (name: string, time: string) =>
+  !time ? name : /^\d[^A-Z(]*$/.test(time) ? `${name} at ${time}` : `${name} (${time})`;
+
 /** It has no direction of its own, so it follows the listed outcome's. */
 export function plannedAnalysis(
   { outcome, time, measure, intervention, comparator }: Plan,
@@ -63,7 +67,7 @@ export function plannedAnalysis(
     ? withIntervention(withIntervention(stored, intervention), comparator)
     : undefined;
   const definition: Schemas['AnalysisDefinition'] = {
-    name: time ? `${outcome.label} at ${time}` : outcome.label,
+    name: nameWithTime(outcome.label, time),
     formId: outcome.form,
     biasFormId: outcome.biasForm,
     interventionId: sorting && interventionNamed(sorting, intervention)!.id,

@@ -6,6 +6,7 @@ import { Loaded, Page } from '../../ui/layout';
 import { AmendmentsSection } from './amendments-section';
 import { AnalysesSection } from './analyses-section';
 import { CriteriaSection } from './criteria-section';
+import { MethodsSection } from './methods-section';
 import { OutcomesSection } from './outcomes-section';
 import { QuestionSection } from './question-section';
 import { SearchesSection } from './searches-section';
@@ -39,7 +40,10 @@ export function ProtocolPage() {
                 <CriteriaSection criteria={criteria} />
                 <OutcomesSection forms={outcomes} scope={protocol.statements} plan={plan} />
                 {plan && (plan.items.length > 0 || protocol.statements.kind !== 'scoping') && (
-                  <AnalysesSection plan={plan} forms={outcomes} scope={protocol.statements} />
+                  <>
+                    {plan.methods && <MethodsSection methods={plan.methods} ownModelCount={plan.ownModelCount ?? 0} />}
+                    <AnalysesSection plan={plan} forms={outcomes} scope={protocol.statements} />
+                  </>
                 )}
                 {mayExport && <SearchesSection protocol={protocol} />}
                 {mayExport && <AmendmentsSection protocol={protocol} />}

@@ -6,6 +6,7 @@
  *   criteria   their text, and the reasons for exclusion     the first vote under that profile
  *   outcomes   the listed outcomes                           the first saved answers on that form
  *   analysis   what is pooled, and how                       likewise
+ *   methods    any, once they were chosen                    likewise
  */
 #ifndef EVIDENCED_SYNTHESIS_DOMAIN_AMENDMENTS_AMENDMENT_H
 #define EVIDENCED_SYNTHESIS_DOMAIN_AMENDMENTS_AMENDMENT_H
@@ -17,8 +18,9 @@
 /* A difference. The amendment's id is that of the record which made it, and its summary is empty if there is none. */
 struct evd_protocol_change {
     struct evd_amendment amendment;
-    evd_uuid scope;    /* the profile or form whose work counts; nil: all */
-    unsigned settings; /* a bit for each part of the subject that differs */
+    evd_uuid scope;         /* the profile or form whose work counts; nil: all */
+    unsigned settings;      /* a bit for each part of the subject that differs */
+    unsigned first_choices; /* the same for defaults that were left, which is no amendment */
     bool adds_analysis, removes_analysis;
     /* Digests of the subject before and after, the second without what was stated for the first time. Nil for subjects
      * that have no such parts. */
@@ -42,13 +44,19 @@ struct evd_protocol_change evd_outcomes_change(const struct evd_form_version *be
                                                const struct evd_form_version *after, struct evd_text name,
                                                struct evd_arena *arena);
 
+struct evd_plan_ends {
+    const struct evd_analysis_plan *before, *after;
+    bool is_published; /* a version precedes the change, so its defaults count as chosen */
+};
+
+/** The subject of a change of the review's methods. */
+evd_uuid evd_methods_subject(void);
+
 /**
- * Of one analysis, which either plan may lack. Its name, its role, its layout, and how reported arms, names and scales
- * are matched to it do not count.
+ * Of the methods, or of one analysis, which either plan may lack. Its name, its role, its layout, and how reported
+ * arms, names and scales are matched to it do not count. Nor does leaving a default that nobody confirmed.
  */
-struct evd_protocol_change evd_plan_change(const struct evd_analysis_plan *before,
-                                           const struct evd_analysis_plan *after, evd_uuid analysis,
-                                           struct evd_arena *arena);
+struct evd_protocol_change evd_plan_change(struct evd_plan_ends ends, evd_uuid subject, struct evd_arena *arena);
 
 /** Append the sentences and lines of `other`. */
 void evd_amendment_join(struct evd_amendment *amendment, const struct evd_amendment *other, struct evd_arena *arena);

@@ -12,9 +12,9 @@
 
 /* One command's change of one subject, and what the records say about its time. */
 struct evd_plan_edit {
-    struct evd_protocol_change change;
-    evd_stamp began; /* the first work in its scope, or EVD_WORK_NOT_BEGUN */
-    size_t period;   /* how many versions precede it */
+    struct evd_protocol_change change; /* as if a version preceded it */
+    evd_stamp began;                   /* the first work in its scope, or EVD_WORK_NOT_BEGUN */
+    size_t period;                     /* how many versions precede it */
     bool has_reason;
     const void *source; /* for `compare` */
 };
@@ -32,7 +32,8 @@ struct evd_plan_history {
 struct evd_net_changes {
     struct evd_amendment *items; /* oldest first, without reasons; one for each command at most */
     size_t count;
-    int64_t undone_count; /* settings that were changed in a period, and are the same at both of its ends */
+    bool has_late_choices; /* a default of the model was left after the work began */
+    int64_t undone_count;  /* settings that were changed in a period, and are the same at both of its ends */
 };
 
 /**

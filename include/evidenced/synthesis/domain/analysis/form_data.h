@@ -54,6 +54,10 @@ enum evd_study_design {
     EVD_DESIGN_OTHER
 };
 
+static inline bool evd_design_is_observational(enum evd_study_design design) {
+    return design == EVD_DESIGN_COHORT || design == EVD_DESIGN_CASE_CONTROL || design == EVD_DESIGN_CROSS_SECTIONAL;
+}
+
 /* What a conversion can use of a median, or of a mean or an estimate that lacks only its spread. */
 struct evd_convertible {
     struct evd_five_numbers five;

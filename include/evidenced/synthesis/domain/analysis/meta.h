@@ -44,6 +44,12 @@ enum evd_meta_totals {
     EVD_META_NO_TOTALS
 };
 
+/* Every test is calculated, because the API returns them all. Plots and sentences have only those that were chosen. */
+struct evd_asymmetry_methods {
+    bool omits_regression, has_begg, has_trim_fill;
+    bool trims_by_r0; /* the estimator of trim and fill, instead of L0 */
+};
+
 /* Borrows everything. The caller sees to it that no total or subtotal holds a participant twice. */
 struct evd_meta_settings {
     enum evd_meta_measure measure;
@@ -55,7 +61,7 @@ struct evd_meta_settings {
     bool omits_subgroup_test; /* set it if subgroups share participants */
     bool omits_leave_one_out; /* no row's `without` is then fitted */
     bool requests_funnel;     /* also below EVD_META_FUNNEL_MIN_STUDIES */
-    bool trims_by_r0;         /* the estimator of trim and fill, instead of L0 */
+    struct evd_asymmetry_methods asymmetry;
     /* Optional: other rows for the overall total, as when doses are shown apart but their shared control counts once.
      */
     const struct evd_meta_row *total_rows;

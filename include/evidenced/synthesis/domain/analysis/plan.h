@@ -16,6 +16,12 @@ const struct evd_intervention *evd_intervention_find(const struct evd_arm_sortin
 enum evd_analysis_role evd_analysis_role_of(const struct evd_analysis_definition *definition);
 
 /**
+ * The analysis to which a subgroup or sensitivity analysis belongs: the one that it names, or else the main analysis of
+ * its comparison, outcomes and times. Nil if there is none. The plan is labelled.
+ */
+evd_uuid evd_analysis_main_of(const struct evd_analysis_plan *plan, const struct evd_analysis_definition *definition);
+
+/**
  * The lowest level of a store (records/level.h) at which every daemon gives this definition the same rows, and keeps
  * its role and its request for tests. A daemon of level 6 drops both when it updates the analysis.
  */

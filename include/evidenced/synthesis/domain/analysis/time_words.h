@@ -32,14 +32,26 @@ void evd_time_set_add(struct evd_time_set *set, const struct evd_meta_time *time
 /** "8 weeks", "36 weeks to 3 years" or "1 year or discharge". Empty if no time is stated. */
 const char *evd_time_set_words(const struct evd_time_set *set, struct evd_arena *arena);
 
-/** Where the title has the time after " at ", unless it is part of a longer phrase such as "at 1 year or later". Or
- * NULL. */
+/** Where the title has the time in brackets or after " at ", but not within "at 1 year or later". Or NULL. */
 const char *evd_title_find_time(const char *title, struct evd_text time);
+
+/** The title with `times` in place of `stated`, which is such a part of it. */
+const char *evd_title_replace_time(const char *title, struct evd_text stated, const char *times,
+                                   struct evd_arena *arena);
+
+struct evd_timed_name {
+    struct evd_text name, times;
+    bool states_times; /* the name says when */
+};
 
 /**
  * The name of a finding, with its "at 2 years" made to say the times that it rests on: those of the subgroup's rows,
  * or of all for an empty subgroup. A name without a time stays as it is, and so does one that is within a tenth.
  */
+struct evd_timed_name evd_finding_timed(struct evd_text name, const struct evd_pooling *pooling,
+                                        struct evd_text subgroup, struct evd_arena *arena);
+
+/** That name with the analysis's restrictions. */
 struct evd_text evd_finding_name(struct evd_text name, const struct evd_pooling *pooling, struct evd_text subgroup,
                                  struct evd_arena *arena);
 

@@ -14,7 +14,4 @@ void evd_meta_add_unconverted(struct evd_meta_result *result, struct evd_meta_se
 /** Its estimable rows that are converted, in one subgroup. The index after the last subgroup counts all rows. */
 size_t evd_meta_converted_count(const struct evd_meta_result *result, size_t subgroup);
 
-/** Its measure's estimator, such as Hedges' g. Static. NULL without one, or if every row comes from another measure. */
-const char *evd_meta_used_estimator(const struct evd_meta_result *result);
-
 #endif

@@ -19,19 +19,20 @@ struct evd_written_analysis {
     struct evd_work_marks cited[EVD_META_TOPICS];
     struct evd_text sides; /* “Aspirin” versus “Placebo”; empty unless both are named */
     enum evd_analysis_role role;
-    struct evd_text method;                         /* equal for analyses that follow the same rules */
-    bool has_nothing_to_pool;                       /* fewer than two estimates */
-    struct evd_text estimate, direction, spread;    /* the first sentences of its results */
-    struct evd_text results;                        /* the paper's other sentences, with a line for each paragraph */
-    struct evd_text details;                        /* those that repeat the forest plot, for the supplement */
-    struct evd_text brief;                          /* a clause, for an analysis that is not main */
-    struct evd_text small_studies;                  /* the test of asymmetry; empty without a funnel plot */
+    struct evd_text method; /* equal for analyses that follow the same rules */
+    bool has_total;
+    bool has_nothing_to_pool;                    /* fewer than two estimates */
+    struct evd_text estimate, direction, spread; /* the first sentences of its results */
+    struct evd_text results;                     /* the paper's other sentences, with a line for each paragraph */
+    struct evd_text details;                     /* those that repeat the forest plot, for the supplement */
+    struct evd_text grouping;                    /* the sentences that are not about the total */
+    struct evd_text brief, brief_rest; /* for an analysis that is not main: a clause on its total, and the rest */
+    struct evd_text small_studies;     /* the test of asymmetry; empty if none is reported */
     struct evd_figure_pages forest, funnel, bubble; /* without pages if there is no such plot */
     struct evd_small_studies_cells further_tests;
     struct evd_uuids row_studies, total_row_studies;
     int64_t with_rows, without_outcome, left_out; /* included studies, apart from those of other comparisons */
     bool is_tested, is_asymmetric;                /* at p < 0.05 */
-    bool has_biased_test;                         /* see evd_asymmetry_is_biased */
     bool has_corrected_test;                      /* Pustejovsky and Rodgers's instead of Egger's */
     bool has_unsought;                            /* further studies, from which nobody collected the outcome */
     bool is_restricted;                           /* by answers; the studies outside are not counted either */
@@ -40,7 +41,11 @@ struct evd_written_analysis {
     int64_t open_findings;
     struct evd_text without_retracted; /* the result, as a sentence; empty without retracted studies */
     struct evd_studies_not_pooled not_pooled;
-    struct evd_text number; /* see evd_analyses_number */
+    evd_uuid main_id; /* see evd_analysis_main_of */
+    /* Set by evd_analyses_number: */
+    struct evd_text number;
+    const struct evd_written_analysis *main; /* to which it belongs, or NULL */
+    bool repeats_total;                      /* of that one */
 };
 
 /** Copies all that it keeps to the arena. */
@@ -60,7 +65,7 @@ struct evd_written_analyses {
 /**
  * Number them from 1. If the titles begin with numbers of their own, as in "1.2 Pain", those move from the titles, and
  * any without one form a further group.
- * If none is main, all become so.
+ * If none is main, all become so. One that belongs to another loses its funnel plot and its tests.
  */
 void evd_analyses_number(struct evd_written_analyses analyses, struct evd_arena *arena);
 

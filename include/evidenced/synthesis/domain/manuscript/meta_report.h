@@ -27,6 +27,7 @@ struct evd_meta_row_detail {
     size_t time_count;
     struct evd_meta_arm_names treated, controls;
     bool is_crossover;
+    bool is_observational;        /* and other rows are of trials */
     double stated_size;           /* the n beside a reported estimate; 0: unknown */
     struct evd_text adjusted_for; /* its covariates */
     int year;                     /* of publication, or 0 */
@@ -55,6 +56,7 @@ struct evd_meta_report {
     bool has_doubts;       /* it rests on a reading of an imported file that nobody has confirmed */
     struct evd_text event; /* what the rows count, such as "death" */
     struct evd_review_scope scope;
+    bool omits_cautions; /* in its plots, because the text around them has those */
     bool omits_high_risk, omits_by_choice;
     struct evd_text restricted_to;                      /* as in evd_pooling */
     const struct evd_analysis_conversions *conversions; /* the definition's; may be NULL if no row is converted */

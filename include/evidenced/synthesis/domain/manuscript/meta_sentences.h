@@ -37,6 +37,11 @@ void evd_meta_add_participant_subgroups(const struct evd_meta_report *report, st
 /** Sentences on why the result is fragile, with the other model's numbers. Nothing if it is not. */
 void evd_meta_write_cautions(const struct evd_meta_report *report, struct evd_buffer *out);
 
+/** Its parts. Those about the model have no numbers, so a manuscript says them once for all analyses. */
+void evd_meta_add_total_cautions(const struct evd_meta_report *report, struct evd_buffer *out);
+void evd_meta_add_model_cautions(const struct evd_meta_report *report, struct evd_buffer *out);
+void evd_meta_add_subgroup_cautions(const struct evd_meta_report *report, struct evd_buffer *out);
+
 /** What is compared with what, in how many studies, the total, and which side is better if that is confirmed. */
 void evd_meta_write_outline(const struct evd_meta_report *report, struct evd_buffer *out);
 

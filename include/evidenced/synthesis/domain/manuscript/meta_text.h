@@ -2,6 +2,7 @@
 #ifndef EVIDENCED_SYNTHESIS_DOMAIN_MANUSCRIPT_META_TEXT_H
 #define EVIDENCED_SYNTHESIS_DOMAIN_MANUSCRIPT_META_TEXT_H
 
+#include "evidenced/synthesis/domain/grade/conclusion.h"
 #include "evidenced/synthesis/domain/manuscript/meta_report.h"
 #include "evidenced/synthesis/domain/wording/counts.h"
 #include "evidenced/synthesis/domain/wording/effects.h"
@@ -23,7 +24,7 @@ const char *evd_meta_row_times(const struct evd_meta_report *report, size_t row,
 /** Whether the rows have several times. A row without one differs from a row with one. */
 bool evd_meta_times_differ(const struct evd_meta_report *report, bool is_estimable_only);
 
-/** "Mean difference (mmHg)" */
+/** "Mean difference (mmHg)" or "Hazard ratio (event: death)" */
 const char *evd_meta_axis_title(const struct evd_meta_report *report, struct evd_arena *arena);
 
 /** The same for an axis that is linear on the analysis scale: "Logit of the proportion". A logarithmic one is labelled
@@ -39,11 +40,24 @@ const char *evd_meta_levels(double between, double within, struct evd_arena *are
 /** What a row is where a study has several: a "comparison", or for single groups a "result". */
 const char *evd_meta_row_noun(const struct evd_meta_result *result, size_t count);
 
-/** What the effect compares, and of which event: "odds of lung cancer", "hazard" or "values". */
-const char *evd_meta_quantity(const struct evd_meta_report *report, struct evd_arena *arena);
+/** What the total says, without a rating. */
+struct evd_conclusion evd_meta_conclusion(const struct evd_meta_report *report, struct evd_arena *arena);
 
-/** The event as a sentence names it. Empty if none is named, or if the measure is not of events. */
+/** " (event: death)". Empty if none is named, if it is the outcome's name, or if the measure is not of events. */
 const char *evd_meta_event(const struct evd_meta_report *report, struct evd_arena *arena);
+
+/* The heading of imported subgroups. A file does not say by what they were formed. */
+#define EVD_UNNAMED_GROUPING "The review’s categories"
+
+/** " (Dose or arm)". Empty without subgroups, and for that heading. */
+const char *evd_meta_grouping(const struct evd_meta_report *report, struct evd_arena *arena);
+
+/** The measure in a sentence: "standardised mean difference as Hedges' g". It names an estimator only where it is used.
+ */
+const char *evd_meta_measure_text(const struct evd_meta_result *result, struct evd_arena *arena);
+
+/** The same as the heading of a column. */
+const char *evd_meta_heading(const struct evd_meta_result *result);
 
 /** "13 studies" or "102 comparisons from 29 studies" */
 const char *evd_meta_count(const struct evd_meta_result *result, size_t row_count, size_t study_count,
@@ -73,7 +87,7 @@ struct evd_meta_survey {
 
 struct evd_meta_survey evd_meta_survey_of(const struct evd_meta_result *result);
 
-/* What was done to a row's numbers. */
+/* What was done to a row's numbers, or sets it apart. */
 enum evd_meta_mark {
     EVD_META_MARK_ARMS,
     EVD_META_MARK_EXPERIMENTS,
@@ -87,6 +101,7 @@ enum evd_meta_mark {
     EVD_META_MARK_DIVIDED,
     EVD_META_MARK_SHARED,
     EVD_META_MARK_CONVERTED,
+    EVD_META_MARK_OBSERVATIONAL,
     EVD_META_MARKS
 };
 

@@ -12,7 +12,11 @@ enum evd_work {
     EVD_WORKS
 };
 
-/** In the arena. */
+/** In the Vancouver style. The authors are separated by semicolons. Borrows the texts; the rest is in the arena. */
+struct evd_manuscript_reference evd_reference_of_work(struct evd_reference_fields fields, struct evd_text doi,
+                                                      struct evd_arena *arena);
+
+/** The same for one of works.def. */
 struct evd_manuscript_reference evd_work_reference(enum evd_work work, struct evd_arena *arena);
 
 /** " [N]" at this place. */

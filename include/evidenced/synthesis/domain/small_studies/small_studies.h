@@ -44,7 +44,7 @@ struct evd_trim_fill {
 };
 
 static inline const char *evd_trim_fill_estimator_name(const struct evd_meta_result *result) {
-    return result->settings.trims_by_r0 ? "R0" : "L0";
+    return result->settings.asymmetry.trims_by_r0 ? "R0" : "L0";
 }
 
 struct evd_small_studies {

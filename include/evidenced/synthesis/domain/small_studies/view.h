@@ -7,6 +7,6 @@
 
 /** The numbers, without the cautions. In the arena. */
 struct evd_analysis_small_studies *evd_small_studies_view(const struct evd_small_studies *tests,
-                                                          struct evd_arena *arena);
+                                                          struct evd_asymmetry_methods chosen, struct evd_arena *arena);
 
 #endif

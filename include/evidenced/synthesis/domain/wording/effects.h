@@ -25,7 +25,7 @@ struct evd_meta_format evd_meta_format_of(const struct evd_meta_result *result, 
 struct evd_meta_format evd_meta_format_of_view(const struct evd_analysis_result *result, enum evd_meta_measure measure,
                                                struct evd_arena *arena);
 
-/** An effect or a limit on the natural scale. */
+/** An effect or a limit on the natural scale. A proportion is in percent. */
 const char *evd_meta_value_text(const struct evd_meta_format *format, double value);
 
 /** "−4.20 UNIT (95% CI −6.10 to −2.30; DETAIL)". The unit and the detail may be empty. */

@@ -7,12 +7,13 @@
 #include <stdbool.h>
 
 struct evd_review_scope {
-    int kind, subjects; /* a question_type and a review_subjects; 0: not stated */
+    int kind, subjects;        /* a question_type and a review_subjects; 0: not stated */
+    const char *subjects_name; /* of other subjects, as the authors write it; may be NULL */
 };
 
-/* In lower case. Static. */
+/* In lower case. Static, apart from the scope's name of its subjects. */
 struct evd_review_words {
-    const char *subject, *subjects;  /* "participant", "animals" */
+    const char *subject, *subjects;  /* "participant", "animals". The first is NULL if only the plural is known */
     const char *treated, *untreated; /* "intervention" and "comparator", or "exposure" and "reference" */
     const char *nobody, *everybody;  /* or "no animal" and "every animal" */
     const char *arm, *arms;          /* or "group" and "groups" */
@@ -37,6 +38,9 @@ struct evd_review_words evd_review_words_of(struct evd_review_scope scope);
  * {treated}". It must be a constant of ours, without a user's text. In the arena.
  */
 const char *evd_review_sentence(struct evd_review_scope scope, const char *sentence, struct evd_arena *arena);
+
+/** "All animals", as the name of a subgroup. Rows of findings store it, so it ignores the name of the subjects. */
+const char *evd_review_everybody(struct evd_review_scope scope, struct evd_arena *arena);
 
 /** One of the words, with a capital. In the arena. */
 const char *evd_review_capitalised(const char *word, struct evd_arena *arena);

@@ -3,6 +3,7 @@
 #include "evidenced/base/array.h"
 #include "evidenced/base/ascii.h"
 #include "evidenced/synthesis/domain/manuscript/changes/syntheses.h"
+#include "evidenced/synthesis/domain/manuscript/conclusion_text.h"
 #include "evidenced/synthesis/domain/manuscript/prose.h"
 #include "evidenced/synthesis/domain/versions/changes.h"
 #include "evidenced/synthesis/domain/wording/dates.h"
@@ -222,6 +223,9 @@ static void write_corrections(const struct evd_review_changes *changes, struct e
 /* Conclusions. */
 
 static void write_conclusion(const struct evd_conclusion_change *change, struct evd_builder *builder) {
+    const struct evd_text before =
+                              evd_conclusion_under(change->outcome, change->before_text, evd_builder_arena(builder)),
+                          after = evd_conclusion_under(change->outcome, change->after_text, evd_builder_arena(builder));
     evd_builder_list_item(builder);
     evd_builder_strong(builder, EVD_TEXT_FMT, EVD_TEXT_ARG(change->outcome));
     evd_builder_print(builder, " (" EVD_TEXT_FMT "): ", EVD_TEXT_ARG(change->comparison));
@@ -232,9 +236,8 @@ static void write_conclusion(const struct evd_conclusion_change *change, struct 
                           i == 0 ? "changed in " : evd_list_separator(i, change->parts.count),
                           EVD_TEXT_ARG(change->parts.items[i]));
     evd_builder_print(builder, ". ");
-    if (change->before != NULL)
-        evd_builder_print(builder, "Before: " EVD_TEXT_FMT " ", EVD_TEXT_ARG(change->before_text));
-    if (change->after != NULL) evd_builder_print(builder, "Now: " EVD_TEXT_FMT " ", EVD_TEXT_ARG(change->after_text));
+    if (change->before != NULL) evd_builder_print(builder, "Before: " EVD_TEXT_FMT " ", EVD_TEXT_ARG(before));
+    if (change->after != NULL) evd_builder_print(builder, "Now: " EVD_TEXT_FMT " ", EVD_TEXT_ARG(after));
 }
 
 /* Nobody knows yet whether the certainty of an outdated rating differs. */

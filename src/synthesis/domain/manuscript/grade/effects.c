@@ -91,6 +91,15 @@ static void note_conversion(struct evd_grade_cells *cells, const struct evd_evid
                                       evd_grade_sentence(scale->source, cells->arena).bytes));
 }
 
+/* A proportion is its own frequency, unless the row counts those without the event. */
+static void add_complement(struct evd_grade_cells *cells, const struct evd_grade_format *format) {
+    const struct evd_meta_shown shown = format->evidence->fit->shown;
+    if (!format->evidence->is_event_free) return;
+    add_phrase(cells, EVD_GRADE_COLUMN_INTERVENTION, "",
+               (struct evd_grade_phrase){evd_grade_value(format, shown.estimate),
+                                         evd_grade_range(format, shown.lower, shown.upper)});
+}
+
 static void add_effect(struct evd_grade_cells *cells, const struct evd_grade_format *format, size_t at) {
     const struct evd_evidence *evidence = format->evidence;
     const struct evd_assumed_effect *effect = &evidence->effects[at];
@@ -98,7 +107,9 @@ static void add_effect(struct evd_grade_cells *cells, const struct evd_grade_for
     const struct evd_meta_shown *difference = evd_evidence_difference(evidence, at);
     const char *label = evd_grade_label(effect, cells->arena);
     if (absolute->has_comparator) add_comparator(cells, format, effect);
-    if (absolute->has_intervention)
+    if (evd_meta_measure_info(evidence->measure)->scale == EVD_META_LOGIT)
+        add_complement(cells, format);
+    else if (absolute->has_intervention)
         add_phrase(cells, EVD_GRADE_COLUMN_INTERVENTION, label,
                    evd_grade_level(format, absolute->per, absolute->intervention));
     if (difference != NULL)
@@ -186,7 +197,6 @@ static void note_retracted_and_converted(struct evd_grade_cells *cells, const st
 
 void evd_grade_show_effects(struct evd_grade_cells *cells, const struct evd_grade_format *format) {
     const struct evd_evidence *evidence = format->evidence;
-    cells->row->measure = evd_text_from(evd_meta_measure_info(evidence->measure)->name);
     note_retracted_and_converted(cells, format);
     if (evidence->fit->status != EVD_META_FITTED) {
         evd_grade_line(cells, EVD_GRADE_COLUMN_RELATIVE, "Not estimable");

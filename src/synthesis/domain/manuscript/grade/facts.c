@@ -53,7 +53,7 @@ static struct evd_meta_result analyse(const struct evd_evidence *evidence, bool 
                                                .model = applied->model,
                                                .conventions = applied->conventions,
                                                .requests_funnel = applied->requests_funnel,
-                                               .trims_by_r0 = applied->trims_by_r0,
+                                               .asymmetry = applied->asymmetry,
                                                .is_hartung_knapp = applied->is_hartung_knapp};
     struct evd_meta_row *rows = EVD_NEW_ARRAY(arena, struct evd_meta_row, evidence->row_count);
     size_t count = 0;
@@ -217,8 +217,8 @@ static void add_imprecision(struct facts *facts) {
 static void add_small_studies(struct facts *facts) {
     const struct evd_small_studies *tests = evd_small_studies_of(&facts->alone, facts->arena);
     const struct evd_text cautions = evd_small_studies_cautions(&facts->alone, facts->arena);
-    ADD(facts, "%s", evd_begg_sentence(&tests->begg, facts->arena));
-    ADD(facts, "%s", evd_trim_fill_sentence(&facts->alone, &tests->trim_fill, facts->arena));
+    const struct evd_text results = evd_small_studies_text(&facts->alone, tests, facts->arena);
+    if (results.size_bytes > 0) add(facts, results);
     if (cautions.size_bytes > 0) add(facts, cautions);
 }
 
@@ -228,7 +228,7 @@ static void add_publication_bias(struct facts *facts) {
     struct evd_name_list silent = {0}, unsought = {0}, unused = {0};
     if (!facts->alone.has_funnel && facts->evidence->fit->study_count < EVD_META_FUNNEL_MIN_STUDIES)
         ADD(facts, "There is no funnel plot, because fewer than ten studies give an estimate.");
-    if (egger->df > 0)
+    if (egger->df > 0 && !facts->alone.settings.asymmetry.omits_regression)
         ADD(facts, "%s of the funnel plot's asymmetry: %s.", evd_asymmetry_test_name(egger->is_corrected),
             evd_meta_p(egger->p, facts->arena));
     if (facts->alone.has_funnel) add_small_studies(facts);
@@ -254,7 +254,7 @@ static void add_publication_bias(struct facts *facts) {
 /* The estimate at each assumed risk, and what the smallest important effect proposes. */
 static void add_effect_size(struct facts *facts) {
     const struct evd_evidence *evidence = facts->evidence;
-    const struct evd_conclusion conclusion = evd_conclusion_of(evidence, 0);
+    const struct evd_conclusion conclusion = evd_evidence_conclusion(evidence, 0, 0, facts->arena);
     for (size_t i = 0; i < evidence->effect_count; i++) {
         const struct evd_meta_shown *difference = evd_evidence_difference(evidence, i);
         if (difference != NULL)

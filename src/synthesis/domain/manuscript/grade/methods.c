@@ -2,10 +2,8 @@
 #include "evidenced/base/array.h"
 #include "evidenced/synthesis/domain/manuscript/grade/section.h"
 #include "evidenced/synthesis/domain/manuscript/works.h"
-#include "evidenced/synthesis/domain/wording/names.h"
 #include "synthesis/domain/manuscript/grade/text.h"
 
-#include <assert.h>
 #include <string.h>
 
 enum { MOST_THRESHOLD_BYTES = 600 };
@@ -13,19 +11,21 @@ enum { MOST_THRESHOLD_BYTES = 600 };
 /* The start of the first sentence, if any row is rated. */
 #define USED_GRADE "We used GRADE"
 
+#define USED_STATEMENTS "Conclusions follow GRADE's informative statements"
+
 struct survey {
     size_t row_count, rated_count, confirmed_count;
     bool has_design[EVD_END_OF_grade_design];
     bool has_high_single_group, has_low_single_group; /* to which randomisation does not apply */
     bool has_median_risk, has_stated_risk, has_overall_risk, has_replaced_median, has_converted_smd, has_size;
-    const char *thresholds; /* "; 5 mm for pain; 30 per 1,000 for death" */
+    bool has_statement;     /* that the authors did not write */
+    const char *thresholds; /* "; 5 mm (Pain); 30 per 1,000 (Death)" */
 };
 
 static void add_threshold(struct survey *survey, const struct evd_grade_row_view *row, struct evd_arena *arena) {
     if (row->important.size_bytes == 0 || strlen(survey->thresholds) > MOST_THRESHOLD_BYTES) return;
-    const struct evd_text outcome = evd_name_in_sentence(row->outcome, arena);
-    survey->thresholds = EVD_META_PRINT(arena, "%s; " EVD_TEXT_FMT " for " EVD_TEXT_FMT, survey->thresholds,
-                                        EVD_TEXT_ARG(row->important), EVD_TEXT_ARG(outcome));
+    survey->thresholds = EVD_META_PRINT(arena, "%s; " EVD_TEXT_FMT " (" EVD_TEXT_FMT ")", survey->thresholds,
+                                        EVD_TEXT_ARG(row->important), EVD_TEXT_ARG(row->outcome));
 }
 
 static const char *thresholds(const char *listed, size_t table_count, struct evd_arena *arena) {
@@ -57,6 +57,8 @@ static void add_row(struct survey *survey, const struct evd_grade_row *stored, c
     }
     if (row->rating == NULL) return; /* an outdated one was made in the same way */
     survey->rated_count++;
+    survey->has_statement |=
+        row->conclusion != NULL && row->statement.size_bytes > 0 && !row->conclusion->is_by_authors;
     survey->has_size |= row->rating->judgement->size.value != 0;
     const int design = row->rating->judgement->design.value;
     if (measure == NULL || measure->has_comparator)
@@ -133,8 +135,10 @@ void evd_grade_show_methods(struct evd_grade_summary *summary, const struct evd_
         {may_raise,
          "Non-randomised evidence could be rated up for a large effect, a dose response or opposing confounding."},
         {rated_count > 0, confirmation(survey.confirmed_count, rated_count, arena)},
-        {survey.has_size, "We judged the size of effects as trivial, small, moderate or large, and worded conclusions "
-                          "from the size and the certainty."},
+        {survey.has_size, "We judged the size of effects as trivial, small, moderate or large."},
+        {survey.has_statement,
+         USED_STATEMENTS ": “probably” means moderate certainty, “may” low certainty, and “very uncertain” very low "
+                         "certainty, whatever the statistical significance."},
         {survey.has_median_risk || survey.has_overall_risk || survey.has_stated_risk,
          assumed_risks(&survey, words->control, arena)},
         {survey.has_replaced_median,
@@ -149,17 +153,24 @@ void evd_grade_show_methods(struct evd_grade_summary *summary, const struct evd_
         if (sentences[i].is_true) summary->methods.items[summary->methods.count++] = evd_text_from(sentences[i].text);
 }
 
+/* Without works for a sentence that cites none. */
+static struct evd_work_mark citation_in(struct evd_text sentence) {
+    if (evd_text_starts_with(sentence, EVD_TEXT(USED_GRADE)))
+        return (struct evd_work_mark){.at_bytes = strlen(USED_GRADE), .works = EVD_WORK_BIT(GRADE)};
+    if (evd_text_starts_with(sentence, EVD_TEXT(USED_STATEMENTS)))
+        return (struct evd_work_mark){.at_bytes = strlen(USED_STATEMENTS), .works = EVD_WORK_BIT(GRADE_STATEMENTS)};
+    return (struct evd_work_mark){0};
+}
+
 void evd_grade_write_methods(const struct evd_grade_summary *summary, struct evd_builder *builder) {
-    struct evd_work_mark grade = {.at_bytes = strlen(USED_GRADE), .works = EVD_WORK_BIT(GRADE)};
-    const bool is_rated = survey_of(summary, evd_builder_arena(builder)).rated_count > 0;
-    assert(!is_rated || summary->methods.count > 0);
     if (summary->current_count == 0 || summary->outdated_count > 0)
         evd_builder_gap(builder, EVD_PLACE_FINDINGS, "%s ",
                         summary->outdated_count > 0
                             ? "Confirm the outdated ratings of certainty."
                             : "Rate the certainty of the evidence, or say that it was not assessed.");
     for (size_t i = 0; i < summary->methods.count; i++) {
-        const struct evd_work_marks marks = {.items = &grade, .count = is_rated && i == 0};
+        struct evd_work_mark mark = citation_in(summary->methods.items[i]);
+        const struct evd_work_marks marks = {.items = &mark, .count = 1};
         evd_work_marks_write(marks, summary->methods.items[i], summary->methods.items[i], builder);
         evd_builder_print(builder, " ");
     }

@@ -1,23 +1,25 @@
 #include "evidenced/synthesis/domain/manuscript/grade/section.h"
 
 #include "evidenced/base/array.h"
+#include "evidenced/base/ascii.h"
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/synthesis/domain/grade/certainty.h"
+#include "evidenced/synthesis/domain/manuscript/conclusion_text.h"
 #include "evidenced/synthesis/domain/wording/counts.h"
 #include "evidenced/synthesis/domain/wording/lists.h"
-#include "evidenced/synthesis/domain/wording/names.h"
 
 #include <assert.h>
 #include <string.h>
 
 static struct evd_text level_named(int certainty, struct evd_builder *builder) {
-    return evd_name_in_sentence(evd_text_from(evd_certainty_name(certainty)), evd_builder_arena(builder));
+    const char *name = evd_certainty_name(certainty);
+    return evd_text_print(evd_builder_arena(builder), "%c%s", evd_ascii_lower(name[0]), name + 1);
 }
 
 /* A reported estimate without arms gets these names. */
 static bool has_unnamed_arm(const struct evd_grade_table_view *table) {
-    return strstr(table->columns.items[EVD_GRADE_COLUMN_COMPARATOR].bytes, " unnamed control") != NULL ||
-           strstr(table->columns.items[EVD_GRADE_COLUMN_INTERVENTION].bytes, " unnamed treatment") != NULL;
+    return strstr(table->columns.items[EVD_GRADE_COLUMN_COMPARATOR].bytes, " Unnamed control") != NULL ||
+           strstr(table->columns.items[EVD_GRADE_COLUMN_INTERVENTION].bytes, " Unnamed treatment") != NULL;
 }
 
 enum { MOST_NAMED_OUTCOMES = 3 };
@@ -93,7 +95,7 @@ static bool is_unrated(const struct evd_grade_row_view *row) {
     return row->state.value == EVD_GRADE_STATE_UNRATED && row->result != NULL;
 }
 
-/* "pain and death", or "5 outcomes". Empty if the test holds for no row. */
+/* "“Pain” and “Death”", or "5 outcomes". Empty if the test holds for no row. */
 static const char *outcomes_where(const struct evd_grade_table_view *table,
                                   bool (*holds)(const struct evd_grade_row_view *row), struct evd_builder *builder) {
     struct evd_arena *arena = evd_builder_arena(builder);
@@ -101,7 +103,7 @@ static const char *outcomes_where(const struct evd_grade_table_view *table,
     size_t count = 0;
     for (const struct evd_grade_row_view *row = table->rows.items; row < table->rows.items + table->rows.count; row++)
         if (holds(row) && count++ < MOST_NAMED_OUTCOMES)
-            names[count - 1] = evd_text_copy(arena, evd_name_in_sentence(row->outcome, arena)).bytes;
+            names[count - 1] = evd_text_print(arena, "“" EVD_TEXT_FMT "”", EVD_TEXT_ARG(row->outcome)).bytes;
     if (count > MOST_NAMED_OUTCOMES) return count_outcomes(count, builder);
     struct evd_buffer out;
     evd_buffer_init(&out, arena, 64);
@@ -116,11 +118,9 @@ static void write_gaps(const struct evd_grade_table_view *table, struct evd_buil
         evd_builder_gap(builder, EVD_PLACE_FINDINGS, "Confirm or change the outdated rating for %s. ", outdated);
     if (unrated[0] != '\0') evd_builder_gap(builder, EVD_PLACE_FINDINGS, "Rate the certainty for %s. ", unrated);
     for (const struct evd_grade_row_view *row = table->rows.items; row < table->rows.items + table->rows.count; row++) {
-        const struct evd_text outcome = evd_name_in_sentence(row->outcome, evd_builder_arena(builder));
         if (row->problem.size_bytes > 0)
-            evd_builder_gap(builder, EVD_PLACE_FINDINGS,
-                            "The row for " EVD_TEXT_FMT " has no result. " EVD_TEXT_FMT " ", EVD_TEXT_ARG(outcome),
-                            EVD_TEXT_ARG(row->problem));
+            evd_builder_gap(builder, EVD_PLACE_FINDINGS, "The row “" EVD_TEXT_FMT "” has no result. " EVD_TEXT_FMT " ",
+                            EVD_TEXT_ARG(row->outcome), EVD_TEXT_ARG(row->problem));
         if (row->request.size_bytes > 0)
             evd_builder_gap(builder, EVD_PLACE_FINDINGS, EVD_TEXT_FMT ": " EVD_TEXT_FMT " ", EVD_TEXT_ARG(row->outcome),
                             EVD_TEXT_ARG(row->request));
@@ -155,10 +155,12 @@ static void write_cell(const struct evd_grade_table_view *table, const struct ev
     }
 }
 
-/* A table of results in words has no absolute effects. */
+/* Results in words have no absolute effects, and a proportion is its own frequency. */
 static bool shows_column(const struct evd_grade_table_view *table, size_t column) {
-    for (size_t i = 0; i < table->rows.count; i++)
-        if (!evd_uuid_is_nil(table->rows.items[i].analysis)) return true;
+    for (size_t i = 0; i < table->rows.count; i++) {
+        const struct evd_grade_cell *cell = &table->rows.items[i].cells.items[column];
+        if (cell->marks.count > 0 || !evd_text_equal(cell->lines.items[0], EVD_TEXT("–"))) return true;
+    }
     return column < EVD_GRADE_COLUMN_COMPARATOR || column > EVD_GRADE_COLUMN_DIFFERENCE;
 }
 
@@ -196,7 +198,7 @@ void evd_grade_write_tables(const struct evd_grade_summary *summary, struct evd_
     evd_builder_paragraph(builder);
 }
 
-static void write_certainty(const struct evd_grade_row_view *row, struct evd_text subgroup,
+static void write_certainty(const struct evd_grade_row_view *row, struct evd_text subgroup, struct evd_text heading,
                             struct evd_builder *builder) {
     const struct evd_text level = level_named(row->certainty.value, builder);
     if (row->state.value != EVD_GRADE_STATE_CURRENT)
@@ -206,10 +208,11 @@ static void write_certainty(const struct evd_grade_row_view *row, struct evd_tex
     else
         evd_builder_print(builder, "For “" EVD_TEXT_FMT "”, the certainty of the evidence was " EVD_TEXT_FMT ". ",
                           EVD_TEXT_ARG(subgroup), EVD_TEXT_ARG(level));
-    if (row->statement.size_bytes > 0) evd_builder_print(builder, EVD_TEXT_FMT " ", EVD_TEXT_ARG(row->statement));
+    const struct evd_text statement = evd_conclusion_under(heading, row->statement, evd_builder_arena(builder));
+    if (statement.size_bytes > 0) evd_builder_print(builder, EVD_TEXT_FMT " ", EVD_TEXT_ARG(statement));
 }
 
-void evd_grade_write_certainty(const struct evd_grade_summary *summary, evd_uuid analysis,
+void evd_grade_write_certainty(const struct evd_grade_summary *summary, evd_uuid analysis, struct evd_text heading,
                                struct evd_builder *builder) {
     struct evd_uuid_map written; /* several rows may show one result */
     evd_uuid_map_init(&written, evd_builder_arena(builder), 1);
@@ -220,7 +223,7 @@ void evd_grade_write_certainty(const struct evd_grade_summary *summary, evd_uuid
             const struct evd_text subgroup = table->definition->rows.items[at].subgroup;
             if (!evd_uuid_equal(row->analysis, analysis) || row->rating == NULL) continue;
             const evd_uuid key = evd_uuid_derive("subgroup", &subgroup, 1);
-            if (evd_uuid_map_get(&written, key) == NULL) write_certainty(row, subgroup, builder);
+            if (evd_uuid_map_get(&written, key) == NULL) write_certainty(row, subgroup, heading, builder);
             evd_uuid_map_put(&written, key, builder);
         }
     }

@@ -4,6 +4,7 @@
 #include "evidenced/synthesis/domain/grade/conclusion.h"
 #include "evidenced/synthesis/domain/grade/proposals.h"
 #include "evidenced/synthesis/domain/identity/findings.h"
+#include "evidenced/synthesis/domain/manuscript/grade/contradictions.h"
 #include "evidenced/synthesis/domain/manuscript/grade/statement.h"
 #include "evidenced/synthesis/domain/versions/conclusions.h"
 #include "evidenced/synthesis/domain/wording/counts.h"
@@ -39,10 +40,7 @@ static struct evd_evidence evidence_of(struct run *run, const struct evd_grade_d
         return (struct evd_evidence){.problem = "The analysis of this outcome now makes another comparison."};
     if (evd_review_data_refuse(run->sources.data, run->arena).code != EVD_OK)
         return (struct evd_evidence){.problem = "The review has more data than its analyses can read."};
-    const struct evd_pooling *pooling = pooling_of(run, analysis);
-    struct evd_grade_row *named = evd_arena_copy(run->arena, row, sizeof *row);
-    named->outcome = evd_finding_name(row->outcome, pooling, row->subgroup, run->arena);
-    return evd_evidence_of(named, pooling, run->arena);
+    return evd_evidence_of(row, pooling_of(run, analysis), run->arena);
 }
 
 /* Rows of one analysis are one outcome, such as its subgroups. */
@@ -122,17 +120,27 @@ static bool is_of_one_group(const struct evd_grade_row_view *row) {
     return measure != NULL && !measure->has_comparator;
 }
 
-static void show_size(const struct run *run, struct evd_grade_cells *cells, bool is_partial) {
-    const struct evd_grade_row_view *row = cells->row;
-    const char *studies = evd_count_studies((size_t)row->study_count, cells->arena);
+/* `evidence` is NULL for a row without an analysis. The studies' recorded designs overrule the rater's choice. */
+static const char *studies_of(const struct run *run, const struct evd_grade_row_view *row,
+                              const struct evd_evidence *evidence) {
+    const int64_t count = row->study_count;
+    const int64_t observational = evidence == NULL ? 0 : (int64_t)evidence->observational_count,
+                  trials = evidence == NULL ? 0 : (int64_t)evidence->trial_count;
     /* Randomisation says nothing about a study of one group. */
-    if (row->state.value == EVD_GRADE_STATE_CURRENT && !is_of_one_group(row)) {
-        bool is_randomised = row->rating->judgement->design.value == EVD_GRADE_DESIGN_RANDOMISED;
-        const char *one = is_randomised ? run->words.trial : "non-randomised study";
-        const char *many = is_randomised ? EVD_META_PRINT(cells->arena, "%ss", one) : "non-randomised studies";
-        studies = EVD_META_PRINT(cells->arena, "%s %s", evd_count_rounded((double)row->study_count, cells->arena),
-                                 row->study_count == 1 ? one : many);
-    }
+    const bool is_rated = row->state.value == EVD_GRADE_STATE_CURRENT && !is_of_one_group(row);
+    const bool is_randomised = is_rated && row->rating->judgement->design.value == EVD_GRADE_DESIGN_RANDOMISED;
+    if (observational > 0 && (trials > 0 || is_randomised))
+        return EVD_META_PRINT(run->arena, "%s, %s observational", evd_count_studies((size_t)count, run->arena),
+                              observational == count ? "all" : evd_count_digits((size_t)observational, run->arena));
+    if (!is_rated) return evd_count_studies((size_t)count, run->arena);
+    if (!is_randomised) return evd_count_text(count, "non-randomised study", "non-randomised studies", run->arena);
+    return evd_count_text(count, run->words.trial, EVD_META_PRINT(run->arena, "%ss", run->words.trial), run->arena);
+}
+
+static void show_size(const struct run *run, struct evd_grade_cells *cells, const struct evd_evidence *evidence) {
+    const struct evd_grade_row_view *row = cells->row;
+    const bool is_partial = evidence != NULL && (evidence->unsized_count > 0 || evidence->participants > 1e15);
+    const char *studies = studies_of(run, row, evidence);
     const char *participants = evd_count_rounded((double)row->participants, cells->arena);
     if (is_partial) participants = EVD_META_PRINT(cells->arena, "At least %s", participants);
     evd_grade_line(cells, EVD_GRADE_COLUMN_PARTICIPANTS, row->participants > 0 ? participants : "Not stated");
@@ -176,7 +184,7 @@ static void suggest(struct evd_grade_row_view *row, int certainty, struct evd_te
 
 static void suggest_by_size(struct evd_grade_row_view *row, const struct evd_evidence *evidence,
                             struct evd_arena *arena) {
-    if (evd_conclusion_of(evidence, EVD_SIZE_TRIVIAL).kind != EVD_CONCLUSION_TRIVIAL) return;
+    if (evd_evidence_conclusion(evidence, 0, 0, arena).kind < EVD_CONCLUSION_UNSIZED) return;
     row->sized_suggestions.items =
         EVD_NEW_ARRAY(arena, struct evd_grade_suggestion, (size_t)EVD_CERTAINTY_HIGH * EVD_SIZE_LARGE);
     for (int certainty = EVD_CERTAINTY_HIGH; certainty > EVD_CERTAINTY_VERY_LOW; certainty--)
@@ -197,7 +205,8 @@ static void show_evidence(const struct run *run, struct evd_grade_cells *cells, 
     row->unestimated_count = (int64_t)evidence->unestimated_count;
     row->participants = llround(fmin(evidence->participants, 1e15));
     row->has_funnel = evidence->pooling->meta.has_funnel && evidence->row->subgroup.size_bytes == 0;
-    show_size(run, cells, evidence->unsized_count > 0 || evidence->participants > 1e15);
+    row->measure = evd_text_from(evd_meta_measure_info(evidence->measure)->name);
+    show_size(run, cells, evidence);
     note_size(run, cells, evidence);
     evd_grade_show_effects(cells, &format);
     if (run->sources.protocol == NULL) return;
@@ -220,7 +229,7 @@ static void show_narrative(const struct run *run, struct evd_grade_cells *cells,
         evd_grade_line(cells, EVD_GRADE_COLUMN_PARTICIPANTS, "No studies");
         return;
     }
-    show_size(run, cells, false);
+    show_size(run, cells, NULL);
     evd_grade_line(cells, EVD_GRADE_COLUMN_RELATIVE, "Not pooled");
     if (run->sources.protocol != NULL) suggest(row, EVD_CERTAINTY_VERY_LOW, uncertain_narrative);
 }
@@ -237,7 +246,7 @@ static void show_outside(const struct run *run, struct evd_grade_cells *cells, c
     evd_grade_show_outside(cells, run->sources.syntheses, stored);
     if (row->result == NULL) return;
     row->state = evd_name_of(evd_grade_state_of(row->rating, row->result));
-    show_size(run, cells, false);
+    show_size(run, cells, NULL);
     if (run->sources.protocol != NULL) suggest(row, EVD_CERTAINTY_VERY_LOW, uncertain_narrative);
 }
 
@@ -287,7 +296,8 @@ static struct evd_text conclude(struct evd_grade_cells *cells, const struct evd_
     if (certainty != EVD_CERTAINTY_VERY_LOW && evidence->pooling->view.lacks_direction)
         row->request =
             evd_names_join(row->request, " ", EVD_TEXT("State in the analysis which side is better."), cells->arena);
-    if (certainty != EVD_CERTAINTY_VERY_LOW && evd_conclusion_of(evidence, size).kind == EVD_CONCLUSION_UNSIZED)
+    if (certainty != EVD_CERTAINTY_VERY_LOW && !evd_evidence_contradicts_size(evidence, size) &&
+        evd_evidence_conclusion(evidence, certainty, size, cells->arena).kind == EVD_CONCLUSION_UNSIZED)
         row->request = evd_names_join(
             row->request, " ",
             size == 0 ? EVD_TEXT("Choose the size of the effect in the rating, which the conclusion needs.")
@@ -309,6 +319,8 @@ static void show_current_rating(struct evd_grade_cells *cells, const struct evd_
             if (step->domain.value == domain && evd_text_trim(step->reason).size_bytes > 0)
                 evd_grade_footnote(cells, EVD_GRADE_COLUMN_CERTAINTY, evd_grade_step_note(step, cells->arena).bytes);
         }
+    if (evidence != NULL) row->contradiction = evd_rating_contradiction(evidence, judgement, cells->arena);
+    row->request = evd_names_join(row->request, " ", row->contradiction, cells->arena);
     struct evd_text statement = judgement->statement;
     if (evd_text_trim(statement).size_bytes == 0) statement = conclude(cells, evidence);
     if (evd_text_trim(statement).size_bytes == 0) return;
@@ -346,9 +358,12 @@ static void show_row(struct run *run, const struct evd_grade_table *table, struc
     const struct evd_evidence evidence = evd_uuid_is_nil(stored->analysis)
                                              ? ((struct evd_evidence){0})
                                              : shown_evidence_of(run, table->definition, stored);
+    const struct evd_text outcome = evidence.pooling == NULL
+                                        ? stored->outcome
+                                        : evd_finding_name(stored->outcome, evidence.pooling, stored->subgroup, arena);
     *row = (struct evd_grade_row_view){
         .id = stored->id,
-        .outcome = evidence.row == NULL ? stored->outcome : evd_text_cut(evidence.row->outcome, EVD_LIMIT_NAME_BYTES),
+        .outcome = evd_text_cut(outcome, EVD_LIMIT_NAME_BYTES),
         .analysis = stored->analysis,
         .state = evd_name_of(evd_grade_state_of(rating, NULL)),
         .rating = rating == NULL ? NULL : evd_arena_copy(arena, rating, sizeof *rating),
@@ -385,19 +400,17 @@ static struct evd_text name_of(const struct run *run, struct evd_text id) {
 
 static struct evd_text title_of(const struct run *run, const struct evd_grade_definition *table) {
     if (evd_text_trim(table->title).size_bytes > 0) return evd_text_trim(table->title);
-    const struct evd_text comparator = evd_name_in_sentence(name_of(run, table->comparator), run->arena);
     const struct evd_text intervention = name_of(run, table->intervention);
     if (intervention.size_bytes == 0) return EVD_TEXT("Main outcomes");
-    return evd_names_join(intervention, " compared with ", comparator, run->arena);
+    return evd_names_join(intervention, " versus ", name_of(run, table->comparator), run->arena);
 }
 
-/* "With placebo", "Without the exposure: never smokers", or `side` alone. */
+/* "With the comparator: Placebo", or `side` alone. */
 static const char *heading_of(const struct run *run, struct evd_text id, const char *side) {
-    const char *name = evd_meta_name(evd_name_in_sentence(name_of(run, id), run->arena), "", run->arena);
+    const struct evd_text name = name_of(run, id);
     const char *heading = evd_review_capitalised(side, run->arena);
-    if (name[0] == '\0') return heading;
-    return run->words.review.is_association ? EVD_META_PRINT(run->arena, "%s: %s", heading, name)
-                                            : EVD_META_PRINT(run->arena, "With %s", name);
+    const bool adds_nothing = evd_text_equal_ignoring_case(name, evd_text_from(strrchr(side, ' ') + 1));
+    return name.size_bytes == 0 || adds_nothing ? heading : EVD_META_PRINT(run->arena, "%s: %s", heading, name.bytes);
 }
 
 /* An analysis fits a table without a comparator only if it is of one group. */

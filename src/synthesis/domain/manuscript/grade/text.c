@@ -93,15 +93,19 @@ struct evd_grade_phrase evd_grade_level(const struct evd_grade_format *format, i
         range(amount(format, per, level.lower), amount(format, per, level.upper), format->arena)};
 }
 
+static bool is_in_percent(const struct evd_grade_format *format) {
+    return evd_meta_measure_info(format->meta.measure)->scale == EVD_META_LOGIT;
+}
+
 static const char *bare_value(const struct evd_grade_format *format, double value) {
     const int per = format->evidence->effects[0].absolute.per;
-    if (per == 0) return evd_meta_value_text(&format->meta, value);
-    return amount(format, per, format->evidence->is_event_free ? 1 - value : value);
+    if (format->evidence->is_event_free) value = 1 - value;
+    return per == 0 || is_in_percent(format) ? evd_meta_value_text(&format->meta, value) : amount(format, per, value);
 }
 
 const char *evd_grade_value(const struct evd_grade_format *format, double value) {
     const struct evd_evidence *evidence = format->evidence;
-    const char *unit = unit_of(format, evidence->effects[0].absolute.per);
+    const char *unit = is_in_percent(format) ? "" : unit_of(format, evidence->effects[0].absolute.per);
     if (evd_meta_measure_info(evidence->measure)->has_unit && evidence->pooling->unit.size_bytes > 0)
         unit = EVD_META_PRINT(format->arena, " %s", evd_meta_name(evidence->pooling->unit, "", format->arena));
     return EVD_META_PRINT(format->arena, "%s%s", bare_value(format, value), unit);

@@ -42,10 +42,10 @@ struct evd_grade_phrase evd_grade_difference(const struct evd_grade_format *form
 /** "276 per 1,000" and "240 to 315", or a mean with its unit. */
 struct evd_grade_phrase evd_grade_level(const struct evd_grade_format *format, int per, struct evd_meta_shown level);
 
-/** A value of a measure of one group, as the row counts it: "120 per 1,000" or "0.31". */
+/** A value of a measure of one group, as the row counts it: "12.0%" or "0.31". */
 const char *evd_grade_value(const struct evd_grade_format *format, double value);
 
-/** Two such values, the lower first: "80 to 200 per 1,000". */
+/** Two such values, the lower first: "8.0% to 20.0%". */
 const char *evd_grade_range(const struct evd_grade_format *format, double one, double other);
 
 /** The range of the studies' values. NULL with fewer than two. */

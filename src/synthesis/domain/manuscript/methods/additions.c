@@ -17,13 +17,13 @@ static void add_labels(struct evd_texts labels, struct evd_builder *builder) {
 static void add_added(const struct evd_late_items *items, struct evd_builder *builder) {
     const struct evd_share shares[] = {{"extracted by only some of the reviewers", items->by_several},
                                        {"extracted by one reviewer alone", items->by_one},
-                                       {"imported from a file", items->by_file},
+                                       {"taken from an earlier extraction", items->by_file},
                                        {"left to the person who settled the answers", items->by_reconciler},
                                        {"not collected", items->by_nobody}};
     if (items->labels.count == 0) return;
     evd_builder_print(builder, "We added ");
     add_labels(items->labels, builder);
-    evd_builder_print(builder, " to the form later. ");
+    evd_builder_print(builder, " to the data items after extraction had begun. ");
     for (size_t i = 0, written = 0; i < EVD_COUNT_OF(shares); i++) {
         if (shares[i].n == 0) continue;
         const char *studies = written++ == 0 ? evd_prose_count(builder, shares[i].n, "study", "studies")

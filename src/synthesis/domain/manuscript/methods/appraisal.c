@@ -2,12 +2,14 @@
 #include "synthesis/domain/manuscript/methods/parts.h"
 
 #include "evidenced/domain/appraisal_tools/catalogue.h"
+#include "evidenced/synthesis/domain/manuscript/works.h"
 #include "evidenced/synthesis/domain/wording/lists.h"
 
 /* What is known of a tool beyond its questions. */
 struct origin {
-    const struct evd_appraisal_tool *about; /* NULL: nobody has named it */
-    bool is_adapted;                        /* its items differ from those of the shipped tool */
+    const struct evd_appraisal_tool *about;  /* NULL: nobody has named it */
+    const struct evd_reference_fields *work; /* its citation in parts, if that is the shipped one */
+    bool is_adapted;                         /* its items differ from those of the shipped tool */
 };
 
 /* Does a form's tool have exactly the items of the shipped one, by their ids? */
@@ -26,12 +28,14 @@ static bool has_shipped_items(const struct evd_catalogue_tool *shipped, const st
 static struct origin origin_of(const struct evd_bias_tool *tool, const struct evd_tool_catalogue *catalogue) {
     if (tool->about != NULL) {
         const struct evd_catalogue_tool *shipped = evd_tool_catalogue_find(catalogue, tool->id);
+        const bool has_work = shipped != NULL && evd_text_equal(shipped->tool->citation, tool->about->citation);
         return (struct origin){.about = tool->about,
+                               .work = has_work ? shipped->work : NULL,
                                .is_adapted = shipped != NULL && !has_shipped_items(shipped, tool)};
     }
     for (size_t i = 0; i < catalogue->tools.count; i++)
         if (has_shipped_items(&catalogue->tools.items[i], tool))
-            return (struct origin){.about = catalogue->tools.items[i].tool};
+            return (struct origin){.about = catalogue->tools.items[i].tool, .work = catalogue->tools.items[i].work};
     return (struct origin){0};
 }
 
@@ -76,7 +80,9 @@ static void add_name(const struct evd_bias_tool *tool, struct origin origin, str
         builder, " %s %s %s %s" EVD_TEXT_FMT, is_checklist ? "on" : "in",
         is_checklist ? (origin.is_adapted ? "items" : "the items") : (origin.is_adapted ? "domains" : "the domains"),
         origin.is_adapted ? "adapted from" : "of", is_checklist && !has_article ? "the " : "", EVD_TEXT_ARG(name));
-    if (!evd_prose_is_blank(origin.about->citation))
+    if (origin.work != NULL)
+        evd_builder_cite(builder, evd_reference_of_work(*origin.work, origin.about->doi, evd_builder_arena(builder)));
+    else if (!evd_prose_is_blank(origin.about->citation))
         evd_builder_cite(builder,
                          (struct evd_manuscript_reference){.text = origin.about->citation, .doi = origin.about->doi});
 }
@@ -147,30 +153,17 @@ static void add_tool(const struct evd_bias_form *form, const struct evd_bias_too
     if (origin.about == NULL) evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Name the tool, or say that none was used. ");
 }
 
-/* As when it joined the form late, or no study has its design. */
-static void add_unused(struct origin origin, struct evd_builder *builder) {
-    evd_builder_print(builder, "No included study was fully judged with ");
-    if (origin.about == NULL)
-        evd_builder_print(builder, "the form's unnamed tool. ");
-    else
-        evd_builder_print(builder, "the form's tool “" EVD_TEXT_FMT "”. ", EVD_TEXT_ARG(origin.about->name));
-}
-
 static void add_form(const struct evd_methods_form *form, const struct evd_tool_catalogue *catalogue,
                      struct evd_builder *builder) {
     const struct evd_bias_form *bias = &form->results->bias;
     for (size_t i = 0; i < bias->count; i++) {
-        if (i > 0) evd_builder_paragraph(builder);
-        const struct origin origin = origin_of(&bias->tools[i], catalogue);
-        if (form->used_tools & UINT32_C(1) << i)
-            add_tool(bias, &bias->tools[i], origin, builder);
-        else
-            add_unused(origin, builder);
+        if ((form->used_tools & UINT32_C(1) << i) == 0) continue; /* as when no study has its design */
+        evd_builder_paragraph(builder);
+        add_tool(bias, &bias->tools[i], origin_of(&bias->tools[i], catalogue), builder);
     }
+    if (form->team.reviewers.count == 0) return;
     evd_builder_begin_supplement(builder);
-    evd_builder_print(builder, "The judgements were part of the form “" EVD_TEXT_FMT "”, and were %s as “",
-                      EVD_TEXT_ARG(form->results->name),
-                      form->imported + form->imported_and_extracted > 0 ? "obtained" : "made and settled");
+    evd_builder_print(builder, "The judgements were made and settled as “");
     evd_builder_refer(builder, "collection");
     evd_builder_print(builder, "” describes. ");
     evd_builder_end_supplement(builder);

@@ -32,7 +32,7 @@ static void add_settling(const struct evd_methods_form *form, struct evd_builder
     evd_builder_print(builder, "Where needed, the final answers were settled %s%s%s. ",
                       form->by_consensus > 0 ? "by the reviewers' consensus" : "",
                       form->by_consensus > 0 && form->by_reconciler > 0 ? " or " : "",
-                      form->by_reconciler > 0 ? "by a person who had not filled in the form" : "");
+                      form->by_reconciler > 0 ? "by a person who had not extracted the study" : "");
 }
 
 /* Answers that were moved in are the named reviewers' work, but those reviewers did not use the form. */
@@ -43,30 +43,42 @@ static void add_extractors(const struct evd_methods_form *form, enum evd_methods
         evd_builder_arena(builder), "The %sform “" EVD_TEXT_FMT "” %s for each %sstudy", is_moved ? "data in the " : "",
         EVD_TEXT_ARG(form->results->name), is_moved ? "were extracted" : "was filled in",
         form->imported + form->imported_and_extracted > 0 ? "other " : "");
-    evd_methods_add_team(start.bytes, &form->team, style, builder);
+    evd_methods_add_team(style == EVD_METHODS_TEXT_FILE ? start.bytes : "Data were extracted", &form->team, style,
+                         builder);
     if (!is_moved) return;
-    evd_builder_print(builder, "For %s, answers were recorded in another tool and loaded from a file. ",
-                      evd_prose_count(builder, form->moved_in, "study", "studies"));
-    evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Name that tool, and describe how the answers were collected. ");
+    const struct evd_text moved = evd_text_print(
+        evd_builder_arena(builder), "For %s, answers were recorded in another tool and loaded from a file. ",
+        evd_prose_count(builder, form->moved_in, "study", "studies"));
+    if (style == EVD_METHODS_TEXT_FILE) evd_builder_text(builder, moved);
+    evd_builder_gap(builder, EVD_PLACE_AUTHORS, "%sName that tool, and describe how the answers were collected. ",
+                    style == EVD_METHODS_TEXT_FILE ? "" : moved.bytes);
+}
+
+static void add_imported(const struct evd_methods_form *form, enum evd_methods_style style,
+                         struct evd_builder *builder) {
+    const bool is_file = style == EVD_METHODS_TEXT_FILE;
+    if (is_file)
+        evd_builder_print(builder, "The data in the form “" EVD_TEXT_FMT "” were imported for %s. ",
+                          EVD_TEXT_ARG(form->results->name),
+                          evd_prose_count(builder, form->imported + form->imported_and_extracted, "study", "studies"));
+    evd_prose_counted(builder,
+                      is_file ? "Imported data were compared with a new extraction"
+                              : "Earlier data were compared with a new extraction",
+                      form->imported_and_extracted, "");
+    if (is_file) evd_prose_counted(builder, "Imported data were used without a second extraction", form->imported, "");
+    if (form->imported_and_revised > 0)
+        evd_builder_print(builder, "We revised the %s data of %s. ", is_file ? "imported" : "earlier",
+                          evd_prose_count(builder, form->imported_and_revised, "study", "studies"));
+    evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Describe how the imported data were collected. ");
 }
 
 void evd_methods_add_extraction(const struct evd_methods_form *form, enum evd_methods_style style,
                                 struct evd_builder *builder) {
-    const struct evd_text name = form->results->name;
-    int64_t imported = form->imported + form->imported_and_extracted;
-    if (imported > 0) {
-        evd_builder_print(builder, "The data in the form “" EVD_TEXT_FMT "” were imported for %s. ", EVD_TEXT_ARG(name),
-                          evd_prose_count(builder, imported, "study", "studies"));
-        evd_prose_counted(builder, "Imported data were compared with a new extraction", form->imported_and_extracted,
-                          "");
-        evd_prose_counted(builder, "Imported data were used without a second extraction", form->imported, "");
-        if (form->imported_and_revised > 0)
-            evd_builder_print(builder, "We revised the imported data of %s. ",
-                              evd_prose_count(builder, form->imported_and_revised, "study", "studies"));
-        evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Describe how the imported data were collected. ");
-    } else if (form->team.reviewers.count == 0)
+    if (form->imported + form->imported_and_extracted > 0)
+        add_imported(form, style, builder);
+    else if (form->team.reviewers.count == 0)
         evd_builder_gap(builder, EVD_PLACE_OVERVIEW, "The form “" EVD_TEXT_FMT "” has no usable answers yet. ",
-                        EVD_TEXT_ARG(name));
+                        EVD_TEXT_ARG(form->results->name));
     add_extractors(form, style, builder);
     evd_prose_counted(builder, "The reviewers worked independently", form->by_class[EVD_EXPOSURE_INDEPENDENT], "");
     evd_prose_counted(builder, "A reviewer had access to a colleague's answers before finishing",
@@ -88,16 +100,18 @@ void evd_methods_add_extraction(const struct evd_methods_form *form, enum evd_me
 
 /* Items. */
 
-/* "mm, at 6 weeks and 12 weeks" */
+/* "mm; time points: 6 weeks and 12 weeks" */
 static void add_measurement(const struct evd_listed_outcome *outcome, struct evd_buffer *out) {
     evd_buffer_add_text(out, outcome->unit);
-    if (outcome->times.count > 0) evd_buffer_print(out, "%sat ", outcome->unit.size_bytes > 0 ? ", " : "");
+    if (outcome->times.count > 0)
+        evd_buffer_print(out, "%stime point%s: ", outcome->unit.size_bytes > 0 ? "; " : "",
+                         outcome->times.count > 1 ? "s" : "");
     for (size_t i = 0; i < outcome->times.count; i++)
         evd_buffer_print(out, "%s" EVD_TEXT_FMT, evd_list_separator(i, outcome->times.count),
                          EVD_TEXT_ARG(outcome->times.items[i]));
 }
 
-/* "Overall survival (at 5 years; primary outcome; unwanted event: death)" */
+/* "Overall survival (time point: 5 years; primary outcome; unwanted event: death)" */
 static void add_outcome(const struct evd_question_option *option, bool is_imported, struct evd_builder *builder) {
     struct evd_buffer about;
     evd_buffer_init(&about, evd_builder_arena(builder), 0);
@@ -136,36 +150,35 @@ static bool is_item(const struct evd_result_form *form, const struct evd_questio
            !(question->kind.value == EVD_QUESTION_UNIT && evd_question_within(form->definition, question) != NULL);
 }
 
-/* Nobody was asked for them. An import adds the questions on the design and the arms even if its file has neither. */
-static void add_imported_items(const struct evd_methods_form *form, struct evd_builder *builder) {
+static bool is_only_imported(const struct evd_methods_form *form) {
+    return form->imported > 0 && form->imported_and_extracted == 0 && form->team.reviewers.count == 0;
+}
+
+/* An import adds the questions on the design and the arms even if its file has neither. Returns how many it listed. */
+static size_t add_labels(const struct evd_methods_form *form, const char *start, struct evd_builder *builder) {
     const struct evd_form_version *version = evd_definition_version(form->results->definition);
     size_t count = 0;
-    evd_builder_print(builder, "The imported data are held in the form “" EVD_TEXT_FMT "”",
-                      EVD_TEXT_ARG(form->results->name));
     for (size_t i = 0; i < version->questions.count; i++) {
         const struct evd_question *question = &version->questions.items[i];
-        if (is_item(form->results, question) && question->measures.value == EVD_NONE_OF_measure)
-            evd_builder_print(builder, "%s" EVD_TEXT_FMT, count++ == 0 ? ", whose items include: " : "; ",
-                              EVD_TEXT_ARG(question->label));
+        if (is_item(form->results, question) &&
+            (!is_only_imported(form) || question->measures.value == EVD_NONE_OF_measure))
+            evd_builder_print(builder, "%s" EVD_TEXT_FMT, count++ == 0 ? start : "; ", EVD_TEXT_ARG(question->label));
     }
-    evd_builder_print(builder, ". ");
-    add_outcomes(form, "It lists these outcomes: ", builder);
+    return count;
 }
 
 void evd_methods_add_items(const struct evd_methods_form *form, struct evd_builder *builder) {
     const struct evd_result_form *results = form->results;
-    const struct evd_form_version *version = evd_definition_version(results->definition);
-    size_t count = 0;
-    if (form->imported > 0 && form->imported_and_extracted == 0 && form->team.reviewers.count == 0) {
-        add_imported_items(form, builder);
+    if (is_only_imported(form)) {
+        evd_builder_print(builder, "The imported data are held in the form “" EVD_TEXT_FMT "”",
+                          EVD_TEXT_ARG(results->name));
+        (void)add_labels(form, ", whose items include: ", builder);
+        evd_builder_print(builder, ". ");
+        add_outcomes(form, "It lists these outcomes: ", builder);
         return;
     }
     evd_builder_print(builder, "The form “" EVD_TEXT_FMT "” asked for ", EVD_TEXT_ARG(results->name));
-    for (size_t i = 0; i < version->questions.count; i++)
-        if (is_item(results, &version->questions.items[i]))
-            evd_builder_print(builder, "%s" EVD_TEXT_FMT, count++ == 0 ? "these items: " : "; ",
-                              EVD_TEXT_ARG(version->questions.items[i].label));
-    if (count == 0)
+    if (add_labels(form, "these items: ", builder) == 0)
         evd_builder_print(builder, "%s",
                           evd_bias_form_rates_bias(&results->bias) ? "judgements of the risk of bias"
                           : results->bias.count > 0                ? "an appraisal of each study"
@@ -174,14 +187,22 @@ void evd_methods_add_items(const struct evd_methods_form *form, struct evd_build
     add_outcomes(form, "It collected numerical results for these outcomes: ", builder);
 }
 
+/* The same for a paper, which names no form. An import's items are only the headings of its file. */
+static void add_paper_items(const struct evd_methods_form *form, struct evd_builder *builder) {
+    add_outcomes(form, is_only_imported(form) ? "We had results for: " : "We sought results for: ", builder);
+    if (!is_only_imported(form) && add_labels(form, "We extracted these items: ", builder) > 0)
+        evd_builder_print(builder, ". ");
+}
+
 /* The outcomes and items that a paragraph would list. */
 static size_t count_listed(const struct evd_methods_form *form) {
     const struct evd_form_version *version = evd_definition_version(form->results->definition);
     size_t count = 0;
     for (size_t i = 0; i < version->questions.count; i++) {
         const struct evd_question *question = &version->questions.items[i];
-        count += evd_question_measure(question) == EVD_MEASURE_LISTED_OUTCOME ? question->options.count
-                                                                              : is_item(form->results, question);
+        count += evd_question_measure(question) == EVD_MEASURE_LISTED_OUTCOME
+                     ? question->options.count
+                     : is_item(form->results, question) && !is_only_imported(form);
     }
     return count;
 }
@@ -201,7 +222,7 @@ static void write_items(const struct evd_methods *methods, struct evd_builder *b
     }
     for (size_t i = 0; i < methods->form_count; i++) {
         evd_builder_paragraph(builder);
-        evd_methods_add_items(&methods->forms[i], builder);
+        add_paper_items(&methods->forms[i], builder);
     }
 }
 
@@ -213,6 +234,7 @@ void evd_methods_write_collection(const struct evd_methods *methods, struct evd_
         evd_builder_gap(builder, EVD_PLACE_FORMS, "No form is in use. Describe how data were collected, and which.");
     for (const struct evd_methods_form *form = methods->forms; form < methods->forms + methods->form_count; form++) {
         evd_builder_paragraph(builder);
+        if (methods->form_count > 1) evd_builder_strong(builder, EVD_TEXT_FMT ". ", EVD_TEXT_ARG(form->results->name));
         evd_methods_add_extraction(form, EVD_METHODS_MANUSCRIPT, builder);
         evd_builder_begin_supplement(builder);
         if (methods->form_count > 1 && form->approved + form->by_reconciler + form->by_consensus + form->revised > 0)

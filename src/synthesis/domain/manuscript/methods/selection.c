@@ -107,10 +107,12 @@ void evd_methods_add_screenings(const struct evd_methods *methods, enum evd_meth
     const struct evd_project_origin *origin = methods->origin;
     bool has_no_decisions = origin != NULL && origin->kind.value == EVD_ORIGIN_SHEET && origin->excluded == 0;
     evd_builder_paragraph(builder);
-    evd_prose_counted(builder,
-                      has_no_decisions ? "The studies in the imported spreadsheet were taken as included"
-                                       : "The decisions to include or exclude the imported records came with the file",
-                      methods->imported, "Those records were not screened again. ");
+    if (style == EVD_METHODS_TEXT_FILE)
+        evd_prose_counted(builder,
+                          has_no_decisions
+                              ? "The studies in the imported spreadsheet were taken as included"
+                              : "The decisions to include or exclude the imported records came with the file",
+                          methods->imported, "Those records were not screened again. ");
     if (methods->imported > 0)
         evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Describe how the imported studies were selected.");
     for (size_t i = 0; i < methods->screening_count; i++) {

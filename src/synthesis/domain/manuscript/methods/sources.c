@@ -93,12 +93,12 @@ static void add_name(struct evd_text name, struct evd_builder *builder) {
 }
 
 static struct evd_text dates_of(const struct evd_methods *methods, const struct source *source,
-                                struct evd_arena *arena) {
+                                enum evd_methods_style style, struct evd_arena *arena) {
     if (source->date.size_bytes > 0) {
         const struct evd_text day = evd_date_in_words(source->date, arena);
         return evd_text_print(arena, "last searched on " EVD_TEXT_FMT, EVD_TEXT_ARG(day));
     }
-    for (size_t i = 0; i < methods->imports.count; i++) {
+    for (size_t i = 0; style == EVD_METHODS_TEXT_FILE && i < methods->imports.count; i++) {
         const struct evd_methods_import *import = &methods->imports.items[i];
         if (!evd_text_equal(import->source, source->name)) continue;
         if (evd_text_equal(import->first_day, import->last_day))
@@ -110,10 +110,11 @@ static struct evd_text dates_of(const struct evd_methods *methods, const struct 
 }
 
 /* "Embase via Ovid (n = 212; last searched on 1 March 2026), ..." */
-static void add_list(const struct evd_methods *methods, struct sources sources, struct evd_builder *builder) {
+static void add_list(const struct evd_methods *methods, struct sources sources, enum evd_methods_style style,
+                     struct evd_builder *builder) {
     for (size_t i = 0; i < sources.count; i++) {
         const struct source *source = &sources.items[i];
-        const struct evd_text dates = dates_of(methods, source, evd_builder_arena(builder));
+        const struct evd_text dates = dates_of(methods, source, style, evd_builder_arena(builder));
         evd_builder_print(builder, "%s", evd_list_separator(i, sources.count));
         add_name(source->name, builder);
         if (!evd_prose_is_blank(source->platform) && !evd_text_equal_ignoring_case(source->platform, source->name))
@@ -188,6 +189,18 @@ static void add_origin(const struct evd_project_origin *origin, struct evd_build
         evd_builder_print(builder, "It gives " EVD_TEXT_FMT " as the date of its search. ", EVD_TEXT_ARG(searched));
 }
 
+/* How the studies got into the project is nothing for a paper, but the review that they are from is. */
+static void add_earlier_review(const struct evd_project_origin *origin, struct evd_builder *builder) {
+    const struct evd_text searched = evd_date_in_words(origin->searched_on, evd_builder_arena(builder));
+    if (origin->kind.value == EVD_ORIGIN_SHEET || origin->title.size_bytes + origin->doi.size_bytes == 0) return;
+    evd_builder_print(builder, "We began with the studies of the review");
+    if (origin->title.size_bytes > 0) evd_builder_print(builder, " “" EVD_TEXT_FMT "”", EVD_TEXT_ARG(origin->title));
+    if (origin->doi.size_bytes > 0) evd_builder_print(builder, " (doi:" EVD_TEXT_FMT ")", EVD_TEXT_ARG(origin->doi));
+    if (searched.size_bytes > 0)
+        evd_builder_print(builder, ", whose search is dated " EVD_TEXT_FMT, EVD_TEXT_ARG(searched));
+    evd_builder_print(builder, ". ");
+}
+
 void evd_methods_add_sources(const struct evd_methods *methods, enum evd_methods_style style,
                              struct evd_builder *builder) {
     const struct evd_flow_count *counts = methods->flow->counts.items;
@@ -199,15 +212,17 @@ void evd_methods_add_sources(const struct evd_methods *methods, enum evd_methods
     if (is_update)
         evd_builder_print(builder, "This review updates an earlier version. The numbers for searching and screening "
                                    "are those of the update. ");
-    if (methods->origin != NULL) add_origin(methods->origin, builder);
+    if (methods->origin != NULL)
+        (style == EVD_METHODS_TEXT_FILE ? add_origin : add_earlier_review)(methods->origin, builder);
     if (counted.count > 0 || (sources.count == 0 && methods->origin == NULL && !is_update)) {
         evd_builder_print(builder, "Records were identified from ");
         if (sources.count == 0) evd_builder_gap(builder, EVD_PLACE_SEARCHES, "name the sources");
-        add_list(methods, counted, builder);
+        add_list(methods, counted, style, builder);
     }
     if (counted.count < sources.count) {
         evd_builder_print(builder, "The searches %scovered ", counted.count > 0 ? "also " : "");
-        add_list(methods, (struct sources){sources.items + counted.count, sources.count - counted.count}, builder);
+        add_list(methods, (struct sources){sources.items + counted.count, sources.count - counted.count}, style,
+                 builder);
     }
     if (is_update && sources.count == 0)
         evd_builder_gap(builder, EVD_PLACE_SEARCHES,
@@ -218,7 +233,7 @@ void evd_methods_add_sources(const struct evd_methods *methods, enum evd_methods
                       counts[EVD_FLOW_DUPLICATES].n + counts[EVD_FLOW_OTHER_DUPLICATES].n, "");
     evd_prose_counted(builder,
                       evd_methods_continue_sheet(methods)
-                          ? "Included studies were carried over from the spreadsheet"
+                          ? "Included studies were identified before these searches"
                           : "Included studies were carried over from the earlier version of the review",
                       counts[EVD_FLOW_PREVIOUS_STUDIES].n - evd_flow_n(methods->flow, EVD_FLOW_DROPPED_STUDIES), "");
     evd_prose_counted(builder, "Additional reports of an included study were counted as part of that study",

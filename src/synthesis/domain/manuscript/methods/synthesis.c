@@ -1,8 +1,6 @@
 /* The methods paragraph names only what the analysis did. */
 #include "evidenced/synthesis/domain/manuscript/methods/synthesis.h"
 #include "evidenced/base/array.h"
-#include "evidenced/base/ascii.h"
-#include "evidenced/synthesis/domain/conversion/unconverted.h"
 #include "evidenced/synthesis/domain/manuscript/meta_sentences.h"
 #include "evidenced/synthesis/domain/manuscript/meta_text.h"
 #include "evidenced/synthesis/domain/manuscript/methods/conversions.h"
@@ -13,17 +11,15 @@ static void write_question(const struct evd_meta_report *report, struct evd_buff
     const struct evd_meta_measure_info *info = evd_meta_measure_info(measure);
     const struct evd_review_words words = evd_review_words_of(report->scope);
     const char *times = evd_meta_pooled_times(report, out->arena);
-    evd_buffer_print(out, "For %s%s%s", evd_meta_name(report->outcome, "this outcome", out->arena),
-                     times[0] != '\0' ? " at " : "", times);
+    const struct evd_text outcome = evd_text_from(evd_meta_name(report->outcome, "This outcome", out->arena));
+    evd_buffer_add_text(out, evd_name_with_time(outcome, evd_text_from(times), out->arena));
+    evd_buffer_print(out, ": the %s", words.measure);
     if (info->has_comparator)
         evd_buffer_print(out, " (%s versus %s)", evd_meta_name(report->intervention, words.treated, out->arena),
                          evd_meta_name(report->comparator, words.untreated, out->arena));
     if (info->is_of_one_side)
         evd_buffer_print(out, " (%s)", evd_meta_name(report->intervention, "one group", out->arena));
-    evd_buffer_print(out, ", the %s was the %s", words.measure, info->name);
-    const char *estimator = evd_meta_used_estimator(report->result);
-    if (estimator != NULL) evd_buffer_print(out, " (%s)", estimator);
-    evd_buffer_print(out, ".");
+    evd_buffer_print(out, " was the %s.", evd_meta_measure_text(report->result, out->arena));
     evd_meta_add_if(evd_meta_times_differ(report, true), "The forest plot gives the time of each result.", out);
 }
 
@@ -171,6 +167,7 @@ static void write_preparation(const struct evd_meta_report *report, struct evd_w
         {EVD_META_MARK_NEGATED, "{Effects} of changes that were given in the opposite direction were reversed."},
         {EVD_META_MARK_CLUSTER, "Cluster {trials} were adjusted by their design effects."},
         {EVD_META_MARK_REPORTED, "Reported estimates were included by the generic inverse-variance method."},
+        {EVD_META_MARK_OBSERVATIONAL, "Trials and observational studies were in the same analysis."},
     };
     const struct evd_meta_result *result = report->result;
     size_t changes = 0;
@@ -268,19 +265,10 @@ static void write_prediction(struct evd_work_marks *marks, struct evd_buffer *ou
     evd_buffer_print(out, ", with the same critical value as its confidence interval.");
 }
 
-/* " by dose or arm". A question is quoted, and an abbreviation keeps its capitals. */
-static const char *grouping_of(const struct evd_meta_report *report, struct evd_arena *arena) {
-    const char *name = evd_meta_name(report->subgroup_by, "", arena);
-    if (name[0] == '\0') return "";
-    if (strchr(name, '?') != NULL) return EVD_META_PRINT(arena, " by the question “%s”", name);
-    bool is_word = name[1] >= 'a' && name[1] <= 'z';
-    return EVD_META_PRINT(arena, " by %c%s", is_word ? evd_ascii_lower(name[0]) : name[0], name + 1);
-}
-
 static void write_subgroups(const struct evd_meta_report *report, const struct evd_meta_survey *survey,
                             struct evd_buffer *out) {
     const struct evd_meta_result *result = report->result;
-    const char *by = grouping_of(report, out->arena);
+    const char *by = evd_meta_grouping(report, out->arena);
     const char *test = result->settings.model == EVD_META_THREE_LEVEL
                            ? "the joint test of a three-level meta-regression"
                            : "a χ² test";
@@ -327,6 +315,10 @@ static void write_asymmetry_test(const struct evd_meta_report *report, struct ev
     evd_meta_say_if(report, true, "We examined {asymmetry} with a", out);
     evd_meta_add(has_contours ? "contour-enhanced funnel plot" : "funnel plot", out);
     evd_work_marks_add(marks, has_contours ? EVD_WORK_BIT(CONTOURS) : 0, out);
+    if (report->result->settings.asymmetry.omits_regression) {
+        evd_buffer_print(out, ".");
+        return;
+    }
     if (!report->result->egger.is_corrected) {
         evd_meta_add("and Egger's regression test.", out);
         evd_work_marks_add(marks, EVD_WORK_BIT(EGGER), out);
@@ -339,6 +331,11 @@ static void write_asymmetry_test(const struct evd_meta_report *report, struct ev
                     "Where we did not calculate an SMD from means, we derived that term from the SMD and its standard "
                     "error, assuming two groups of equal size.",
                     out);
+}
+
+static void add_asymmetry_cautions(const struct evd_meta_result *result, struct evd_buffer *out) {
+    const struct evd_text cautions = result->has_funnel ? evd_small_studies_cautions(result, out->arena) : EVD_TEXT("");
+    evd_meta_add_if(cautions.size_bytes > 0, evd_text_copy(out->arena, cautions).bytes, out);
 }
 
 void evd_meta_write_topic(const struct evd_meta_report *report, enum evd_meta_topic topic, struct evd_work_marks *marks,
@@ -374,11 +371,15 @@ void evd_meta_write_topic(const struct evd_meta_report *report, enum evd_meta_to
     case EVD_META_HETEROGENEITY: write_heterogeneity(result, &survey, marks, out); break;
     case EVD_META_SENSITIVITY: write_sensitivity(result, &survey, out); break;
     case EVD_META_SMALL_STUDIES:
-        if (result->egger.df > 0) write_asymmetry_test(report, marks, out);
-        evd_meta_add_if(result->has_funnel && result->egger.df == 0,
-                        "We drew a funnel plot, whose points left the test for asymmetry undefined.", out);
+        if (!result->has_funnel) break;
+        if (result->egger.df > 0 || result->settings.asymmetry.omits_regression)
+            write_asymmetry_test(report, marks, out);
+        else
+            evd_meta_add("We drew a funnel plot, whose points left the test for asymmetry undefined.", out);
         evd_small_studies_write_methods(report, marks, out);
         break;
+    case EVD_META_ASYMMETRY_CAUTIONS: add_asymmetry_cautions(result, out); break;
+    case EVD_META_MODEL_CAUTIONS: evd_meta_add_model_cautions(report, out); break;
     case EVD_META_GROUPING:
         write_subgroups(report, &survey, out);
         if (result->regression != NULL) evd_meta_add_regression_method(report, out);
@@ -408,5 +409,6 @@ void evd_meta_write_methods(const struct evd_meta_report *report, struct evd_buf
     evd_meta_write_topic(report, EVD_META_GROUPING, NULL, out);
     write_sensitivity(report->result, &survey, out);
     evd_meta_write_topic(report, EVD_META_SMALL_STUDIES, NULL, out);
+    add_asymmetry_cautions(report->result, out);
     evd_meta_write_cautions(report, out);
 }

@@ -34,6 +34,27 @@ static struct evd_text optional(const char *text) {
     return text == NULL || text[0] == '\0' ? ((struct evd_text){0}) : evd_text_from(text);
 }
 
+static void add_part(struct evd_buffer *out, const char *before, struct evd_text part, const char *after) {
+    if (part.size_bytes > 0) evd_buffer_print(out, "%s" EVD_TEXT_FMT "%s", before, EVD_TEXT_ARG(part), after);
+}
+
+struct evd_manuscript_reference evd_reference_of_work(struct evd_reference_fields fields, struct evd_text doi,
+                                                      struct evd_arena *arena) {
+    struct evd_buffer text;
+    evd_buffer_init(&text, arena, 256);
+    add_authors(evd_text_copy(arena, fields.authors).bytes, &text);
+    add_part(&text, ". ", fields.title, "");
+    add_part(&text, ". ", fields.journal, "");
+    add_part(&text, ". ", fields.publisher, "");
+    evd_buffer_print(&text, ". %lld", (long long)fields.year);
+    add_part(&text, ";", fields.volume, "");
+    add_part(&text, "(", fields.issue, ")");
+    add_part(&text, ":", fields.pages, "");
+    evd_buffer_print(&text, ".");
+    return (struct evd_manuscript_reference){
+        .text = evd_buffer_text(&text), .doi = doi, .fields = evd_arena_copy(arena, &fields, sizeof fields)};
+}
+
 struct evd_manuscript_reference evd_work_reference(enum evd_work work, struct evd_arena *arena) {
     assert(work < EVD_WORKS);
     const struct work *paper = &works[work];
@@ -46,18 +67,7 @@ struct evd_manuscript_reference evd_work_reference(enum evd_work work, struct ev
                                                 .pages = optional(paper->pages),
                                                 .publisher = optional(paper->publisher),
                                                 .year = paper->year};
-    struct evd_buffer text;
-    evd_buffer_init(&text, arena, 256);
-    add_authors(paper->authors, &text);
-    evd_buffer_print(&text, ". %s. %s. %d", paper->title, paper->publisher != NULL ? paper->publisher : paper->journal,
-                     paper->year);
-    if (paper->volume[0] != '\0') evd_buffer_print(&text, ";%s", paper->volume);
-    if (paper->issue[0] != '\0') evd_buffer_print(&text, "(%s)", paper->issue);
-    if (paper->pages[0] != '\0') evd_buffer_print(&text, ":%s", paper->pages);
-    evd_buffer_print(&text, ".");
-    return (struct evd_manuscript_reference){.text = evd_buffer_text(&text),
-                                             .doi = optional(paper->doi),
-                                             .fields = evd_arena_copy(arena, &fields, sizeof fields)};
+    return evd_reference_of_work(fields, optional(paper->doi), arena);
 }
 
 void evd_work_cite(enum evd_work work, struct evd_builder *builder) {

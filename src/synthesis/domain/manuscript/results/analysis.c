@@ -1,7 +1,7 @@
 /* The result of an analysis in words. Its numbers are rounded as in the plots. */
 #include "evidenced/synthesis/domain/analysis/plan.h"
-#include "evidenced/synthesis/domain/conversion/unconverted.h"
 #include "evidenced/synthesis/domain/manuscript/analyses.h"
+#include "evidenced/synthesis/domain/manuscript/conclusion_text.h"
 #include "evidenced/synthesis/domain/manuscript/meta_sentences.h"
 #include "evidenced/synthesis/domain/manuscript/meta_size.h"
 #include "evidenced/synthesis/domain/manuscript/meta_text.h"
@@ -126,38 +126,20 @@ static bool includes_no_difference(const struct writing *writing, const struct e
     return fit->shown.lower <= none && none <= fit->shown.upper;
 }
 
-static void add_association(const struct writing *writing, bool is_lower) {
-    const struct evd_meta_report *report = writing->report;
-    struct evd_arena *arena = writing->out->arena;
-    evd_buffer_print(writing->out, " The exposure was associated with %s %s", is_lower ? "lower" : "higher",
-                     evd_meta_quantity(report, arena));
-    if (report->intervention.size_bytes > 0 && report->comparator.size_bytes > 0)
-        evd_buffer_print(writing->out, " (“%s” versus “%s”)", evd_meta_name(report->intervention, "", arena),
-                         evd_meta_name(report->comparator, "", arena));
-    evd_buffer_print(writing->out, ".");
-}
-
+/* The interval decides only whether a direction is worth stating. A rating's sentence replaces this one. */
 static void add_direction(const struct writing *writing, const struct evd_meta_fit *fit) {
     const struct evd_meta_report *report = writing->report;
-    const struct evd_meta_measure_info *info = evd_meta_measure_info(writing->format.measure);
-    double none = evd_meta_to_natural(writing->format.measure, 0);
-    const struct evd_review_words words = evd_review_words_of(report->scope);
-    if (!info->has_comparator) return;
+    struct evd_arena *arena = writing->out->arena;
+    if (!evd_meta_measure_info(writing->format.measure)->has_comparator) return;
     if (includes_no_difference(writing, fit)) {
-        evd_buffer_print(writing->out, " The interval includes %s, the value of no %s.", no_effect_of(writing),
-                         words.relation);
+        evd_buffer_print(writing->out, "The interval includes %s, the value of no %s.", no_effect_of(writing),
+                         evd_review_words_of(report->scope).relation);
         return;
     }
-    if (!words.may_favour) {
-        add_association(writing, fit->shown.upper < none);
-        return;
-    }
-    if (report->direction == EVD_META_DIRECTION_UNKNOWN) return;
-    bool is_better = (fit->shown.upper < none) == (report->direction == EVD_META_LOWER_IS_BETTER);
-    const char *name = is_better ? evd_meta_name(report->intervention, "the intervention", writing->out->arena)
-                                 : evd_meta_name(report->comparator, "the comparator", writing->out->arena);
-    const struct evd_text favoured = evd_name_in_sentence(evd_text_from(name), writing->out->arena);
-    evd_buffer_print(writing->out, " This favours " EVD_TEXT_FMT ".", EVD_TEXT_ARG(favoured));
+    const struct evd_conclusion conclusion = evd_meta_conclusion(report, arena);
+    const struct evd_text sentence = evd_conclusion_sentence(&conclusion, NULL, arena);
+    evd_buffer_add_text(writing->out,
+                        evd_conclusion_under(evd_text_from(evd_meta_title(report, arena)), sentence, arena));
 }
 
 static void add_spread(const struct writing *writing, const struct evd_meta_fit *fit) {
@@ -183,13 +165,10 @@ static void add_heterogeneity_test(const struct writing *writing, const struct e
     evd_buffer_print(writing->out, ".");
 }
 
-/* "hazard ratio for death", or "incidence rate of falls". */
+/* "hazard ratio (event: death)" */
 static const char *measure_of(const struct writing *writing) {
-    const struct evd_meta_measure_info *info = evd_meta_measure_info(writing->format.measure);
-    const char *event = evd_meta_event(writing->report, writing->out->arena);
-    if (event[0] == '\0') return info->name;
-    const char *link = info->kind == EVD_META_PERSON_TIME ? "of" : "with";
-    return EVD_META_PRINT(writing->out->arena, "%s %s %s", info->name, info->has_comparator ? "for" : link, event);
+    return EVD_META_PRINT(writing->out->arena, "%s%s", evd_meta_measure_info(writing->format.measure)->name,
+                          evd_meta_event(writing->report, writing->out->arena));
 }
 
 static void add_total(const struct writing *writing) {
@@ -240,12 +219,6 @@ static void add_risks(const struct writing *writing, const struct evd_analysis_r
     evd_buffer_print(writing->out, ".");
 }
 
-/* "Low" alone could be a low quality as well as a low risk of bias. */
-static const char *grouping_of(const struct writing *writing) {
-    const char *name = evd_meta_name(writing->report->subgroup_by, "", writing->out->arena);
-    return name[0] == '\0' ? "" : EVD_META_PRINT(writing->out->arena, " (%s)", name);
-}
-
 static void add_subgroups(const struct writing *writing) {
     const struct evd_meta_result *result = writing->report->result;
     struct evd_arena *arena = writing->out->arena;
@@ -259,7 +232,8 @@ static void add_subgroups(const struct writing *writing) {
         const struct evd_meta_subgroup *subgroup = &result->subgroups[order[i]];
         if (subgroup->fit.status != EVD_META_FITTED) continue;
         if (shown++ == 0)
-            evd_buffer_print(writing->out, "\nBy subgroup%s, the %s was ", grouping_of(writing), measure_of(writing));
+            evd_buffer_print(writing->out, "\nBy subgroup%s, the %s was ", evd_meta_grouping(writing->report, arena),
+                             measure_of(writing));
         evd_buffer_print(writing->out, "%s%s for “%s”, in %s", shown > 1 ? "; " : "",
                          effect_of(writing, &subgroup->fit), evd_meta_name(subgroup->name, "Not stated", arena),
                          evidence_of(writing, &subgroup->fit));
@@ -297,14 +271,22 @@ static const char *brief_effect_of(const struct writing *writing, const struct e
                            has_unit ? evd_meta_name(writing->report->unit, "", writing->out->arena) : "", "");
 }
 
+/* "Yes" and "No" say nothing without their question, unless the title has it. */
+static const char *grouping_unless_titled(const struct evd_meta_report *report, struct evd_arena *arena) {
+    const char *name = evd_meta_name(report->subgroup_by, "", arena);
+    return strcasestr(evd_meta_name(report->title, "", arena), name) != NULL ? "" : evd_meta_grouping(report, arena);
+}
+
 static void add_brief_subgroups(const struct writing *writing, size_t fitted) {
     const struct evd_meta_result *result = writing->report->result;
     struct evd_arena *arena = writing->out->arena;
     const size_t *order = evd_meta_subgroup_order(writing->report, arena);
     const char *p = result->subgroup_test.df > 0 ? evd_meta_p(result->subgroup_test.p, arena) : NULL;
+    const char *grouping = grouping_unless_titled(writing->report, arena);
     if (result->subgroup_count > MOST_SUBGROUPS_IN_TEXT) {
-        evd_buffer_print(writing->out, "the results were in %zu subgroups", result->subgroup_count);
+        evd_buffer_print(writing->out, "the results were in %zu subgroups%s", result->subgroup_count, grouping);
     } else {
+        if (grouping[0] != '\0') evd_buffer_print(writing->out, "by subgroup%s, ", grouping);
         evd_buffer_print(writing->out, "the %s was ", measure_of(writing));
         for (size_t i = 0, named = 0; i < result->subgroup_count; i++)
             if (result->subgroups[order[i]].fit.status == EVD_META_FITTED)
@@ -319,17 +301,23 @@ static void add_brief_subgroups(const struct writing *writing, size_t fitted) {
     if (p != NULL) evd_buffer_print(writing->out, "; %s for a difference between subgroups", p);
 }
 
+static size_t count_subtotals(const struct evd_meta_result *result) {
+    size_t count = 0;
+    for (size_t i = 0; i < result->subgroup_count; i++)
+        count += result->subgroups[i].fit.status == EVD_META_FITTED;
+    return count;
+}
+
+static bool is_told_by_subgroups(const struct evd_meta_result *result, enum evd_analysis_role role) {
+    return count_subtotals(result) > 0 &&
+           (result->overall.status != EVD_META_FITTED || (role == EVD_ANALYSIS_SUBGROUP && result->subgroup_count > 1));
+}
+
 /* One clause, without a full stop. */
-static void add_brief(const struct writing *writing, enum evd_analysis_role role) {
+static void add_brief_total(const struct writing *writing) {
     const struct evd_meta_result *result = writing->report->result;
     const struct evd_meta_fit *total = &result->overall;
-    size_t fitted = 0;
-    for (size_t i = 0; i < result->subgroup_count; i++)
-        fitted += result->subgroups[i].fit.status == EVD_META_FITTED;
-    if (fitted > 0 &&
-        (total->status != EVD_META_FITTED || (role == EVD_ANALYSIS_SUBGROUP && result->subgroup_count > 1)))
-        add_brief_subgroups(writing, fitted);
-    else if (total->status == EVD_META_FITTED)
+    if (total->status == EVD_META_FITTED)
         evd_buffer_print(writing->out, "the %s was %s, in %s", measure_of(writing), brief_effect_of(writing, total),
                          evidence_of(writing, total));
     else if (total->row_count > 0)
@@ -341,8 +329,6 @@ static void add_brief(const struct writing *writing, enum evd_analysis_role role
             evd_meta_count(result, total->left_out.row_count, total->left_out.study_count, writing->out->arena));
     else
         evd_buffer_print(writing->out, "no study gave an estimate");
-    if (result->regression != NULL && total->row_count > 0)
-        evd_meta_write_regression_brief(writing->report, writing->out);
 }
 
 /* Of a subgroup. The index after the last one gives the total. */
@@ -397,22 +383,31 @@ static bool has_range_in_text(const struct evd_meta_result *result) {
     return result->overall.row_count > 2;
 }
 
+static void add_subgroup_test(const struct writing *writing) {
+    const struct evd_meta_q_test test = writing->report->result->subgroup_test;
+    if (test.df > 0)
+        evd_buffer_print(writing->out, " The test for differences between the subgroups gave %s.",
+                         evd_meta_test("Q", test, writing->out->arena));
+}
+
+static void add_regression(const struct writing *writing) {
+    if (writing->report->result->regression == NULL) return;
+    const struct evd_meta_lines lines = evd_meta_regression_lines(writing->report, writing->out->arena);
+    for (size_t i = 0; i < lines.count; i++)
+        evd_buffer_print(writing->out, "\n%s%s%s", i == 0 ? "" : "- ", lines.items[i], i == 0 ? ":" : "");
+}
+
 static void add_remarks(const struct writing *writing) {
     const struct evd_meta_report *report = writing->report;
     const struct evd_meta_result *result = report->result;
-    struct evd_buffer *out = writing->out;
     if (result->overall.left_out.row_count > 0 && result->overall.row_count > 0) add_left_out(writing);
-    evd_meta_add_participant_subgroups(report, out);
-    if (has_subgroups_in_text(result)) add_subgroups(writing);
-    if (result->subgroup_test.df > 0)
-        evd_buffer_print(out, " The test for differences between the subgroups gave %s.",
-                         evd_meta_test("Q", result->subgroup_test, out->arena));
+    evd_meta_add_participant_subgroups(report, writing->out);
     if (has_range_in_text(result)) add_leave_one_out(writing);
-    evd_meta_write_cautions(report, out);
-    const struct evd_meta_lines lines =
-        result->regression == NULL ? ((struct evd_meta_lines){0}) : evd_meta_regression_lines(report, out->arena);
-    for (size_t i = 0; i < lines.count; i++)
-        evd_buffer_print(out, "\n%s%s%s", i == 0 ? "" : "- ", lines.items[i], i == 0 ? ":" : "");
+    evd_meta_add_total_cautions(report, writing->out);
+    if (has_subgroups_in_text(result)) add_subgroups(writing);
+    add_subgroup_test(writing);
+    evd_meta_add_subgroup_cautions(report, writing->out);
+    add_regression(writing);
 }
 
 /* Keeping it. */
@@ -461,8 +456,21 @@ static void keep_results(struct keeping keeping, const struct evd_meta_report *r
     written->details = keep_written(keeping, out);
     add_remarks(&writing);
     written->results = keep_written(keeping, out);
-    add_brief(&writing, written->role);
-    written->brief = keep_written(keeping, out);
+    if (written->role == EVD_ANALYSIS_MAIN) return;
+    add_subgroups(&writing);
+    add_subgroup_test(&writing);
+    evd_meta_add_subgroup_cautions(report, out);
+    add_regression(&writing);
+    written->grouping = keep_written(keeping, out);
+    if (is_told_by_subgroups(report->result, written->role)) {
+        add_brief_subgroups(&writing, count_subtotals(report->result));
+    } else {
+        add_brief_total(&writing);
+        written->brief = keep_written(keeping, out);
+    }
+    if (report->result->regression != NULL && total->row_count > 0) evd_meta_write_regression_brief(report, out);
+    written->brief_rest = keep(keeping, evd_buffer_text(out));
+    out->size_bytes = 0;
 }
 
 static void keep_topic(struct keeping keeping, const struct evd_meta_report *report, enum evd_meta_topic topic,
@@ -519,15 +527,14 @@ static void keep_subject(struct keeping keeping, const struct evd_meta_report *r
     const char *times = report->result->overall.row_count > 0 ? evd_meta_pooled_times(report, scratch)
                                                               : evd_meta_shown_times(report, scratch);
     written->title = keep(keeping, evd_text_from(evd_meta_title(report, scratch)));
-    written->outcome = keep(keeping, evd_text_print(scratch, "%s%s%s", evd_meta_name(report->outcome, "", scratch),
-                                                    times[0] != '\0' ? " at " : "", times));
+    written->outcome = keep(keeping, evd_name_with_time(evd_text_from(evd_meta_name(report->outcome, "", scratch)),
+                                                        evd_text_from(times), scratch));
     const struct evd_meta_measure_info *info = evd_meta_measure_info(measure);
-    const char *estimator = evd_meta_used_estimator(report->result);
-    written->measure = keep(keeping, estimator == NULL ? evd_text_from(info->name)
-                                                       : evd_text_print(scratch, "%s as %s", info->name, estimator));
+    written->measure = keep(keeping, evd_text_from(evd_meta_measure_text(report->result, scratch)));
     const struct evd_meta_settings *settings = &report->result->settings;
     written->method = keep(
         keeping, evd_text_print(scratch, "%d %d %d", (int)measure, (int)settings->model, (int)settings->conventions));
+    written->has_total = report->result->overall.status == EVD_META_FITTED;
     written->has_nothing_to_pool = report->result->overall.row_count < 2;
     if (info->is_of_one_side)
         written->comparison =
@@ -545,8 +552,7 @@ static struct evd_small_studies_cells keep_cells(struct keeping keeping, struct 
     return (struct evd_small_studies_cells){.begg = keep(keeping, cells.begg),
                                             .filled = keep(keeping, cells.filled),
                                             .observed = keep(keeping, cells.observed),
-                                            .adjusted = keep(keeping, cells.adjusted),
-                                            .cautions = keep(keeping, cells.cautions)};
+                                            .adjusted = keep(keeping, cells.adjusted)};
 }
 
 static void keep_plots(struct keeping keeping, const struct evd_meta_report *report, struct evd_analysis_plots plots) {
@@ -561,8 +567,8 @@ static void keep_plots(struct keeping keeping, const struct evd_meta_report *rep
     written->funnel = keep_pages(keeping, plots.funnel);
     if (!result->has_funnel) return;
     written->further_tests = keep_cells(keeping, evd_small_studies_cells_of(report, scratch));
+    if (result->settings.asymmetry.omits_regression) return;
     written->is_tested = egger->df > 0;
-    written->has_biased_test = evd_asymmetry_is_biased(result);
     written->has_corrected_test = egger->is_corrected;
     written->is_asymmetric = egger->df > 0 && egger->p < 0.05;
     written->small_studies =

@@ -66,8 +66,12 @@ static void add_sentence(struct evd_written_analyses analyses, const struct evd_
         evd_builder_print(builder, ", ");
         evd_builder_refer(builder, evd_builder_id(builder, "forest", analysis->id));
     }
-    evd_builder_print(builder, "): " EVD_TEXT_FMT ". ", EVD_TEXT_ARG(analysis->brief));
-    if (analyses.retractions != NULL)
+    if (analysis->main != NULL) evd_builder_print(builder, "; compare analysis %s", analysis->main->number.bytes);
+    const bool is_repeated = analysis->repeats_total && analysis->brief.size_bytes > 0;
+    const struct evd_text total = is_repeated ? EVD_TEXT("the total was the same") : analysis->brief;
+    evd_builder_print(builder, "): " EVD_TEXT_FMT EVD_TEXT_FMT ". ", EVD_TEXT_ARG(total),
+                      EVD_TEXT_ARG(analysis->brief_rest));
+    if (analyses.retractions != NULL && !analysis->repeats_total)
         evd_retractions_write_analysed(analyses.retractions, analysis->row_studies, analysis->without_retracted,
                                        builder);
 }

@@ -21,6 +21,7 @@ static const struct {
     [EVD_META_MARK_DIVIDED] = {"÷", "The {control} group is divided between the study's rows."},
     [EVD_META_MARK_SHARED] = {"◊", "The same {control} group is in several of the study's rows."},
     [EVD_META_MARK_CONVERTED] = {"≈", "Converted: estimated from other numbers, under an assumption."},
+    [EVD_META_MARK_OBSERVATIONAL] = {"°", "An observational study, beside trials."},
 };
 
 const char *evd_meta_mark_symbol(enum evd_meta_mark mark) {
@@ -59,7 +60,7 @@ const char *evd_meta_time_note(const struct evd_meta_report *report, bool shows_
     const char *time = evd_meta_pooled_times(report, arena);
     if (time[0] == '\0' || evd_meta_times_differ(report, false)) return "";
     if (shows_title && strstr(evd_meta_title(report, arena), time) != NULL) return "";
-    return EVD_META_PRINT(arena, "All results are at %s.", time);
+    return EVD_META_PRINT(arena, "Time point: %s.", time);
 }
 
 const char *evd_meta_direction_note(const struct evd_meta_report *report) {
@@ -147,6 +148,7 @@ struct evd_text evd_meta_funnel_note(const struct evd_meta_result *result, struc
         return evd_text_print(arena, "A funnel plot needs a pooled estimate from at least %d studies.",
                               result->settings.requests_funnel ? EVD_META_REQUESTED_FUNNEL_MIN_STUDIES
                                                                : EVD_META_FUNNEL_MIN_STUDIES);
+    if (result->settings.asymmetry.omits_regression) return evd_text_print(arena, "%s.", count);
     if (egger->df == 0 && egger->is_corrected)
         return evd_text_print(arena, "%s. The %s is undefined, because the studies have one size or lie on a line.",
                               count, evd_asymmetry_test_name(true));

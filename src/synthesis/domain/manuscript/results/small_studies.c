@@ -12,7 +12,7 @@ static const char *begg_numbers(const struct evd_begg_test *test, struct evd_are
                           evd_meta_p(test->p, arena));
 }
 
-const char *evd_begg_sentence(const struct evd_begg_test *test, struct evd_arena *arena) {
+static const char *begg_sentence(const struct evd_begg_test *test, struct evd_arena *arena) {
     if (!test->is_defined) return "Begg's test is undefined, because the effects or their variances are all equal.";
     return EVD_META_PRINT(arena, "Begg's test: %s.", begg_numbers(test, arena));
 }
@@ -27,8 +27,8 @@ static const char *side_of(const struct evd_trim_fill *fit) {
     return fit->is_right ? "right" : "left";
 }
 
-const char *evd_trim_fill_sentence(const struct evd_meta_result *result, const struct evd_trim_fill *fit,
-                                   struct evd_arena *arena) {
+static const char *trim_fill_sentence(const struct evd_meta_result *result, const struct evd_trim_fill *fit,
+                                      struct evd_arena *arena) {
     switch (fit->status) {
     case EVD_TRIM_FILL_NESTED: return "Trim and fill does not apply to a model with three levels.";
     case EVD_TRIM_FILL_UNWEIGHTED: return "Trim and fill does not apply to a GLMM.";
@@ -44,26 +44,38 @@ const char *evd_trim_fill_sentence(const struct evd_meta_result *result, const s
                           effect_of(result, fit->shown, arena), effect_of(result, result->overall.shown, arena));
 }
 
-static bool has_few_studies(const struct evd_meta_result *result) {
-    return result->overall.study_count < EVD_META_FUNNEL_MIN_STUDIES;
-}
-
-bool evd_asymmetry_is_biased(const struct evd_meta_result *result) {
-    return evd_meta_measure_allows_glmm(evd_meta_measure_info(result->settings.measure));
+struct evd_text evd_small_studies_text(const struct evd_meta_result *result, const struct evd_small_studies *tests,
+                                       struct evd_arena *arena) {
+    struct evd_buffer out;
+    evd_buffer_init(&out, arena, 256);
+    if (result->settings.asymmetry.has_begg) evd_meta_add(begg_sentence(&tests->begg, arena), &out);
+    if (result->settings.asymmetry.has_trim_fill)
+        evd_meta_add(trim_fill_sentence(result, &tests->trim_fill, arena), &out);
+    return evd_buffer_text(&out);
 }
 
 struct evd_text evd_small_studies_cautions(const struct evd_meta_result *result, struct evd_arena *arena) {
+    const struct evd_asymmetry_methods chosen = result->settings.asymmetry;
     struct evd_buffer out;
     evd_buffer_init(&out, arena, 256);
-    evd_meta_add_if(has_few_studies(result),
-                    "With fewer than ten studies, these methods can neither show nor rule out missing results.", &out);
-    evd_meta_add_if(result->egger.is_corrected,
-                    "An SMD's standard error grows with the SMD, so Begg's test and trim and fill can find asymmetry "
-                    "where no result is missing.",
+    evd_meta_add_if(result->overall.study_count < EVD_META_FUNNEL_MIN_STUDIES,
+                    "With fewer than ten studies, a funnel plot can neither show nor rule out missing results.", &out);
+    evd_meta_add_if(
+        result->egger.is_corrected && (chosen.has_begg || chosen.has_trim_fill),
+        EVD_META_PRINT(arena,
+                       "An SMD's standard error grows with the SMD, so %s can find asymmetry where no result "
+                       "is missing.",
+                       !chosen.has_begg       ? "trim and fill"
+                       : chosen.has_trim_fill ? "Begg's test and trim and fill"
+                                              : "Begg's test"),
+        &out);
+    evd_meta_add_if(evd_meta_measure_allows_glmm(evd_meta_measure_info(result->settings.measure)),
+                    "The standard error of a proportion or a rate depends on its value, so a funnel plot can be "
+                    "asymmetric where no result is missing.",
                     &out);
-    evd_meta_add_if(evd_asymmetry_is_biased(result), EVD_ASYMMETRY_CAUTION, &out);
-    evd_meta_add_if(result->overall.row_count > result->overall.study_count,
-                    "The tests treat the rows of one study as independent.", &out);
+    evd_meta_add_if(result->overall.row_count > result->overall.study_count &&
+                        (!chosen.omits_regression || chosen.has_begg),
+                    "The tests of asymmetry treat the results of one study as independent.", &out);
     return evd_text_trim(evd_buffer_text(&out));
 }
 
@@ -72,18 +84,16 @@ void evd_small_studies_write_methods(const struct evd_meta_report *report, struc
     const struct evd_meta_result *result = report->result;
     const struct evd_small_studies *tests = report->small_studies;
     if (tests == NULL) return;
-    const bool is_filled = tests->trim_fill.status == EVD_TRIM_FILL_DONE;
-    evd_meta_cite_if(tests->begg.is_defined, "We also used Begg's rank correlation test.", EVD_WORK_BIT(BEGG), marks,
-                     out);
+    const struct evd_asymmetry_methods chosen = result->settings.asymmetry;
+    const bool is_filled = chosen.has_trim_fill && tests->trim_fill.status == EVD_TRIM_FILL_DONE;
+    evd_meta_cite_if(chosen.has_begg && tests->begg.is_defined,
+                     "We tested for asymmetry with Begg's rank correlation test.", EVD_WORK_BIT(BEGG), marks, out);
     evd_meta_cite_if(is_filled,
                      EVD_META_PRINT(out->arena,
                                     "We applied trim and fill with inverse-variance weights and the %s estimator, as a "
                                     "sensitivity analysis only.",
                                     evd_trim_fill_estimator_name(result)),
                      EVD_WORK_BIT(TRIM_AND_FILL), marks, out);
-    evd_meta_add_if(has_few_studies(result),
-                    "We used these methods although there were fewer than ten studies, with which they are unreliable.",
-                    out);
 }
 
 struct evd_small_studies_cells evd_small_studies_cells_of(const struct evd_meta_report *report,
@@ -96,12 +106,13 @@ struct evd_small_studies_cells evd_small_studies_cells_of(const struct evd_meta_
     if (report->small_studies == NULL) return (struct evd_small_studies_cells){0};
     const struct evd_begg_test *begg = &report->small_studies->begg;
     const struct evd_trim_fill *fit = &report->small_studies->trim_fill;
-    struct evd_small_studies_cells cells = {
-        .begg = evd_text_from(begg->is_defined ? begg_numbers(begg, arena) : "Undefined"),
-        .filled = evd_text_from(fit->status == EVD_TRIM_FILL_DONE ? "None" : obstacles[fit->status]),
-        .observed = evd_text_from(effect_of(result, result->overall.shown, arena)),
-        .adjusted = EVD_TEXT("–"),
-        .cautions = evd_small_studies_cautions(result, arena)};
+    struct evd_small_studies_cells cells = {0};
+    if (result->settings.asymmetry.has_begg)
+        cells.begg = evd_text_from(begg->is_defined ? begg_numbers(begg, arena) : "Undefined");
+    if (!result->settings.asymmetry.has_trim_fill) return cells;
+    cells.filled = evd_text_from(fit->status == EVD_TRIM_FILL_DONE ? "None" : obstacles[fit->status]);
+    cells.observed = evd_text_from(effect_of(result, result->overall.shown, arena));
+    cells.adjusted = EVD_TEXT("–");
     if (fit->filled_count == 0) return cells;
     cells.filled = evd_text_print(arena, "%zu on the %s", fit->filled_count, side_of(fit));
     cells.adjusted = evd_text_from(effect_of(result, fit->shown, arena));

@@ -2,37 +2,49 @@
 
 #include "evidenced/base/array.h"
 
-static bool has_row(const struct evd_written_analysis *analysis) {
-    return analysis->further_tests.begg.size_bytes > 0;
-}
+/* Which methods any analysis reports. */
+struct columns {
+    bool has_begg, has_trim_fill;
+};
 
-static void add_row(const struct evd_written_analysis *analysis, struct evd_builder *builder) {
+static void add_row(const struct evd_written_analysis *analysis, struct columns columns, struct evd_builder *builder) {
     const struct evd_small_studies_cells *tests = &analysis->further_tests;
     const struct evd_text cells[] = {tests->begg, tests->observed, tests->filled, tests->adjusted};
+    if (tests->begg.size_bytes + tests->filled.size_bytes == 0) return;
     evd_builder_row(builder)->analysis = analysis->id;
     evd_builder_cell(builder);
     evd_builder_print(builder, "%s: " EVD_TEXT_FMT, analysis->number.bytes, EVD_TEXT_ARG(analysis->title));
-    if (tests->cautions.size_bytes > 0) evd_builder_footnote(builder, tests->cautions);
-    for (size_t i = 0; i < EVD_COUNT_OF(cells); i++) {
+    for (size_t i = columns.has_begg ? 0 : 1; i < (columns.has_trim_fill ? EVD_COUNT_OF(cells) : 1); i++) {
         evd_builder_cell(builder);
-        evd_builder_text(builder, cells[i]);
+        evd_builder_text(builder, cells[i].size_bytes > 0 ? cells[i] : EVD_TEXT("Not done"));
     }
 }
 
 void evd_small_studies_write_table(struct evd_written_analyses analyses, struct evd_builder *builder) {
-    size_t first = 0;
-    while (first < analyses.count && !has_row(&analyses.items[first]))
-        first++;
-    if (first == analyses.count) return;
+    const char *headings[] = {"Analysis", "Begg's test", "Main estimate", "Imputed results", "With the imputed results",
+                              NULL};
+    struct columns columns = {0};
+    for (size_t i = 0; i < analyses.count; i++) {
+        columns.has_begg |= analyses.items[i].further_tests.begg.size_bytes > 0;
+        columns.has_trim_fill |= analyses.items[i].further_tests.filled.size_bytes > 0;
+    }
+    if (!columns.has_begg && !columns.has_trim_fill) return;
     evd_builder_paragraph(builder);
     evd_builder_refer(builder, "trim-and-fill-table");
-    evd_builder_print(
-        builder, " gives Begg's test, and says whether trim and fill imputed any results. An estimate with imputed "
-                 "results shows how much a result depends on the asymmetry, and does not replace the main estimate. ");
+    evd_builder_print(builder, " gives the results of %s%s%s. ", columns.has_begg ? "Begg's test" : "",
+                      columns.has_begg && columns.has_trim_fill ? ", and of " : "",
+                      columns.has_trim_fill ? "trim and fill" : "");
+    if (columns.has_trim_fill)
+        evd_builder_print(builder, "An estimate with imputed results shows how much a result depends on the asymmetry, "
+                                   "and does not replace the main estimate. ");
     evd_builder_table(builder, "trim-and-fill-table");
-    evd_builder_print(builder, "Begg's test, and trim and fill");
-    evd_builder_headings(builder, (const char *const[]){"Analysis", "Begg's test", "Main estimate", "Imputed results",
-                                                        "With the imputed results", NULL});
-    for (size_t i = first; i < analyses.count; i++)
-        if (has_row(&analyses.items[i])) add_row(&analyses.items[i], builder);
+    evd_builder_print(builder, "%s",
+                      !columns.has_begg       ? "Trim and fill"
+                      : columns.has_trim_fill ? "Begg's test, and trim and fill"
+                                              : "Begg's test");
+    if (!columns.has_trim_fill) headings[2] = NULL;
+    if (!columns.has_begg) headings[1] = headings[0];
+    evd_builder_headings(builder, columns.has_begg ? headings : headings + 1);
+    for (size_t i = 0; i < analyses.count; i++)
+        add_row(&analyses.items[i], columns, builder);
 }

@@ -177,9 +177,12 @@ static struct evd_protocol_change analysis_change(struct evd_analysis_definition
                                                   struct evd_analysis_definition *is) {
     struct evd_analysis before = {.id = {{1}}, .version = 1, .definition = was};
     struct evd_analysis after = {.id = {{1}}, .version = 2, .definition = is};
-    return evd_plan_change(&(struct evd_analysis_plan){.analyses = {&before, was != NULL}},
-                           &(struct evd_analysis_plan){.base.stamp = 20, .analyses = {&after, is != NULL}}, before.id,
-                           arena());
+    return evd_plan_change(
+        (struct evd_plan_ends){.is_published = true,
+                               .before = &(struct evd_analysis_plan){.analyses = {&before, was != NULL}},
+                               .after =
+                                   &(struct evd_analysis_plan){.base.stamp = 20, .analyses = {&after, is != NULL}}},
+        before.id, arena());
 }
 
 START_TEST(an_analysis_changes_with_its_method_and_not_with_its_name_or_layout) {

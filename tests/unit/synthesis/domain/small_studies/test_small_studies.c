@@ -51,7 +51,7 @@ START_TEST(trim_and_fill_imputes_one_trial_of_bcg) {
 END_TEST
 
 START_TEST(r0_counts_the_run_of_extreme_results) {
-    const struct evd_meta_settings settings = {.measure = EVD_META_RR, .trims_by_r0 = true};
+    const struct evd_meta_settings settings = {.measure = EVD_META_RR, .asymmetry.trims_by_r0 = true};
     ck_assert_uint_eq(tests_of(hackshaw(settings, HACKSHAW_STUDIES))->trim_fill.filled_count, 7);
     ck_assert_uint_eq(tests_of(bcg(settings, BCG_TRIALS))->trim_fill.filled_count, 0);
 }

@@ -4,21 +4,19 @@
 #include "evidenced/base/limits.h"
 #include "evidenced/synthesis/domain/wording/names.h"
 
-START_TEST(a_name_fits_into_a_sentence_and_loses_no_word) {
-    static const char *const cases[][2] = {{"Pain", "pain"},
-                                           {"Crohn's disease", "Crohn's disease"},
-                                           {"FST immob. Duration", "“FST immob. Duration”"},
-                                           {"Pain on day 3. Rated by a nurse.", "“Pain on day 3. Rated by a nurse.”"},
-                                           {"Zinc vs. Placebo", "“Zinc vs. Placebo”"},
-                                           {"Infection with E. coli", "Infection with E. coli"},
-                                           {"", ""}};
+START_TEST(only_a_duration_follows_at) {
+    static const char *const cases[][2] = {{"8 weeks", "Pain at 8 weeks"},
+                                           {"8 to 12 weeks", "Pain at 8 to 12 weeks"},
+                                           {"At diagnosis", "Pain (At diagnosis)"},
+                                           {"during labour", "Pain (during labour)"},
+                                           {"8 weeks or Discharge", "Pain (8 weeks or Discharge)"},
+                                           {"", "Pain"}};
     struct evd_arena arena;
     evd_arena_init(&arena, EVD_MIB);
     for (size_t i = 0; i < EVD_COUNT_OF(cases); i++)
-        ck_assert_str_eq(evd_text_copy(&arena, evd_name_in_sentence(evd_text_from(cases[i][0]), &arena)).bytes,
-                         cases[i][1]);
+        ck_assert_str_eq(evd_name_with_time(EVD_TEXT("Pain"), evd_text_from(cases[i][0]), &arena).bytes, cases[i][1]);
     evd_arena_done(&arena);
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: names in sentences", a_name_fits_into_a_sentence_and_loses_no_word)
+EVD_TEST_MAIN("domain: names in sentences", only_a_duration_follows_at)

@@ -40,7 +40,7 @@ START_TEST(a_total_is_rounded_as_in_its_plot) {
     ck_assert_str_eq(total_of(EVD_META_RR, "0.0031", "0.0002", "0.51"), "0.003 (95% CI 0.0002 to 0.51; 1 study)");
     ck_assert_str_eq(total_of(EVD_META_RD, "0.0031", "-0.012", "0.018"), "0.003 (95% CI −0.012 to 0.018; 1 study)");
     ck_assert_str_eq(total_of(EVD_META_MD, "250.26", "100.11", "400.41"), "250.3 (95% CI 100.1 to 400.4; 1 study)");
-    ck_assert_str_eq(total_of(EVD_META_PROPORTION, "0.95", "0.7", "0.998"), "0.95 (95% CI 0.70 to 0.998; 1 study)");
+    ck_assert_str_eq(total_of(EVD_META_PROPORTION, "0.95", "0.7", "0.998"), "95.0% (95% CI 70.0% to 99.8%; 1 study)");
 }
 END_TEST
 

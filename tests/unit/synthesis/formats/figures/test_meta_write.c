@@ -94,7 +94,7 @@ START_TEST(only_a_pooled_estimate_has_a_diamond) {
 END_TEST
 
 START_TEST(the_label_left_of_no_effect_follows_the_direction) {
-    static const char *const labels[] = {[EVD_META_DIRECTION_UNKNOWN] = "Lower with drug",
+    static const char *const labels[] = {[EVD_META_DIRECTION_UNKNOWN] = "Lower frequency with drug",
                                          [EVD_META_LOWER_IS_BETTER] = "Favours drug",
                                          [EVD_META_HIGHER_IS_BETTER] = "Favours placebo"};
     analyse_trials(2);
@@ -181,9 +181,9 @@ START_TEST(a_title_names_the_times_that_were_pooled) {
         {"Death at 3 years (copy)", &weeks_36, &weeks_36, "Death at 36 weeks (copy)"},
         {"Death at 3 years", &years_3, NULL, "Death at 3 years or an unstated time"},
         {"Death at 36 weeks to 3 years", &years_3, &weeks_36, "Death at 36 weeks to 3 years"},
-        {"Death at home", &discharge, &weeks_36, "Death at home (results at 36 weeks or discharge)"},
+        {"Death at home", &discharge, &weeks_36, "Death at home (time points: 36 weeks or discharge)"},
         {"Death", &years_3, &years_3, "Death"},
-        {"Weight at 7", &day_7, &day_7, "Weight at time 7"},
+        {"Weight at 7", &day_7, &day_7, "Weight (time 7)"},
         {"Pain", &weeks_36, &weeks_8, "Pain at 8 to 36 weeks"},
         {"Pain at 8 weeks", &months_2, &weeks_8, "Pain at 8 weeks or 2 months"},
         {"Death", NULL, NULL, "Death"},
@@ -204,12 +204,12 @@ START_TEST(rows_show_their_times_only_when_these_differ) {
     report.outcome = EVD_TEXT("Death");
     set_times(&years_3, &years_3);
     LACKS(FOREST, "Trial, ");
-    HAS(FOREST, "All results are at 3 years.");
-    HAS(METHODS, "For Death at 3 years (drug versus placebo)");
+    HAS(FOREST, "Time point: 3 years.");
+    HAS(METHODS, "Death at 3 years: the effect measure (drug versus placebo)");
     set_times(&years_3, &weeks_36);
     HAS(FOREST, "Trial, 3 years");
     HAS(FOREST, "Trial, 36 weeks");
-    HAS(METHODS, "For Death at 36 weeks to 3 years (drug versus placebo)");
+    HAS(METHODS, "Death at 36 weeks to 3 years: the effect measure (drug versus placebo)");
 }
 END_TEST
 
@@ -248,7 +248,7 @@ static void analyse_subgroups(enum evd_meta_totals totals) {
 START_TEST(the_words_follow_the_totals_that_are_drawn) {
     analyse_subgroups(EVD_META_ALL_TOTALS);
     report.subgroup_by = EVD_TEXT("Dose or arm");
-    HAS(METHODS, "Subgroups by dose or arm were pooled separately");
+    HAS(METHODS, "Subgroups (Dose or arm) were pooled separately");
     HAS(FOREST, "Weights and totals are from");
     HAS(METHODS, "We pooled 4 comparisons from 2 studies");
     HAS(METHODS, "treated as independent");
@@ -323,8 +323,8 @@ START_TEST(a_proportion_is_shown_as_observed_and_has_no_p) {
     set_counts(1, 0, 81, 0, 0);
     result.settings.measure = EVD_META_PROPORTION;
     analyse_again();
-    HAS(FOREST, "Trial 0 18 0.000 [0.000, 0.185]");
-    HAS(FOREST, "0 99 0.000 [0.000, 0.037]");
+    HAS(FOREST, "Trial 0 18 0.0% [0.0%, 18.5%]");
+    HAS(FOREST, "0 99 0.0% [0.0%, 3.7%]");
     LACKS(METHODS, "0.5");
     LACKS(METHODS, "REML");
     set_counts(1, 9, 81, 0, 0);
@@ -366,10 +366,10 @@ START_TEST(the_axis_suits_the_rows_with_weight_unless_its_ends_are_set) {
     set_estimate(2, log(4500), 7.5);
     result.settings.measure = EVD_META_HR;
     analyse_again();
-    HAS(FOREST, " 0.4 0.6 0.8 1 1.2 Lower with drug");
+    HAS(FOREST, " 0.4 0.6 0.8 1 1.2 Lower hazard with drug");
     HAS(strstr(written(evd_meta_write_forest), "data-row=\"2\""), "v-4l6 4l-6 4z");
     report.axis = (struct evd_meta_axis_ends){.has_lower = true, .lower = 0.25, .has_upper = true, .upper = 4};
-    HAS(FOREST, " 0.25 0.5 1 2 4 Lower with drug");
+    HAS(FOREST, " 0.25 0.5 1 2 4 Lower hazard with drug");
     report.axis = (struct evd_meta_axis_ends){.has_lower = true, .lower = 1.5, .has_upper = true, .upper = 4};
     LACKS(written(evd_meta_write_forest), "<polygon");
 }
@@ -528,8 +528,8 @@ START_TEST(rounding_leaves_no_false_sign_digits_or_zero) {
     rows[1].data.intervention = (struct evd_meta_arm){.events = 42, .n = 43};
     result.settings.measure = EVD_META_PROPORTION;
     analyse_again();
-    HAS(written(evd_meta_write_forest), ">0.02 [0.0006, 0.12]<");
-    HAS(written(evd_meta_write_forest), ">0.98 [0.88, 0.9994]<");
+    HAS(written(evd_meta_write_forest), ">2.3% [0.06%, 12.3%]<");
+    HAS(written(evd_meta_write_forest), ">97.7% [87.7%, 99.94%]<");
 }
 END_TEST
 
@@ -559,7 +559,7 @@ START_TEST(the_words_follow_the_kind_of_review_and_its_subjects) {
     HAS(FOREST, "Test for association");
     report.event = EVD_TEXT("Recovery");
     report.direction = EVD_META_HIGHER_IS_BETTER;
-    HAS(FOREST, "Higher probability of recovery with drug");
+    HAS(FOREST, "Higher chance with drug");
     LACKS(FOREST, "Favours");
     report = usual;
 }

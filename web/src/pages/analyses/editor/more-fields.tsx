@@ -10,6 +10,7 @@ import {
   modelChange,
   MODELS,
   SETTINGS,
+  TRIM_AND_FILL,
 } from '../definition';
 import { Select } from '../../../ui/select';
 import type { Sorting } from '../sorting/sorting';
@@ -81,8 +82,9 @@ export function MoreFields(props: FieldsProps & { sorting: Sorting }) {
           {!isUpgradePending() && modelOf(definition) !== 'glmm' && (
             <Select
               label={SETTINGS.trimFillEstimator}
-              options={Object.entries({ L0: 'L0, the usual one', R0: 'R0' })}
-              value={definition.trimFillEstimator ?? 'L0'}
+              none="As the protocol says"
+              options={Object.entries(TRIM_AND_FILL)}
+              value={definition.trimFillEstimator}
               onChange={(trimFillEstimator) => onChange({ trimFillEstimator })}
             />
           )}

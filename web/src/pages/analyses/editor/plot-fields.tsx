@@ -18,7 +18,7 @@ export function PlotFields({ definition, onChange }: FieldsProps) {
           <TextField
             key={end}
             label={SETTINGS[end]}
-            placeholder="Automatic"
+            placeholder={definition.measure === 'proportion' ? 'Automatic, or 0.5 for 50%' : 'Automatic'}
             value={definition[end]}
             problem={axisProblem(definition, end)}
             onChange={(text) => onChange({ [end]: text?.trim() || undefined })}

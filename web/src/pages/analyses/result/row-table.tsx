@@ -20,7 +20,8 @@ import { Facts } from './facts';
 import { smallStudyFacts } from './small-studies';
 import { inPlotOrder, isWithinSubgroups, useSourceLink, type Result, type Row } from './use-result';
 
-function statisticsOf({ pooled, subgroupTest, egger, asymmetryTest, testsEffect }: Result, format: EffectFormat) {
+function statisticsOf(result: Result, format: EffectFormat) {
+  const { pooled, subgroupTest, egger, asymmetryTest, testsEffect, smallStudies } = result;
   const { p, i2, heterogeneity, tau2, tau2Interval, tau2Between, tau2Within, prediction, rowCount = 0 } = pooled ?? {};
   const range = tau2Interval ? varianceRangeText(tau2Between ?? tau2!, tau2Interval) : '';
   return {
@@ -31,7 +32,7 @@ function statisticsOf({ pooled, subgroupTest, egger, asymmetryTest, testsEffect 
     'Prediction interval': prediction && rowCount > 2 && intervalText(format, prediction),
     'Subgroup differences': subgroupTest && testText('Q', subgroupTest),
     [asymmetryTest === 'pustejovskyRodgers' ? 'Pustejovsky–Rodgers test' : 'Egger’s test']:
-      egger && testText('t', egger),
+      smallStudies?.chosen?.includes('regression') && egger && testText('t', egger),
   };
 }
 

@@ -11,10 +11,12 @@ function trimAndFillText(fit: Schemas['AnalysisTrimFill'], format: EffectFormat)
 }
 
 export function smallStudyFacts({ smallStudies }: Schemas['AnalysisResult'], format: EffectFormat) {
-  const { begg, trimAndFill, cautions } = smallStudies ?? {};
+  const { begg, trimAndFill, cautions, chosen = [] } = smallStudies ?? {};
   return {
-    'Begg’s test': begg && `τ = ${fixed(Number(begg.tau), 2).replace('-', '−')}, ${pText(begg.p)}`,
-    'Trim and fill (sensitivity analysis)': trimAndFill && trimAndFillText(trimAndFill, format),
-    'Caution on these tests': cautions,
+    'Begg’s test':
+      chosen.includes('begg') && begg && `τ = ${fixed(Number(begg.tau), 2).replace('-', '−')}, ${pText(begg.p)}`,
+    'Trim and fill (sensitivity analysis)':
+      chosen.includes('trimAndFill') && trimAndFill && trimAndFillText(trimAndFill, format),
+    'Caution on the funnel plot': cautions,
   };
 }

@@ -1,4 +1,4 @@
-/* A row's conclusion as one of GRADE's informative statements, in the words of the review's kind. Pure. */
+/* A row's conclusion with its numbers, as a sentence. Pure. */
 #ifndef EVIDENCED_SYNTHESIS_DOMAIN_MANUSCRIPT_GRADE_STATEMENT_H
 #define EVIDENCED_SYNTHESIS_DOMAIN_MANUSCRIPT_GRADE_STATEMENT_H
 

@@ -20,6 +20,8 @@ enum evd_meta_topic {
     EVD_META_RULES, /* each states its condition, so it holds for every analysis with the same settings */
     EVD_META_SENSITIVITY,
     EVD_META_SMALL_STUDIES,
+    EVD_META_ASYMMETRY_CAUTIONS,
+    EVD_META_MODEL_CAUTIONS,
     EVD_META_GROUPING, /* subgroups and meta-regression; only this one has users' text */
     EVD_META_TOPICS
 };

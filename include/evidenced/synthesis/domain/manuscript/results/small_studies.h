@@ -9,32 +9,23 @@
 /** Only a measure with a value that means no effect has them. */
 bool evd_funnel_has_contours(const struct evd_meta_result *result);
 
-/* Whole sentences, for a result and its tests. */
+/** A sentence for each of Begg's test, and trim and fill, if it was chosen. May be empty. */
+struct evd_text evd_small_studies_text(const struct evd_meta_result *result, const struct evd_small_studies *tests,
+                                       struct evd_arena *arena);
 
-const char *evd_begg_sentence(const struct evd_begg_test *test, struct evd_arena *arena);
-const char *evd_trim_fill_sentence(const struct evd_meta_result *result, const struct evd_trim_fill *fit,
-                                   struct evd_arena *arena);
-
-/** Why the funnel plot and its tests may mislead here. May be empty. */
+/** Why the funnel plot and the chosen tests may mislead here. May be empty. */
 struct evd_text evd_small_studies_cautions(const struct evd_meta_result *result, struct evd_arena *arena);
 
 /** Appends the sentences of the methods that follow the one on the regression test. `marks` may be NULL. */
 void evd_small_studies_write_methods(const struct evd_meta_report *report, struct evd_work_marks *marks,
                                      struct evd_buffer *out);
 
-/* An analysis's cells in the manuscript's table. All are empty without a funnel plot. */
+/* An analysis's cells in the manuscript's table. Those of a method that was not chosen are empty. */
 struct evd_small_studies_cells {
-    struct evd_text begg, filled, observed, adjusted, cautions;
+    struct evd_text begg, filled, observed, adjusted;
 };
 
 struct evd_small_studies_cells evd_small_studies_cells_of(const struct evd_meta_report *report,
                                                           struct evd_arena *arena);
-
-#define EVD_ASYMMETRY_CAUTION                                                                                          \
-    "The standard error of a proportion or a rate depends on its value, so the tests can find asymmetry where no "     \
-    "result is missing."
-
-/** Does that caution apply? */
-bool evd_asymmetry_is_biased(const struct evd_meta_result *result);
 
 #endif

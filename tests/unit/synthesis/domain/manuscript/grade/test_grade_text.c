@@ -101,10 +101,7 @@ START_TEST(each_measure_has_its_absolute_effect_or_says_why_not) {
          {.scale = &scale},
          "Ratio of means 0.800 (0.700 to 0.900)|50.00 mm|40.00 mm (35.00 to 45.00)|10.00 mm lower (15.00 lower to 5.00 "
          "lower)|Source: Lee."},
-        {EVD_META_PROPORTION,
-         {0.2, 0.13, 0.29},
-         {.is_event_free = false},
-         "Proportion 0.20 (0.13 to 0.29)||200 per 1,000 (130 to 290)||"},
+        {EVD_META_PROPORTION, {0.2, 0.13, 0.29}, {.is_event_free = false}, "Proportion 20.0% (13.0% to 29.0%)||||"},
         {EVD_META_RATE, {0.2, 0.13, 0.29}, {.is_event_free = false}, "Rate 0.20 (0.13 to 0.29)||||"},
         {EVD_META_CORRELATION, {0.2, 0.13, 0.29}, {.is_event_free = false}, "Correlation 0.20 (0.13 to 0.29)||||"},
     };

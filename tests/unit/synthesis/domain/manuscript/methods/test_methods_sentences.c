@@ -57,7 +57,16 @@ static const char *text_of(struct evd_builder *builder) {
     return evd_text_copy(&arena, evd_buffer_text(&out)).bytes;
 }
 
+/* Whether the tests read methods.txt, which also says how the data got into the project, or the paper. */
+static bool reads_file;
+
 static const char *text_now(void) {
+    if (reads_file) {
+        struct evd_buffer out;
+        evd_buffer_init(&out, &arena, EVD_KIB);
+        evd_methods_write_text(&review.methods, &out);
+        return evd_text_copy(&arena, evd_buffer_text(&out)).bytes;
+    }
     struct evd_builder *builder = evd_builder_new(&arena);
     evd_methods_write_question(&review.methods, builder);
     evd_methods_write_sources(&review.methods, builder);
@@ -115,7 +124,13 @@ static void removes(const char *sentence) {
 }
 
 static void start(void) {
+    reads_file = false;
     begin();
+    restore();
+}
+
+static void turn_to_file(void) {
+    reads_file = true;
     restore();
 }
 
@@ -162,13 +177,14 @@ START_TEST(a_source_is_dated_only_if_each_of_its_searches_is) {
     review.details[0].strategy = EVD_TEXT("honey.ti");
     expect("[Add the strategy", false);
     adds("[Add the date of each search of Embase.]");
-    evd_methods_add_import(&review.methods, EVD_TEXT("Embase"), EVD_TEXT("2 May 2026"), false, &arena);
-    adds("(n = 10; imported on 2 May 2026)");
     review.protocol.searches.count = 2;
     review.searches[1].source = EVD_TEXT("ICTRP");
     adds("The searches also covered ICTRP.");
     review.embase.label = EVD_TEXT(EVD_FLOW_NO_LABEL);
     adds("from [name the source] (n = 10)");
+    turn_to_file();
+    evd_methods_add_import(&review.methods, EVD_TEXT("Embase"), EVD_TEXT("2 May 2026"), false, &arena);
+    adds("(n = 10; imported on 2 May 2026)");
     end();
 }
 END_TEST
@@ -205,7 +221,7 @@ START_TEST(one_reviewer_is_never_called_two) {
     expect("two reviewers", false);
     expect("Titles and abstracts were screened by one reviewer (10 records).\n", true);
     expect("Full texts were assessed by one reviewer (10 reports).\n", true);
-    adds("was filled in for each study by one reviewer (10 studies).\n");
+    adds("Data were extracted by one reviewer (10 studies).\n");
     review.steps[1].team.studies[0] = 1;
     adds("In all, 2 reviewers took part.");
     review.steps[1].team.studies[2] = 1;
@@ -245,12 +261,16 @@ START_TEST(independence_is_claimed_only_where_it_is_recorded) {
     review.form.by_class[EVD_EXPOSURE_INFORMED] = 10;
     ck_assert_ptr_null(strstr(text_now(), "independently"));
     adds("A reviewer had access to a colleague's answers before finishing (10 studies).");
-    review.form.moved_in = 9;
-    expect("filled in", false);
-    adds("The data in the form “Data” were extracted for each study by two reviewers (10 studies). For 9 studies, "
-         "answers were recorded in another tool and loaded from a file. [Name that tool");
     review.form.by_class[EVD_EXPOSURE_UNKNOWN] = 2;
     adds("[It is not recorded whether a reviewer had seen a colleague's answers (n = 2).");
+    review.form.moved_in = 9;
+    adds("[For 9 studies, answers were recorded in another tool and loaded from a file. Name that tool");
+    turn_to_file();
+    review.form.moved_in = 9;
+    expect("filled in", false);
+    adds("The data in the form “Data” were extracted for each study by two reviewers (n = 10). In all, 2 reviewers "
+         "took part. For 9 studies, "
+         "answers were recorded in another tool and loaded from a file. [Name that tool");
     end();
 }
 END_TEST
@@ -326,8 +346,28 @@ static void import_review(void) {
     review.protocol.searches.count = 0;
 }
 
+START_TEST(the_paper_asks_how_imported_data_arose_and_names_no_file) {
+    start();
+    import_review();
+    ck_assert_ptr_null(strstr(text_now(), "spreadsheet"));
+    ck_assert_ptr_null(strstr(text_now(), "form “"));
+    expect("[Describe how the imported studies were selected.]", true);
+    adds("[Describe how the imported data were collected.]");
+    import_review();
+    count_of(EVD_FLOW_PREVIOUS_STUDIES)->n = 4;
+    adds("Included studies were identified before these searches (n = 4).");
+    import_review();
+    review.origin.kind.value = EVD_ORIGIN_REVMAN_5;
+    review.origin.title = EVD_TEXT("Honey");
+    review.origin.searched_on = EVD_TEXT("2018-02");
+    adds("We began with the studies of the review “Honey”, whose search is dated February 2018.");
+    end();
+}
+END_TEST
+
 START_TEST(imported_data_are_called_imported) {
     start();
+    turn_to_file();
     import_review();
     expect("Records were identified", false);
     expect("Titles and abstracts", false);
@@ -335,14 +375,14 @@ START_TEST(imported_data_are_called_imported) {
     expect("reviewer", false);
     expect("Studies were imported on 1 January 1970 from a spreadsheet.", true);
     expect("It held included studies (n = 8) and excluded studies (n = 2).", true);
-    expect("came with the file (10 records). Those records were not screened again.", true);
-    adds("were imported for 10 studies. Imported data were used without a second extraction (10 studies).");
+    expect("came with the file (n = 10). Those records were not screened again.", true);
+    adds("were imported for 10 studies. Imported data were used without a second extraction (n = 10).");
     import_review();
     review.methods.removed = 1;
     adds("[Some studies were removed from the review (n = 1). Say why.]");
     import_review();
     review.origin.excluded = 0;
-    expect("The studies in the imported spreadsheet were taken as included (10 records).", true);
+    expect("The studies in the imported spreadsheet were taken as included (n = 10).", true);
     expect("The imported data are held in the form “Data”, whose items include: Setting.", true);
     removes("asked for");
     import_review();
@@ -351,17 +391,14 @@ START_TEST(imported_data_are_called_imported) {
                   "{'id':'q','label':'Quality of life','outcome':{'type':'meanSd','unit':'SF-36'}}]}]");
     adds("held in the form “Data”. It lists these outcomes: Quality of life.");
     import_review();
-    count_of(EVD_FLOW_PREVIOUS_STUDIES)->n = 4;
-    adds("Included studies were carried over from the spreadsheet (n = 4).");
-    import_review();
     review.origin.kind.value = EVD_ORIGIN_REVMAN_5;
     review.origin.title = EVD_TEXT("Honey");
     review.origin.searched_on = EVD_TEXT("2018-02");
     expect("It gives February 2018 as the date of its search.", true);
     adds("from a RevMan file of the review “Honey”.");
     review.form.imported_and_extracted = 2;
-    expect("was filled in for each other study by two reviewers (10 studies).", true);
-    adds("Imported data were compared with a new extraction (2 studies).");
+    expect("was filled in for each other study by two reviewers (n = 10).", true);
+    adds("Imported data were compared with a new extraction (n = 2).");
     end();
 }
 END_TEST
@@ -370,10 +407,10 @@ START_TEST(the_items_and_the_tool_are_those_of_the_form) {
     start();
     review.methods.form_count = 0;
     expect("[No form is in use.", true);
-    removes("The form “Data” asked for these items: Setting.\n");
+    removes("We extracted these items: Setting.\n");
     set_questions("[{'id':'o','kind':'choice','measures':'listedOutcome','options':[{'id':'other'},"
                   "{'id':'p','label':'Pain','outcome':{'type':'meanSd','unit':'mm','times':['1 week','1 year']}}]}]");
-    adds("numerical results for these outcomes: Pain (mm, at 1 week and 1 year).");
+    adds("We sought results for: Pain (mm; time points: 1 week and 1 year).");
     review.results.effects.has_results = true;
     adds("[List the outcomes");
     set_questions("[" ROB_2 "]");
@@ -431,7 +468,7 @@ START_TEST(the_declarations_say_only_what_the_authors_stated) {
     review.protocol.amendments.items = &amendment;
     review.protocol.amendments.count = 1;
     expect("Table 1 lists the changes", true);
-    removes("records show no change");
+    removes("No amendment");
     review.statements.funding = EVD_TEXT("None");
     removes("[State the support");
     review.statements.interests = EVD_TEXT("None");
@@ -466,6 +503,6 @@ EVD_TEST_MAIN("domain: the sentences of the methods", the_question_and_the_crite
               a_source_is_dated_only_if_each_of_its_searches_is, the_flow_adds_sentences_only_for_its_counts,
               one_reviewer_is_never_called_two, independence_is_claimed_only_where_it_is_recorded,
               each_way_of_settling_has_its_words, stopping_early_is_stated_with_its_test,
-              imported_data_are_called_imported, the_items_and_the_tool_are_those_of_the_form,
-              each_column_of_the_flow_diagram_has_its_own_sentences, the_declarations_say_only_what_the_authors_stated,
-              methods_txt_asks_for_nothing_that_the_project_holds)
+              the_paper_asks_how_imported_data_arose_and_names_no_file, imported_data_are_called_imported,
+              the_items_and_the_tool_are_those_of_the_form, each_column_of_the_flow_diagram_has_its_own_sentences,
+              the_declarations_say_only_what_the_authors_stated, methods_txt_asks_for_nothing_that_the_project_holds)

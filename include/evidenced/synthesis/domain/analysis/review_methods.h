@@ -1,0 +1,36 @@
+/*
+ * The methods that a review states once. Pure.
+ *
+ * An analysis follows them while its model and interval are theirs. Its definition always holds both, so that every
+ * client and rule reads the model that is fitted.
+ */
+#ifndef EVIDENCED_SYNTHESIS_DOMAIN_ANALYSIS_REVIEW_METHODS_H
+#define EVIDENCED_SYNTHESIS_DOMAIN_ANALYSIS_REVIEW_METHODS_H
+
+#include "evidenced/synthesis/domain/analysis/meta.h"
+#include "evidenced/synthesis/domain/analysis/plan.h"
+
+/** The plan's, or else the defaults, whose version is 0. */
+const struct evd_review_methods *evd_review_methods_of(const struct evd_analysis_plan *plan);
+
+/** The definition with their model and interval, as far as its measure allows. */
+struct evd_analysis_definition evd_definition_with_methods(const struct evd_analysis_definition *definition,
+                                                           const struct evd_review_methods *methods);
+
+bool evd_definition_follows(const struct evd_analysis_definition *definition, const struct evd_review_methods *methods);
+
+/** A new definition that asks for no model takes that of the plan's methods. */
+struct evd_analysis_definition evd_new_definition_in(const struct evd_analysis_definition *definition,
+                                                     const struct evd_analysis_plan *plan);
+
+/** Store the methods, and change the analyses that followed the earlier ones. With `changes_all`, also the others. */
+void evd_plan_choose_methods(struct evd_analysis_plan *plan, struct evd_review_methods methods, bool changes_all,
+                             struct evd_arena *arena);
+
+/** What is reported of an analysis's funnel plot. */
+struct evd_asymmetry_methods evd_asymmetry_methods_of(const struct evd_analysis_definition *definition,
+                                                      const struct evd_analysis_plan *plan);
+
+void evd_review_methods_check(const struct evd_review_methods *methods, struct evd_errors *errors);
+
+#endif

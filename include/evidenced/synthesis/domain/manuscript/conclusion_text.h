@@ -1,0 +1,37 @@
+/*
+ * A conclusion in words. Pure. Texts are constant or in the arena.
+ *
+ *     Stroke at 2 years: the intervention (Aspirin versus Warfarin) probably increases the risk.
+ *
+ * Names stand only before the colon or in brackets, so the sentence holds for a name of any form.
+ */
+#ifndef EVIDENCED_SYNTHESIS_DOMAIN_MANUSCRIPT_CONCLUSION_TEXT_H
+#define EVIDENCED_SYNTHESIS_DOMAIN_MANUSCRIPT_CONCLUSION_TEXT_H
+
+#include "evidenced/synthesis/domain/grade/conclusion.h"
+
+/* What a conclusion without a size gives instead. */
+struct evd_conclusion_numbers {
+    const char *measure, *estimate; /* "risk ratio" and "0.69" */
+    const char *range;              /* of the studies of one group; may be NULL */
+    const char *extent;             /* "3 studies with 410 participants" */
+};
+
+/** What stands before the colon: the outcome with its time, subgroup, restriction and assumed risk. */
+struct evd_text evd_conclusion_lead(const struct evd_conclusion *conclusion, struct evd_arena *arena);
+
+/**
+ * With a certainty, one of GRADE's informative statements. It is empty if no study gives an estimate, unless there
+ * were no events or the certainty is very low. Without one, the direction of an estimate that has one, and `numbers`
+ * may be NULL.
+ */
+struct evd_text evd_conclusion_sentence(const struct evd_conclusion *conclusion,
+                                        const struct evd_conclusion_numbers *numbers, struct evd_arena *arena);
+
+/** The sentence under a heading: without its lead if the heading says the same. */
+struct evd_text evd_conclusion_under(struct evd_text heading, struct evd_text sentence, struct evd_arena *arena);
+
+/** What an estimate on that side of a plot's axis would mean. Empty if that cannot be said. */
+const char *evd_conclusion_side(struct evd_conclusion conclusion, int direction, struct evd_arena *arena);
+
+#endif

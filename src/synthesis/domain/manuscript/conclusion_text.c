@@ -1,0 +1,291 @@
+#include "evidenced/synthesis/domain/manuscript/conclusion_text.h"
+
+#include "evidenced/synthesis/domain/wording/names.h"
+
+#include <assert.h>
+
+struct sentence {
+    const struct evd_conclusion *conclusion;
+    const struct evd_conclusion_subject *subject;
+    struct evd_review_words words;
+    struct evd_arena *arena;
+};
+
+#define PRINT(sentence, ...) (evd_text_print((sentence)->arena, __VA_ARGS__).bytes)
+
+static struct sentence sentence_of(const struct evd_conclusion *conclusion, struct evd_arena *arena) {
+    return (struct sentence){.conclusion = conclusion,
+                             .subject = &conclusion->subject,
+                             .words = evd_review_words_of(conclusion->subject.scope),
+                             .arena = arena};
+}
+
+/* Names. */
+
+/* `list` with "LABELname", unless the name is empty. */
+static const char *with_name(const struct sentence *sentence, const char *list, const char *label,
+                             struct evd_text name) {
+    const char *shown = evd_meta_name(name, "", sentence->arena);
+    return shown[0] == '\0' ? list : PRINT(sentence, "%s%s%s%s", list, list[0] == '\0' ? "" : "; ", label, shown);
+}
+
+static const char *in_brackets(const struct sentence *sentence, const char *list) {
+    return list[0] == '\0' ? "" : PRINT(sentence, " (%s)", list);
+}
+
+/* A proposed row is named "Adverse events: Nausea". */
+static bool ends_outcome(const struct sentence *sentence, struct evd_text name) {
+    return evd_text_ends_with(sentence->subject->outcome,
+                              evd_text_print(sentence->arena, ": " EVD_TEXT_FMT, EVD_TEXT_ARG(name)));
+}
+
+/* After "Pain (VAS), at rest", "at 8 weeks" would read as a part of the name. */
+static bool is_plain(struct evd_text outcome, struct evd_arena *arena) {
+    const char *name = evd_text_copy(arena, outcome).bytes;
+    return strpbrk(name, ",:;(") == NULL && strstr(name, " at ") == NULL;
+}
+
+struct evd_text evd_conclusion_lead(const struct evd_conclusion *conclusion, struct evd_arena *arena) {
+    const struct sentence sentence = sentence_of(conclusion, arena);
+    const struct evd_conclusion_subject *subject = sentence.subject;
+    struct evd_text outcome = evd_name_without_stop(evd_text_from(evd_meta_name(subject->outcome, "Outcome", arena)));
+    const char *list = "";
+    if (!subject->outcome_states_time && !ends_outcome(&sentence, subject->time)) {
+        if (evd_time_follows_at(subject->time) && is_plain(outcome, arena))
+            outcome = evd_name_with_time(outcome, subject->time, arena);
+        else
+            list = with_name(&sentence, list, "", subject->time);
+    }
+    if (!ends_outcome(&sentence, subject->subgroup) && !evd_text_equal(subject->subgroup, subject->time))
+        list = with_name(&sentence, list, "subgroup: ", subject->subgroup);
+    list = with_name(&sentence, list, "", subject->restriction);
+    list = with_name(&sentence, list, "assumed risk: ", conclusion->risk);
+    return evd_text_print(arena, EVD_TEXT_FMT "%s", EVD_TEXT_ARG(outcome), in_brackets(&sentence, list));
+}
+
+/* "Aspirin versus Warfarin", or the name of a single group. May be empty. */
+static const char *comparison(const struct sentence *sentence) {
+    const char *first = evd_meta_name(sentence->subject->intervention, "", sentence->arena),
+               *second = evd_meta_name(sentence->subject->comparator, "", sentence->arena);
+    return second[0] == '\0' ? first : PRINT(sentence, "%s versus %s", first, second);
+}
+
+/* "the intervention (Aspirin versus Warfarin)". An import may have named it just that. */
+static const char *agent(const struct sentence *sentence) {
+    const char *role = sentence->words.treated;
+    const bool is_named = !evd_text_equal_ignoring_case(sentence->subject->intervention, evd_text_from(role));
+    const char *sides =
+        is_named ? comparison(sentence) : with_name(sentence, "", "versus ", sentence->subject->comparator);
+    return PRINT(sentence, "the %s%s", role, in_brackets(sentence, sides));
+}
+
+/* As "Death" and "Death at 5 years" are named for the event "death". */
+static bool outcome_is_event(const struct sentence *sentence) {
+    const struct evd_conclusion_subject *subject = sentence->subject;
+    const struct evd_text start = evd_text_cut(subject->outcome, subject->event.size_bytes);
+    if (start.size_bytes == 0 || subject->is_event_free || !evd_text_equal_ignoring_case(start, subject->event))
+        return false;
+    const struct evd_text rest = {start.bytes + start.size_bytes, subject->outcome.size_bytes - start.size_bytes};
+    return rest.size_bytes == 0 || evd_text_starts_with(rest, EVD_TEXT(" at "));
+}
+
+/* " (Aspirin versus Warfarin; event: death)" */
+static const char *comparison_and_event(const struct sentence *sentence) {
+    const struct evd_text event = outcome_is_event(sentence) ? EVD_TEXT("") : sentence->subject->event;
+    return in_brackets(sentence, with_name(sentence, comparison(sentence), "event: ", event));
+}
+
+/* What differs. */
+
+/* GRADE states a causal odds ratio as a change in risk, which its absolute effect gives. */
+static bool is_of_risk(const struct sentence *sentence) {
+    const struct evd_conclusion *conclusion = sentence->conclusion;
+    return conclusion->quantity == EVD_QUANTITY_RISK ||
+           (conclusion->quantity == EVD_QUANTITY_ODDS && sentence->words.is_causal && conclusion->certainty != 0);
+}
+
+struct noun {
+    const char *article, *name;
+};
+
+static struct noun noun_of(const struct sentence *sentence) {
+    static const struct noun nouns[EVD_QUANTITIES] = {
+        [EVD_QUANTITY_RISK] = {"a ", "frequency"},      [EVD_QUANTITY_ODDS] = {"", "odds"},
+        [EVD_QUANTITY_RATE] = {"a ", "rate"},           [EVD_QUANTITY_HAZARD] = {"a ", "hazard"},
+        [EVD_QUANTITY_VALUES] = {"", "values"},         [EVD_QUANTITY_STANDARDISED] = {"", "standardised scores"},
+        [EVD_QUANTITY_CHANGES] = {"", "change scores"}, [EVD_QUANTITY_OUTCOME] = {"a ", "outcome"},
+        [EVD_QUANTITY_REVERSED] = {"a ", "outcome"}};
+    if (is_of_risk(sentence) && sentence->subject->better != 0)
+        return (struct noun){"a ", sentence->subject->better == EVD_BENEFIT_LOWER ? "risk" : "chance"};
+    return nouns[sentence->conclusion->quantity];
+}
+
+/* "risk of the event (death)" */
+static const char *quantity(const struct sentence *sentence) {
+    const char *name = noun_of(sentence).name;
+    if (!evd_quantity_is_of_events(sentence->conclusion->quantity)) return name;
+    if (outcome_is_event(sentence)) return is_of_risk(sentence) ? name : PRINT(sentence, "%s of the event", name);
+    return PRINT(sentence, "%s of the event%s", name,
+                 in_brackets(sentence, with_name(sentence, "", "", sentence->subject->event)));
+}
+
+/* "lower" or "higher", but "better" or "worse" where the scales may run either way. */
+static const char *comparative(const struct evd_conclusion *conclusion) {
+    if (conclusion->quantity == EVD_QUANTITY_OUTCOME) return evd_conclusion_value(conclusion) > 0 ? "better" : "worse";
+    return conclusion->direction < 0 ? "lower" : "higher";
+}
+
+/* "Risk" and "chance" say which side is better. The other nouns for events do not. */
+static bool needs_value(const struct sentence *sentence) {
+    return evd_conclusion_value(sentence->conclusion) != 0 &&
+           evd_quantity_is_of_events(sentence->conclusion->quantity) &&
+           (!is_of_risk(sentence) || sentence->subject->is_event_free);
+}
+
+/* Claims. */
+
+/* "reduces", "probably reduces" or "may reduce". */
+static const char *hedged(const struct sentence *sentence, const char *plain, const char *singular) {
+    const int certainty = sentence->conclusion->certainty;
+    if (certainty == EVD_CERTAINTY_LOW) return PRINT(sentence, "may %s", plain);
+    return certainty == EVD_CERTAINTY_MODERATE ? PRINT(sentence, "probably %s", singular) : singular;
+}
+
+static const char *hedged_be(const struct sentence *sentence) {
+    if (sentence->conclusion->certainty == 0) return "was";
+    return sentence->conclusion->certainty == EVD_CERTAINTY_MODERATE ? "is probably" : hedged(sentence, "be", "is");
+}
+
+static const char *by_size(const struct sentence *sentence, const char *small, const char *large) {
+    if (sentence->conclusion->size == EVD_SIZE_SMALL) return small;
+    return sentence->conclusion->size == EVD_SIZE_LARGE ? large : "";
+}
+
+struct verb {
+    const char *plain, *singular, *noun;
+};
+
+static struct verb verb_of(const struct evd_conclusion *conclusion) {
+    if (conclusion->quantity == EVD_QUANTITY_REVERSED) return (struct verb){"change", "changes", "change in"};
+    if (conclusion->quantity != EVD_QUANTITY_OUTCOME)
+        return conclusion->direction < 0 ? ((struct verb){"reduce", "reduces", "reduction in"})
+                                         : (struct verb){"increase", "increases", "increase in"};
+    return evd_conclusion_value(conclusion) > 0 ? ((struct verb){"improve", "improves", "improvement in"})
+                                                : (struct verb){"worsen", "worsens", "worsening of"};
+}
+
+/* "probably reduces the risk slightly" */
+static const char *effect(const struct sentence *sentence) {
+    const struct evd_conclusion *conclusion = sentence->conclusion;
+    const struct verb verb = verb_of(conclusion);
+    if (conclusion->kind == EVD_CONCLUSION_TRIVIAL)
+        return PRINT(sentence, "%s little or no difference to the %s", hedged(sentence, "make", "makes"),
+                     quantity(sentence));
+    const char *value = !needs_value(sentence)                 ? ""
+                        : evd_conclusion_value(conclusion) > 0 ? ", which is a benefit"
+                                                               : ", which is a harm";
+    if (conclusion->size == EVD_SIZE_LARGE)
+        return PRINT(sentence, "%s in a large %s the %s%s", hedged(sentence, "result", "results"), verb.noun,
+                     quantity(sentence), value);
+    return PRINT(sentence, "%s the %s%s%s", hedged(sentence, verb.plain, verb.singular), quantity(sentence),
+                 by_size(sentence, " slightly", ""), value);
+}
+
+/* "a slightly lower risk", which claims no cause. */
+static const char *difference(const struct sentence *sentence) {
+    const struct evd_conclusion *conclusion = sentence->conclusion;
+    if (conclusion->kind == EVD_CONCLUSION_TRIVIAL)
+        return PRINT(sentence, "little or no difference in the %s", quantity(sentence));
+    if (conclusion->quantity == EVD_QUANTITY_REVERSED)
+        return PRINT(sentence, "a %sdifference in the %s", by_size(sentence, "small ", "large "), quantity(sentence));
+    const char *value = !needs_value(sentence)                 ? ""
+                        : evd_conclusion_value(conclusion) > 0 ? ", which is a better outcome"
+                                                               : ", which is a worse outcome";
+    return PRINT(sentence, "%s%s%s %s%s", noun_of(sentence).article, by_size(sentence, "slightly ", "much "),
+                 comparative(conclusion), quantity(sentence), value);
+}
+
+static const char *of_direction(const struct sentence *sentence) {
+    if (sentence->words.is_causal && sentence->conclusion->certainty != 0)
+        return PRINT(sentence, "%s %s", agent(sentence), effect(sentence));
+    return PRINT(sentence, "%s %s associated with %s", agent(sentence), hedged_be(sentence), difference(sentence));
+}
+
+static const char *favoured(const struct sentence *sentence) {
+    const int value = evd_conclusion_value(sentence->conclusion);
+    if (value == 0) return "";
+    if (sentence->words.may_favour)
+        return PRINT(sentence, ", which favours the %s",
+                     value > 0 ? sentence->words.treated : sentence->words.untreated);
+    return PRINT(sentence, ", which means a %s outcome with the %s", value > 0 ? "better" : "worse",
+                 sentence->words.treated);
+}
+
+static const char *of_estimate(const struct sentence *sentence, const struct evd_conclusion_numbers *numbers) {
+    const bool is_one_group = sentence->conclusion->kind == EVD_CONCLUSION_ONE_GROUP;
+    const char *counted = !sentence->subject->is_event_free ? ""
+                          : is_one_group                    ? " without the event"
+                                                            : " for the event";
+    return PRINT(sentence, "the %s%s%s %s about %s%s%s", numbers->measure, counted, comparison_and_event(sentence),
+                 hedged_be(sentence), numbers->estimate, favoured(sentence),
+                 numbers->range == NULL ? "" : PRINT(sentence, ". The studies ranged from %s", numbers->range));
+}
+
+static const char *of_very_low_certainty(const struct sentence *sentence,
+                                         const struct evd_conclusion_numbers *numbers) {
+    const char *topic = PRINT(sentence, "the association of %s with the %s", agent(sentence), quantity(sentence));
+    if (sentence->words.is_causal)
+        topic = PRINT(sentence, "the effect of %s on the %s", agent(sentence), quantity(sentence));
+    if (sentence->subject->comparator.size_bytes == 0)
+        topic = PRINT(sentence, "the %s%s", numbers->measure, comparison_and_event(sentence));
+    return PRINT(sentence, "the evidence is very uncertain about %s", topic);
+}
+
+/* NULL if there is nothing to say. */
+static const char *claim(const struct sentence *sentence, const struct evd_conclusion_numbers *numbers) {
+    const struct evd_conclusion *conclusion = sentence->conclusion;
+    if (conclusion->certainty == 0) return conclusion->direction == 0 ? NULL : of_direction(sentence);
+    assert(numbers != NULL);
+    if (conclusion->certainty == EVD_CERTAINTY_VERY_LOW) return of_very_low_certainty(sentence, numbers);
+    switch (conclusion->kind) {
+    case EVD_CONCLUSION_NONE: break;
+    case EVD_CONCLUSION_NO_EVENTS:
+        return PRINT(sentence, "no events occurred in %s%s", numbers->extent, comparison_and_event(sentence));
+    case EVD_CONCLUSION_ONE_GROUP:
+    case EVD_CONCLUSION_UNSIZED: return of_estimate(sentence, numbers);
+    case EVD_CONCLUSION_TRIVIAL:
+    case EVD_CONCLUSION_IMPORTANT: return of_direction(sentence);
+    }
+    return NULL;
+}
+
+struct evd_text evd_conclusion_sentence(const struct evd_conclusion *conclusion,
+                                        const struct evd_conclusion_numbers *numbers, struct evd_arena *arena) {
+    const struct sentence sentence = sentence_of(conclusion, arena);
+    const char *claimed = claim(&sentence, numbers);
+    if (claimed == NULL) return (struct evd_text){0};
+    return evd_text_print(arena, "%s: %s.", evd_conclusion_lead(conclusion, arena).bytes, claimed);
+}
+
+struct evd_text evd_conclusion_under(struct evd_text heading, struct evd_text sentence, struct evd_arena *arena) {
+    heading = evd_name_without_stop(heading);
+    const struct evd_text start = evd_text_print(arena, EVD_TEXT_FMT ": the ", EVD_TEXT_ARG(heading));
+    if (!evd_text_starts_with(sentence, start)) return sentence;
+    return evd_text_print(arena, "The %.*s", (int)(sentence.size_bytes - start.size_bytes),
+                          sentence.bytes + start.size_bytes);
+}
+
+const char *evd_conclusion_side(struct evd_conclusion conclusion, int direction, struct evd_arena *arena) {
+    assert(direction == -1 || direction == 1);
+    conclusion.direction = direction;
+    const struct sentence sentence = sentence_of(&conclusion, arena);
+    const int value = evd_conclusion_value(&conclusion);
+    const char *first =
+        evd_meta_name(conclusion.subject.intervention, evd_review_capitalised(sentence.words.treated, arena), arena);
+    const char *second =
+        evd_meta_name(conclusion.subject.comparator, evd_review_capitalised(sentence.words.untreated, arena), arena);
+    if (sentence.words.may_favour && value != 0) return PRINT(&sentence, "Favours %s", value > 0 ? first : second);
+    if (conclusion.quantity == EVD_QUANTITY_REVERSED) return "";
+    return PRINT(&sentence, "%s %s with %s", evd_review_capitalised(comparative(&conclusion), arena),
+                 noun_of(&sentence).name, first);
+}

@@ -1,0 +1,139 @@
+// A true result must not become a false claim: each conclusion has all its parts, and a contradicted choice is a finding.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { confirm, pooled, proposed, redefine } from './support/analyses.js';
+import type { Schemas } from './support/caller.js';
+import { Daemon } from './support/daemon.js';
+import { analyseAll, rateAll, stateKind } from './support/grade.js';
+import { manuscriptOf, textOf } from './support/manuscript.js';
+import { choice, QUESTIONS, reviewOf } from './support/outcome-form.js';
+import { means, trial } from './support/pooling.js';
+import type { Tree } from './support/results.js';
+import type { Review } from './support/review.js';
+import { body } from './support/screening.js';
+
+let daemon: Daemon;
+before(async () => (daemon = await Daemon.start()));
+after(() => daemon.done());
+
+const FORM = [choice('design', undefined, 'parallel', 'cohort'), ...QUESTIONS.slice(1)] as typeof QUESTIONS;
+const DEATH = { event: { name: 'death', is: 'unwanted' } };
+
+const counts =
+  (outcome: string, first: number, second: number, { time = '5 years', ...answers }: Tree = {}) =>
+  (): Tree => {
+    const arms = { Aspirin: { events: first, participants: 1000 }, Warfarin: { events: second, participants: 1000 } };
+    const study = JSON.stringify(trial({ outcome, format: 'events' }, arms)()).replace('12 weeks', String(time));
+    return { ...JSON.parse(study), ...answers };
+  };
+
+const review = async (studies: (() => Tree)[], kind = 'intervention') =>
+  stateKind(await reviewOf(daemon, studies, FORM), kind);
+
+async function findings(of: Review, wanted: string): Promise<string[]> {
+  const checks: Schemas['ReviewChecks'] = await body(of.admin.get(`${of.path}/checks`));
+  return checks.findings.filter(({ kind }) => kind === wanted).map(({ detail }) => detail!);
+}
+
+test('a conclusion names its comparator and its whole outcome', async () => {
+  const made = await review([counts('Death from breast cancer', 90, 60)]);
+  await confirm(made, DEATH);
+  const [row] = await rateAll(made, { size: 'moderate' });
+  const claim = 'intervention (Aspirin versus Warfarin) increases the risk of the event (death).';
+  assert.equal(row!.statement, `Death from breast cancer at 5 years: the ${claim}`);
+  assert.ok(textOf(await manuscriptOf(made), 'analysis-').includes(`was high. The ${claim}`), 'under its heading');
+});
+
+test('conclusions at two times say when, whatever their rows are called', async () => {
+  const made = await review([counts('Death', 90, 60, { time: '30 days' }), counts('Death', 60, 90)]);
+  const { sorting, proposals } = await proposed(made);
+  for (const [at, time] of ['30 days', '5 years'].entries()) {
+    const definition = { ...proposals[0]!.definition, ...DEATH, name: 'Death', times: [time] };
+    await body(made.admin.post(`${made.path}/analyses`, { definition, sorting: at === 0 ? sorting : undefined }));
+  }
+  assert.deepEqual(
+    (await rateAll(made, { size: 'moderate' })).map(({ statement }) => statement),
+    [
+      'Death at 30 days: the intervention (Aspirin versus Warfarin) increases the risk.',
+      'Death at 5 years: the intervention (Aspirin versus Warfarin) reduces the risk.',
+    ],
+  );
+});
+
+test('a time that is no duration stands in brackets, also in a title of an earlier release', async () => {
+  const made = await review([counts('Overall survival', 60, 90, { time: 'End of follow-up' })]);
+  const id = await confirm(made, DEATH);
+  assert.equal((await pooled(made, id)).title, 'Overall survival (End of follow-up)');
+  const old = await redefine(made, id, { name: 'Overall survival at End of follow-up' });
+  assert.equal(old.title, 'Overall survival (End of follow-up)');
+  assert.match((await rateAll(made, { size: 'small' }))[0]!.statement!, /^Overall survival \(End of follow-up\): the/);
+  assert.doesNotMatch(textOf(await manuscriptOf(made)), /at End of/);
+});
+
+test('more depression on opposed scales is worse, in the text and the plot', async () => {
+  const wellbeing = means({ Lonely: 40, Others: 50 }, { outcome: 'Depression', scale: 'WHO-5', direction: 'higher' });
+  const bdi = means({ Lonely: 20, Others: 10 }, { outcome: 'Depression', scale: 'BDI', direction: 'lower' });
+  const made = await review([wellbeing, wellbeing, bdi], 'association');
+  const { pooled: total, forestSvg } = await pooled(made, await confirm(made));
+  const text = textOf(await manuscriptOf(made), 'analysis-');
+  assert.ok(Number(total!.estimate) < 0);
+  assert.match(text, /The exposure \(Lonely versus Others\) was associated with a worse outcome\./);
+  assert.match(forestSvg.replace(/<[^>]*>|\s/g, ''), /WorseoutcomewithLonelyBetteroutcomewithLonely/);
+  assert.doesNotMatch(text + forestSvg, /lower|higher/i);
+});
+
+test('cohorts beside trials are marked, counted, and contradict a rating as randomised', async () => {
+  const designs = ['parallel', 'parallel', 'cohort', 'cohort'];
+  const made = await review(
+    designs.map((design, at) => counts('Death', 60 + at, 90, { design, ...(at < 2 && { biasOverall: 'Low' }) })),
+  );
+  const { forestSvg } = await pooled(made, await confirm(made, DEATH));
+  const [row] = await rateAll(made, { size: 'small' });
+  assert.deepEqual(row!.cells[1]!.lines, ['8,000', '(4 studies, 2 observational)']);
+  assert.match(
+    (await findings(made, 'contradictedRating')).join(),
+    /as randomised, but it has 2 observational studies/,
+  );
+  assert.deepEqual(forestSvg.match(/S\d n\.d\. °/g), ['S2 n.d. °', 'S3 n.d. °']);
+  assert.match(forestSvg, /An observational study, beside trials/);
+  assert.equal(forestSvg.match(/>·</g)!.length, 2);
+});
+
+test('a converted result whose sign goes against its outcome’s direction is a finding', async () => {
+  const arms = { Drug: { events: 40, participants: 100 }, Placebo: { events: 20, participants: 100 } };
+  const made = await review([
+    means({ Drug: 40, Placebo: 40 }, { listed: 'pain' }),
+    trial({ listed: 'pain', format: 'events', direction: 'lower' }, arms),
+  ]);
+  const signed = (reversed: boolean) => ({
+    measure: 'SMD',
+    unit: 'VAS',
+    better: 'lower',
+    conversions: { otherMeasures: true, signs: [{ studyId: made.studies[1], reversed }] },
+  });
+  const id = await confirm(made, signed(true));
+  assert.match((await findings(made, 'analysis')).join(), /goes against the direction that is recorded for: Pain\./);
+  const { forestSvg, methods } = await redefine(made, id, signed(false));
+  assert.deepEqual(await findings(made, 'analysis'), []);
+  assert.doesNotMatch(forestSvg, /Hedges/);
+  assert.match(methods, /as Hedges' g where calculated from means/);
+});
+
+test('9 fewer per 1,000 is not a large reduction where 50 is the least that matters', async () => {
+  const made = await analyseAll(await review([counts('Death', 9, 18)]));
+  const [row] = await rateAll(made, { size: 'large' }, { importantPer1000: '50' });
+  assert.match(row!.statement!, /^Death at 5 years: the risk ratio \(Aspirin versus Warfarin\) is about 0\.50\.$/);
+  assert.equal(row!.conclusion!.size, undefined);
+  assert.match((await findings(made, 'contradictedRating')).join(), /rated as large, but it is below .*50 per 1,000/);
+});
+
+test('other subjects are called what the protocol calls them', async () => {
+  const made = await analyseAll(await review([counts('Rupture', 9, 18)]));
+  await manuscriptOf(made);
+  const statements = { subjects: 'other', subjectsName: 'aneurysms' };
+  await body(made.admin.post(`${made.path}/protocol`, { baseVersion: 1, statements }));
+  await rateAll(made);
+  const text = textOf(await manuscriptOf(made));
+  assert.match(text, /In 1 study with 2,000 aneurysms.*Aneurysms \(studies\)/s);
+  assert.doesNotMatch(text, /participant|sample/i);
+});

@@ -1,0 +1,61 @@
+import { useState } from 'preact/hooks';
+import { useProject } from '../../api/context';
+import { explainStale } from '../../api/failure';
+import { count } from '../../rules/format';
+import { Button, Choice, Form } from '../../ui/controls';
+import { Dialog } from '../../ui/dialog';
+import { Select } from '../../ui/select';
+import { MODELS, TRIM_AND_FILL } from '../analyses/definition';
+import { hasRandomEffects, MODEL_CHOICES, type Methods } from './methods';
+
+type Props = { stored: Methods; ownModelCount: number; onClose: () => void };
+
+export function MethodsDialog({ stored, ownModelCount, onClose }: Props) {
+  const { api } = useProject();
+  const [methods, setMethods] = useState(stored);
+  const [changesAll, setChangesAll] = useState(false);
+  const change = (members: Partial<Methods>) => setMethods({ ...methods, ...members });
+  const flag = (key: 'hartungKnapp' | 'regressionTest' | 'beggTest', label: string) => (
+    <Choice checked={methods[key] ?? false} onChange={() => change({ [key]: !methods[key] })}>
+      {label}
+    </Choice>
+  );
+  async function save() {
+    const chosen = { ...methods, hartungKnapp: hasRandomEffects(methods) && methods.hartungKnapp };
+    await api.post('/protocol/methods', {}, { methods: chosen, changesAll }).catch(explainStale);
+    onClose();
+  }
+  return (
+    <Dialog title="Statistical methods" onClose={onClose}>
+      <Form submit="Save the methods" onSubmit={save}>
+        <Select
+          label="Model"
+          hint="Analyses with the present model and interval change with it, and so do their results."
+          options={MODEL_CHOICES.map((model) => [model, MODELS[model]])}
+          value={methods.model}
+          onChange={(model) => model && change({ model })}
+        />
+        {hasRandomEffects(methods) && flag('hartungKnapp', 'Hartung-Knapp interval')}
+        {ownModelCount > 0 && (
+          <Choice checked={changesAll} onChange={() => setChangesAll(!changesAll)}>
+            Also change the {count(ownModelCount, 'analysis that has', 'analyses that have')} another model or interval
+          </Choice>
+        )}
+        <fieldset class="stack">
+          <legend>With a funnel plot, from ten studies</legend>
+          {flag('regressionTest', 'Regression test (Egger’s, or for SMDs Pustejovsky–Rodgers)')}
+          {flag('beggTest', 'Begg’s test')}
+          <Select
+            label="Trim and fill"
+            hint="With SMDs, this and Begg’s test often find asymmetry where no study is missing."
+            none="Not used"
+            options={Object.entries(TRIM_AND_FILL)}
+            value={methods.trimAndFill}
+            onChange={(trimAndFill) => change({ trimAndFill })}
+          />
+        </fieldset>
+      </Form>
+      <Button onClick={onClose}>Cancel</Button>
+    </Dialog>
+  );
+}
