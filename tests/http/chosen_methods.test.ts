@@ -102,8 +102,45 @@ test('leaving a default that nobody chose is no amendment, and changing chosen m
 test('a default that a version has published is a plan', async () => {
   const review = await gradedReview(daemon);
   await body(review.admin.post(`${review.path}/versions`, { name: 'Published' }));
-  await chooseMethods(review, { model: 'inverseVariance' });
-  const [[summary], ...others] = (await amendments(review)) as [string[], ...string[][]];
-  assert.equal(summary!.match(/was changed in its statistical model/g)!.length, 2);
-  assert.deepEqual(others, []);
+  await chooseMethods(review, { model: 'inverseVariance', regressionTest: false });
+  assert.deepEqual(await amendments(review), [
+    [
+      'The statistical methods were changed.',
+      'Model: random effects (REML)\nRegression test of asymmetry: used',
+      'Model: common effect (inverse variance)\nRegression test of asymmetry: not used',
+    ],
+  ]);
+});
+
+test('an update that names no model goes on following the methods', async () => {
+  const review = await gradedReview(daemon);
+  await chooseMethods(review, { model: 'derSimonianLaird', hartungKnapp: true });
+  const { id, version, definition } = (await plan(review)).items[0]!;
+  const renamed = { ...definition, name: 'Renamed', model: undefined, hartungKnapp: undefined };
+  await body(review.admin.post(`${review.path}/analyses/${id}`, { baseVersion: version, definition: renamed }));
+  assert.deepEqual(await models(review), Array(2).fill('derSimonianLaird HK'));
+});
+
+test('a GLMM is a model of its own', async () => {
+  const review = await gradedReview(daemon);
+  const { definition } = (await plan(review)).items[0]!;
+  const { formId, outcomes, times } = definition;
+  const risk = { name: 'Risk', formId, outcomes, times, measure: 'proportion', glmm: true };
+  await body(review.admin.post(`${review.path}/analyses`, { definition: risk }));
+  await chooseMethods(review, { model: 'derSimonianLaird' });
+  await body(review.admin.post(`${review.path}/analyses`, { definition: risk }));
+  const { items, ownModelCount } = await plan(review);
+  assert.equal(ownModelCount, 2);
+  for (const { definition } of items.slice(2)) assert.deepEqual([definition.glmm, definition.model], [true, undefined]);
+});
+
+test('a further analysis belongs to the main one of its own time', async () => {
+  const review = await gradedReview(daemon);
+  const { id, definition } = (await plan(review)).items[0]!;
+  await redefine(review, id, { times: [], window: { to: '4 weeks' } });
+  for (const role of ['main', 'sensitivity']) {
+    const late = { ...definition, name: role, role, times: [], window: { from: '8 weeks' } };
+    await body(review.admin.post(`${review.path}/analyses`, { definition: late }));
+  }
+  assert.match(textOf(await manuscriptOf(review)), /\(analysis 4, [^)]*compare analysis 3\)/);
 });

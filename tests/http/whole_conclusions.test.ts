@@ -16,7 +16,7 @@ let daemon: Daemon;
 before(async () => (daemon = await Daemon.start()));
 after(() => daemon.done());
 
-const FORM = [choice('design', undefined, 'parallel', 'cohort'), ...QUESTIONS.slice(1)] as typeof QUESTIONS;
+const FORM = [choice('design', undefined, 'parallel', 'cohort', 'other'), ...QUESTIONS.slice(1)] as typeof QUESTIONS;
 const DEATH = { event: { name: 'death', is: 'unwanted' } };
 
 const counts =
@@ -80,6 +80,9 @@ test('more depression on opposed scales is worse, in the text and the plot', asy
   assert.match(text, /The exposure \(Lonely versus Others\) was associated with a worse outcome\./);
   assert.match(forestSvg.replace(/<[^>]*>|\s/g, ''), /WorseoutcomewithLonelyBetteroutcomewithLonely/);
   assert.doesNotMatch(text + forestSvg, /lower|higher/i);
+  const cells = JSON.stringify((await rateAll(made, { size: 'small' }))[0]!.cells);
+  assert.match(cells, /standard deviations worse/);
+  assert.doesNotMatch(cells, /lower|higher/);
 });
 
 test('cohorts beside trials are marked, counted, and contradict a rating as randomised', async () => {
@@ -97,6 +100,12 @@ test('cohorts beside trials are marked, counted, and contradict a rating as rand
   assert.deepEqual(forestSvg.match(/S\d n\.d\. °/g), ['S2 n.d. °', 'S3 n.d. °']);
   assert.match(forestSvg, /An observational study, beside trials/);
   assert.equal(forestSvg.match(/>·</g)!.length, 2);
+});
+
+test('studies of another design are not called randomised trials', async () => {
+  const made = await review(['parallel', 'other'].map((design) => counts('Death', 60, 90, { design })));
+  await confirm(made, DEATH);
+  assert.deepEqual((await rateAll(made))[0]!.cells[1]!.lines, ['4,000', '(2 studies)']);
 });
 
 test('a converted result whose sign goes against its outcome’s direction is a finding', async () => {
@@ -136,4 +145,15 @@ test('other subjects are called what the protocol calls them', async () => {
   const text = textOf(await manuscriptOf(made));
   assert.match(text, /In 1 study with 2,000 aneurysms.*Aneurysms \(studies\)/s);
   assert.doesNotMatch(text, /participant|sample/i);
+});
+
+test('a client that omits the name of the subjects keeps it, and an empty one clears it', async () => {
+  const made = await review([counts('Rupture', 9, 18)]);
+  async function nameAfter(baseVersion: number, statements: object) {
+    await body(made.admin.post(`${made.path}/protocol`, { baseVersion, statements }));
+    return (await body(made.admin.get(`${made.path}/protocol`))).statements.subjectsName;
+  }
+  assert.equal(await nameAfter(1, { subjects: 'other', subjectsName: 'eyes' }), 'eyes');
+  assert.equal(await nameAfter(2, { funding: 'None' }), 'eyes');
+  assert.equal(await nameAfter(3, { subjectsName: '' }), undefined);
 });

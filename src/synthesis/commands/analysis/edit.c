@@ -51,7 +51,9 @@ static void identify(struct evd_call *call, struct edit *edit) {
     const struct evd_analysis *stored = evd_analysis_find(naming.plan, call->ids.analysis);
     edit->replaced = stored == NULL ? NULL : stored->definition;
     edit->definition = evd_definition_identify(edit->definition, edit->replaced, naming);
-    if (edit->base_version == 0) *edit->definition = evd_new_definition_in(edit->definition, edit->plan);
+    if (stored == NULL ||
+        (!edit->resets_omitted && evd_definition_follows(edit->replaced, evd_review_methods_of(edit->plan))))
+        *edit->definition = evd_definition_in_plan(edit->definition, edit->plan);
     if (stored != NULL && !edit->resets_omitted)
         edit->definition = evd_analysis_with_kept_event(
             edit->replaced, edit->definition, evd_definitions_share_outcomes(edit->replaced, edit->definition, arena),

@@ -6,6 +6,7 @@
 #include "evidenced/domain/protocol/protocol.h"
 #include "evidenced/records/bson.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/synthesis/commands/bodies.h"
 #include "evidenced/workflow/protocol_write.h"
 
@@ -49,6 +50,9 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
     struct evd_errors *errors = EVD_NEW(evd_call_arena(call), struct evd_errors);
     if (edit->refusal.code != EVD_OK) return edit->refusal;
     if (edit->base_version != version) return evd_stale_number(call, edit->base, edit->base_version, version);
+    if (edit->entry.statements != NULL && edit->entry.statements->subjects_name.size_bytes > 0 &&
+        evd_call_level(call) < EVD_LEVEL_METHODS)
+        return evd_call_require_level(call, EVD_LEVEL_METHODS);
     const struct evd_outcome size = refuse_size(call, edit);
     if (size.code != EVD_OK) return size;
     evd_errors_init(errors, evd_call_arena(call));
@@ -112,6 +116,8 @@ static void set_protocol_read(struct evd_call *call) {
     base = evd_protocol_entry_read_scope(call, base);
     if (statements->kind.value == 0) statements->kind = base->statements->kind;
     if (statements->subjects.value == 0) statements->subjects = base->statements->subjects;
+    /* Those of 0.7.0 do not know this one. A blank name clears it. */
+    if (request->statements->subjects_name.bytes == NULL) statements->subjects_name = base->statements->subjects_name;
 }
 
 /* A search. */
@@ -201,7 +207,7 @@ static void explain_amendment_read(struct evd_call *call) {
                                                  .derive = edit_derive}
 #define REFUSALS EVD_STALE_BASE, EVD_SIZE_LIMIT_EXCEEDED
 
-EDIT(set_protocol, "SetProtocol", PROTOCOL_PATH, REFUSALS, EVD_VALIDATION_FAILED);
+EDIT(set_protocol, "SetProtocol", PROTOCOL_PATH, REFUSALS, EVD_VALIDATION_FAILED, EVD_REFUSED);
 EDIT(describe_search, "DescribeSearch", PROTOCOL_PATH "/searches", REFUSALS, EVD_VALIDATION_FAILED);
 EDIT(explain_amendment, "ExplainAmendment", PROTOCOL_PATH "/reasons", REFUSALS);
 

@@ -45,7 +45,7 @@ static struct evd_analysis_definition aspect_of(const struct evd_analysis_defini
         part.three_level = whole->three_level;
         part.glmm = evd_analysis_model(whole) == EVD_META_GLMM;
         part.experiments_apart = whole->experiments_apart;
-        if (whole->trim_fill_estimator.value == EVD_ESTIMATOR_R0) part.trim_fill_estimator = whole->trim_fill_estimator;
+        part.trim_fill_estimator = whole->trim_fill_estimator;
         if (whole->conventions.value == EVD_CONVENTIONS_REVMAN5) part.conventions = whole->conventions;
         if (whole->shared_control.value == EVD_SHARED_CONTROL_COMBINED) part.shared_control = whole->shared_control;
         break;
@@ -237,11 +237,15 @@ static struct evd_analysis_definition with_first_choices(struct evd_analysis_def
     return was;
 }
 
+static bool had_planned_methods(struct evd_plan_ends ends) {
+    return ends.before->methods != NULL || ends.are_defaults_planned;
+}
+
 /* What was planned for the analysis. A change of the review's methods is an amendment of its own. */
 static struct evd_analysis_definition as_planned(const struct evd_analysis_definition *was,
                                                  const struct evd_analysis_definition *is, struct evd_plan_ends ends) {
-    if (ends.before->methods == NULL) return ends.is_published ? *was : with_first_choices(*was, is);
-    if (!evd_definition_follows(was, ends.before->methods)) return *was;
+    if (!had_planned_methods(ends)) return with_first_choices(*was, is);
+    if (!evd_definition_follows(was, evd_review_methods_of(ends.before))) return *was;
     return evd_definition_with_methods(was, evd_review_methods_of(ends.after));
 }
 
@@ -262,7 +266,7 @@ static struct evd_protocol_change analysis_change(struct evd_plan_ends ends, evd
     if (was != NULL && is != NULL) {
         const struct evd_analysis_definition planned = as_planned(was->definition, is->definition, ends);
         compare_analyses(&wording, &planned, is->definition);
-        if (ends.before->methods == NULL) compare_analyses(&whole, was->definition, is->definition);
+        if (!had_planned_methods(ends)) compare_analyses(&whole, was->definition, is->definition);
     } else {
         wording.settings = EXISTENCE;
         evd_buffer_print(&wording.summary, "The analysis “" EVD_TEXT_FMT "” was %s.", EVD_TEXT_ARG(definition->name),
@@ -295,15 +299,16 @@ static struct evd_text method_lines(const struct evd_review_methods *methods, st
 
 static struct evd_protocol_change methods_change(struct evd_plan_ends ends, struct evd_arena *arena) {
     struct evd_change_text wording = evd_change_text_new(arena);
-    if (ends.before->methods == NULL ||
-        !evd_change_text_compare(&wording, method_lines(ends.before->methods, arena),
+    if (!evd_change_text_compare(&wording, method_lines(evd_review_methods_of(ends.before), arena),
                                  method_lines(evd_review_methods_of(ends.after), arena)))
         return (struct evd_protocol_change){0};
+    if (!had_planned_methods(ends)) return (struct evd_protocol_change){.first_choices = 1};
     wording.settings = 1;
     evd_buffer_print(&wording.summary, "The statistical methods were changed.");
     struct evd_protocol_change change =
         evd_change_of(EVD_AMENDED_ANALYSIS, &ends.after->base, evd_methods_subject(), &wording);
     change.scope = ends.after->analyses.count > 0 ? ends.after->analyses.items[0].definition->form : evd_uuid_nil();
+    change.finds = change.leaves = digest_of(ends.before);
     return change;
 }
 

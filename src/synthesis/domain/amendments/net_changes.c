@@ -16,10 +16,17 @@ bool evd_edit_counts(const struct evd_plan_edit *edit, evd_stamp planned) {
     return edit->began < change->amendment.stamp && (!change->adds_analysis || planned < edit->began);
 }
 
+bool evd_edits_leave_plan(const struct evd_plan_edit *first, const struct evd_plan_edit *last) {
+    for (const struct evd_plan_edit *edit = first; edit <= last; edit++)
+        if (edit->period > 0 || edit->has_reason) return true;
+    return false;
+}
+
 static struct evd_protocol_change difference(const struct run *run, const struct evd_plan_edit *first,
                                              const struct evd_plan_edit *last) {
     assert(first <= last);
-    const bool may_be_first_choice = first->period == 0 && first->change.amendment.kind.value == EVD_AMENDED_ANALYSIS &&
+    const bool may_be_first_choice = !evd_edits_leave_plan(first, last) &&
+                                     first->change.amendment.kind.value == EVD_AMENDED_ANALYSIS &&
                                      !first->change.adds_analysis && !first->change.removes_analysis;
     return first == last && !may_be_first_choice ? first->change : run->history.compare(run->history.self, first, last);
 }

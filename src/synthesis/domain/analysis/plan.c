@@ -37,11 +37,30 @@ static bool have_same_texts(struct evd_texts a, struct evd_texts b) {
     return are_same;
 }
 
-/* In a labelled plan, one outcome has one name. */
-static bool have_same_subject(const struct evd_analysis_definition *a, const struct evd_analysis_definition *b) {
-    return evd_uuid_equal(a->form, b->form) && evd_text_equal(a->intervention, b->intervention) &&
-           evd_text_equal(a->comparator, b->comparator) && have_same_texts(a->outcomes, b->outcomes) &&
-           have_same_texts(a->times, b->times);
+static bool have_same_window(const struct evd_time_window *a, const struct evd_time_window *b) {
+    return a == NULL || b == NULL ? a == b : evd_text_equal(a->from, b->from) && evd_text_equal(a->to, b->to);
+}
+
+static bool has_restriction(const struct evd_analysis_definition *definition,
+                            const struct evd_analysis_restriction *wanted) {
+    for (size_t i = 0; i < definition->restrictions.count; i++) {
+        const struct evd_analysis_restriction *each = &definition->restrictions.items[i];
+        if (evd_text_equal(each->question, wanted->question) && have_same_texts(each->choices, wanted->choices) &&
+            evd_text_equal(each->from, wanted->from) && evd_text_equal(each->to, wanted->to))
+            return true;
+    }
+    return false;
+}
+
+/* 0 if `part` is about something else, and more the more they share. In a labelled plan, one outcome has one name. */
+static size_t likeness(const struct evd_analysis_definition *whole, const struct evd_analysis_definition *part) {
+    bool is_like = evd_uuid_equal(whole->form, part->form) && evd_text_equal(whole->intervention, part->intervention) &&
+                   evd_text_equal(whole->comparator, part->comparator) &&
+                   have_same_texts(whole->outcomes, part->outcomes) && have_same_texts(whole->times, part->times) &&
+                   have_same_window(whole->window, part->window);
+    for (size_t i = 0; i < whole->restrictions.count; i++)
+        is_like &= has_restriction(part, &whole->restrictions.items[i]);
+    return is_like ? 1 + 2 * whole->restrictions.count + (whole->measure.value == part->measure.value) : 0;
 }
 
 static bool stands_alone(const struct evd_analysis_definition *definition) {
@@ -53,12 +72,16 @@ evd_uuid evd_analysis_main_of(const struct evd_analysis_plan *plan, const struct
     const struct evd_analysis *named = evd_analysis_find(plan, definition->main_analysis);
     if (stands_alone(definition)) return evd_uuid_nil();
     if (named != NULL && stands_alone(named->definition)) return named->id;
-    for (const struct evd_analysis *each = plan->analyses.items; each < plan->analyses.items + plan->analyses.count;
-         each++)
-        if (evd_analysis_role_of(each->definition) == EVD_ANALYSIS_MAIN &&
-            have_same_subject(each->definition, definition))
-            return each->id;
-    return evd_uuid_nil();
+    evd_uuid found = evd_uuid_nil();
+    for (size_t i = 0, best = 0; i < plan->analyses.count; i++) {
+        const struct evd_analysis *each = &plan->analyses.items[i];
+        if (evd_analysis_role_of(each->definition) != EVD_ANALYSIS_MAIN ||
+            likeness(each->definition, definition) <= best)
+            continue;
+        best = likeness(each->definition, definition);
+        found = each->id;
+    }
+    return found;
 }
 
 int evd_analysis_level(const struct evd_analysis_definition *definition) {
@@ -161,6 +184,9 @@ struct evd_analysis_definition *evd_analysis_with_kept_event(const struct evd_an
     if (keeps_outcomes && stored->better.value == next->better.value && next->event == NULL)
         copy->event = stored->event;
     if (next->role.value == 0) copy->role = stored->role;
+    /* Dropping R0 is refused instead. */
+    if (next->trim_fill_estimator.value == 0 && stored->trim_fill_estimator.value != EVD_ESTIMATOR_R0)
+        copy->trim_fill_estimator = stored->trim_fill_estimator;
     if (evd_uuid_is_nil(next->main_analysis)) copy->main_analysis = stored->main_analysis;
     return copy;
 }

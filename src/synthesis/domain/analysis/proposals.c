@@ -386,8 +386,11 @@ struct evd_analysis_proposals evd_analyses_propose(const struct evd_analysis_pla
         if (each->study_count == 0) break;
         view.proposals.items[view.proposals.count++] = proposal_of(each, data, &survey);
     }
-    for (size_t i = 0; i < view.proposals.count; i++)
-        *view.proposals.items[i].definition =
-            evd_definition_with_methods(view.proposals.items[i].definition, evd_review_methods_of(plan));
+    for (size_t i = 0; i < view.proposals.count; i++) {
+        struct evd_analysis_definition *definition = view.proposals.items[i].definition;
+        const bool suits_glmm = definition->glmm;
+        *definition = evd_definition_with_methods(definition, evd_review_methods_of(plan));
+        definition->glmm = suits_glmm && definition->model.value == EVD_POOLING_REML;
+    }
     return view;
 }

@@ -16,7 +16,7 @@ struct evd_analysis_definition evd_definition_with_methods(const struct evd_anal
                      ? evd_name_of(EVD_POOLING_INVERSE_VARIANCE)
                      : methods->model;
     next.hartung_knapp = methods->hartung_knapp;
-    next.mantel_haenszel_random = next.three_level = false;
+    next.mantel_haenszel_random = next.three_level = next.glmm = false;
     return next;
 }
 
@@ -27,10 +27,10 @@ bool evd_definition_follows(const struct evd_analysis_definition *definition,
            definition->hartung_knapp == following.hartung_knapp;
 }
 
-struct evd_analysis_definition evd_new_definition_in(const struct evd_analysis_definition *definition,
-                                                     const struct evd_analysis_plan *plan) {
+struct evd_analysis_definition evd_definition_in_plan(const struct evd_analysis_definition *definition,
+                                                      const struct evd_analysis_plan *plan) {
     const bool has_own = definition->model.value != 0 || definition->hartung_knapp || definition->peto ||
-                         definition->mantel_haenszel_random || definition->three_level;
+                         definition->mantel_haenszel_random || definition->three_level || definition->glmm;
     return has_own || plan->methods == NULL ? *definition : evd_definition_with_methods(definition, plan->methods);
 }
 

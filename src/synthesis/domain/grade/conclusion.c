@@ -13,14 +13,18 @@ int evd_conclusion_value(const struct evd_conclusion *conclusion) {
     return conclusion->subject.better == EVD_BENEFIT_LOWER ? -conclusion->direction : conclusion->direction;
 }
 
+bool evd_result_has_reversed_scale(const struct evd_meta_result *result) {
+    for (size_t i = 0; i < result->row_count; i++)
+        if (result->rows[i].data.is_reversed) return true;
+    return false;
+}
+
 static enum evd_quantity quantity_of(const struct evd_meta_result *result, int better) {
     const struct evd_meta_measure_info *measure = evd_meta_measure_info(result->settings.measure);
-    bool has_reversed = false, has_changes = false;
-    for (size_t i = 0; i < result->row_count; i++) {
-        has_reversed |= result->rows[i].data.is_reversed;
+    bool has_changes = false;
+    for (size_t i = 0; i < result->row_count; i++)
         has_changes |= result->rows[i].data.is_change;
-    }
-    if (better == 0 && has_reversed) return EVD_QUANTITY_REVERSED;
+    if (better == 0 && evd_result_has_reversed_scale(result)) return EVD_QUANTITY_REVERSED;
     if (measure->is_of_odds) return EVD_QUANTITY_ODDS;
     if (measure->kind == EVD_META_EVENTS) return EVD_QUANTITY_RISK;
     if (measure->kind == EVD_META_PERSON_TIME) return EVD_QUANTITY_RATE;

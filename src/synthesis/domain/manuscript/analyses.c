@@ -55,6 +55,9 @@ static const struct evd_written_analysis *main_of(struct evd_written_analyses an
 
 static void attach_to_main(struct evd_written_analyses analyses, struct evd_written_analysis *analysis) {
     analysis->main = main_of(analyses, analysis);
+    /* The only funnel plot of an outcome repeats nothing. */
+    if (analysis->main != NULL && analysis->funnel.count > 0 && analysis->main->funnel.count == 0)
+        analysis->main = NULL;
     if (analysis->main == NULL) return;
     analysis->repeats_total = have_same_total(analysis, analysis->main);
     analysis->funnel = (struct evd_figure_pages){0};
@@ -159,10 +162,12 @@ enum audience {
     OF_MAIN,
     OF_FURTHER,
     OF_DIFFERENCES, /* the further ones, without what all share */
-    OF_INDEPENDENT  /* those that belong to no other */
+    OF_INDEPENDENT, /* those that belong to no other */
+    OF_ALL
 };
 
 static bool is_among(const struct evd_written_analysis *analysis, enum audience audience) {
+    if (audience == OF_ALL) return true;
     if (audience == OF_INDEPENDENT) return analysis->main == NULL;
     return (audience == OF_MAIN) == (analysis->role == EVD_ANALYSIS_MAIN);
 }
@@ -665,7 +670,7 @@ void evd_analyses_write_results(struct evd_written_analyses analyses, struct evd
         has_rows |= analyses.items[i].forest.count > 0;
     evd_prose_section(builder, 2, "analyses", "Results of the studies and syntheses");
     if (!has_rows) evd_builder_gap(builder, EVD_PLACE_ANALYSES, "No analysis has a result yet.");
-    (void)add_topic(analyses, EVD_META_MODEL_CAUTIONS, OF_INDEPENDENT, true, builder);
+    (void)add_topic(analyses, EVD_META_MODEL_CAUTIONS, OF_ALL, true, builder);
     for (size_t i = 0; i < analyses.count; i++)
         add_analysis(&analyses, i, builder);
     evd_further_write_results(analyses, builder);

@@ -1,11 +1,14 @@
 #include "evidenced/synthesis/domain/versions/conclusions.h"
 
 #include "evidenced/base/array.h"
+#include "evidenced/base/buffer.h"
+#include "evidenced/synthesis/domain/analysis/time_words.h"
 #include "evidenced/synthesis/domain/grade/certainty.h"
 #include "evidenced/synthesis/domain/grade/conclusion.h"
 #include "synthesis/domain/selection/restrictions.h"
 
 #include <assert.h>
+#include <math.h>
 
 static struct evd_text joined(struct evd_text first, struct evd_text second, struct evd_arena *arena) {
     if (first.size_bytes == 0 || second.size_bytes == 0) return first.size_bytes == 0 ? second : first;
@@ -97,9 +100,16 @@ static bool lacks_conclusion(const struct evd_version_rating *rating) {
     return rating->conclusion == NULL && (rating->is_outdated || stored_certainty(rating) != 0);
 }
 
+/* Release 0.7.0 stored no subject, and used other words. Only a conclusion without parts is compared by its words. */
+static bool has_older_words(const struct evd_version_rating *rating) {
+    const struct evd_grade_conclusion *stored = rating->conclusion;
+    return stored != NULL && stored->outcome.size_bytes == 0 && !stored->is_by_authors &&
+           stored->certainty.value > EVD_CERTAINTY_VERY_LOW && stored->direction.value == 0 && stored->size.value == 0;
+}
+
 bool evd_summary_lacks_conclusions(const struct evd_version_summary *stored) {
     for (size_t i = 0; i < stored->ratings.count; i++)
-        if (lacks_conclusion(&stored->ratings.items[i])) return true;
+        if (lacks_conclusion(&stored->ratings.items[i]) || has_older_words(&stored->ratings.items[i])) return true;
     return false;
 }
 
@@ -107,8 +117,11 @@ void evd_summary_add_conclusions(struct evd_version_summary *stored, const struc
                                  struct evd_arena *arena) {
     for (size_t i = 0; i < stored->ratings.count; i++) {
         struct evd_version_rating *rating = &stored->ratings.items[i];
-        if (!lacks_conclusion(rating)) continue;
         const struct evd_version_rating *today = find_rating(recomputed, rating);
+        if (has_older_words(rating))
+            rating->conclusion->statement =
+                today == NULL || today->conclusion == NULL ? ((struct evd_text){0}) : today->conclusion->statement;
+        if (!lacks_conclusion(rating)) continue;
         struct evd_grade_conclusion conclusion = {0};
         if (today != NULL && today->conclusion != NULL) conclusion = *today->conclusion;
         conclusion.certainty = evd_name_of(stored_certainty(rating));
@@ -139,10 +152,26 @@ static bool sizes_differ(int before, int after) {
     return before != EVD_CONCLUDES_IMPORTANT && after != EVD_CONCLUDES_IMPORTANT;
 }
 
-/* The other parts of the subject are labels, and a rename changes no conclusion. */
-static bool times_differ(const struct evd_grade_conclusion *before, const struct evd_grade_conclusion *after) {
-    return before->time.size_bytes > 0 && after->time.size_bytes > 0 &&
-           !evd_text_equal_ignoring_case(before->time, after->time);
+static struct evd_text digits_of(struct evd_text text, struct evd_arena *arena) {
+    struct evd_buffer digits;
+    evd_buffer_init(&digits, arena, text.size_bytes);
+    for (size_t i = 0; i < text.size_bytes; i++)
+        if (text.bytes[i] >= '0' && text.bytes[i] <= '9') evd_buffer_add_byte(&digits, text.bytes[i]);
+    return evd_buffer_text(&digits);
+}
+
+/* A rename changes no conclusion. So times differ only in their length or their numbers. */
+static bool times_differ(struct evd_text before, struct evd_text after, struct evd_arena *arena) {
+    const struct evd_meta_time was = evd_meta_time_of(before), is = evd_meta_time_of(after);
+    if (before.size_bytes == 0 || after.size_bytes == 0) return false;
+    if (was.has_days && is.has_days) return fabs(was.days - is.days) > fmax(was.days, is.days) / 10;
+    return !evd_text_equal(digits_of(before, arena), digits_of(after, arena));
+}
+
+/* Likewise, only a total that became a subgroup counts, or the reverse. */
+static bool subgroups_differ(const struct evd_grade_conclusion *before, const struct evd_grade_conclusion *after) {
+    return before->outcome.size_bytes > 0 && after->outcome.size_bytes > 0 &&
+           (before->subgroup.size_bytes == 0) != (after->subgroup.size_bytes == 0);
 }
 
 static bool statements_differ(const struct evd_grade_conclusion *before, const struct evd_grade_conclusion *after) {
@@ -159,7 +188,8 @@ static void find_parts(struct evd_conclusion_change *change, struct evd_arena *a
                  {EVD_TEXT("size"), sizes_differ(was->size.value, is->size.value)},
                  {EVD_TEXT("certainty"),
                   was->certainty.value != 0 && is->certainty.value != 0 && was->certainty.value != is->certainty.value},
-                 {EVD_TEXT("time"), times_differ(was, is)},
+                 {EVD_TEXT("time"), times_differ(was->time, is->time, arena)},
+                 {EVD_TEXT("subgroup"), subgroups_differ(was, is)},
                  {EVD_TEXT("restriction"), !evd_uuid_equal(was->restriction, is->restriction)},
                  {EVD_TEXT("wording"), statements_differ(was, is)}};
     change->parts.items = EVD_NEW_ARRAY(arena, struct evd_text, EVD_COUNT_OF(parts));

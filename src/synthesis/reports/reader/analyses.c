@@ -27,7 +27,8 @@ struct evd_outcome evd_report_analyses_read(struct evd_call *call, struct evd_re
     analyses->data.scope = (struct evd_review_scope){
         .kind = protocol.statements->kind.value,
         .subjects = protocol.statements->subjects.value,
-        .subjects_name = evd_meta_name(protocol.statements->subjects_name, NULL, report->totals)};
+        .subjects_name = evd_review_subjects_name(evd_meta_name(protocol.statements->subjects_name, "", report->totals),
+                                                  report->totals)};
     if ((report->request.parts & EVD_REPORT_ONE_ANALYSIS) != 0) {
         analyses->items = evd_analysis_find(plan, call->ids.analysis);
         analyses->count = 1;

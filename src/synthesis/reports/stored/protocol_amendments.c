@@ -111,7 +111,7 @@ static void add_plan_edits(struct changes *changes, const struct source *source,
     struct evd_arena *arena = evd_call_arena(changes->reading->call);
     const struct evd_analysis_plan *before = labelled(changes, earlier, later),
                                    *after = labelled(changes, later, later);
-    const struct evd_plan_ends ends = {.before = before, .after = after, .is_published = true};
+    const struct evd_plan_ends ends = {.before = before, .after = after, .are_defaults_planned = true};
     add_edit(changes, source, evd_plan_change(ends, evd_methods_subject(), arena));
     if (after->analyses.count > 0 && later->base.stamp < changes->planned) changes->planned = later->base.stamp;
     for (size_t i = 0; i < before->analyses.count; i++)
@@ -188,7 +188,7 @@ static struct evd_protocol_change compare_ends(void *self, const struct evd_plan
     else if (history->in == EVD_IN_ANALYSIS_PLAN)
         net = evd_plan_change((struct evd_plan_ends){.before = labelled(changes, before, after),
                                                      .after = labelled(changes, after, after),
-                                                     .is_published = first->period > 0},
+                                                     .are_defaults_planned = evd_edits_leave_plan(first, last)},
                               first->change.amendment.subject, evd_call_arena(call));
     else
         net = compare(history, scoped(start, before, evd_call_arena(call)), scoped(end, after, evd_call_arena(call)),

@@ -18,6 +18,8 @@ export function StatementsSection({ id, title, fields, protocol: { version, stat
   const { api } = useProject();
   const isEmpty = !fields.some(({ name }) => name in statements);
   const hasText = fields.some(({ name, kind }) => kind !== 'choice' && name in statements);
+  // The daemon keeps this one if it is omitted.
+  const cleared = statements.subjectsName === undefined ? {} : { subjectsName: '' };
   return (
     <Section id={id} title={title}>
       {children}
@@ -26,7 +28,7 @@ export function StatementsSection({ id, title, fields, protocol: { version, stat
         fields={fields}
         stored={statements}
         editLabel={`${hasText ? 'Edit' : 'Add'} the ${title.toLowerCase()}`}
-        onSave={(values) => api.post('/protocol', {}, { baseVersion: version, statements: values })}
+        onSave={(values) => api.post('/protocol', {}, { baseVersion: version, statements: { ...cleared, ...values } })}
       >
         {isEmpty ? <p class="muted">Not stated.</p> : <TextList fields={fields} values={statements} />}
       </TextEditor>

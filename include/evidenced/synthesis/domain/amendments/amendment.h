@@ -46,7 +46,7 @@ struct evd_protocol_change evd_outcomes_change(const struct evd_form_version *be
 
 struct evd_plan_ends {
     const struct evd_analysis_plan *before, *after;
-    bool is_published; /* a version precedes the change, so its defaults count as chosen */
+    bool are_defaults_planned; /* as after a version, although nobody chose them */
 };
 
 /** The subject of a change of the review's methods. */

@@ -19,9 +19,9 @@ struct evd_analysis_definition evd_definition_with_methods(const struct evd_anal
 
 bool evd_definition_follows(const struct evd_analysis_definition *definition, const struct evd_review_methods *methods);
 
-/** A new definition that asks for no model takes that of the plan's methods. */
-struct evd_analysis_definition evd_new_definition_in(const struct evd_analysis_definition *definition,
-                                                     const struct evd_analysis_plan *plan);
+/** A definition that asks for no model takes that of the plan's methods. */
+struct evd_analysis_definition evd_definition_in_plan(const struct evd_analysis_definition *definition,
+                                                      const struct evd_analysis_plan *plan);
 
 /** Store the methods, and change the analyses that followed the earlier ones. With `changes_all`, also the others. */
 void evd_plan_choose_methods(struct evd_analysis_plan *plan, struct evd_review_methods methods, bool changes_all,

@@ -47,8 +47,8 @@ struct evd_evidence {
     const struct evd_meta_fit *fit; /* not fitted if no study gives an estimate, and there are no effects then */
     struct evd_evidence_row *rows;  /* of the total or the subgroup, also those without an estimate */
     size_t row_count, study_count;
-    size_t trial_count, observational_count; /* studies whose design is recorded so */
-    size_t retracted_count;                  /* studies with a retracted report */
+    size_t trial_count, observational_count, other_design_count; /* studies whose design is recorded so */
+    size_t retracted_count;                                      /* studies with a retracted report */
     size_t unestimated_count, unsized_count; /* studies without an estimate, and without the size of an arm */
     double participants;                     /* as far as they are known */
     bool has_clusters;                       /* which count with their effective size */

@@ -132,7 +132,9 @@ static const char *studies_of(const struct run *run, const struct evd_grade_row_
     if (observational > 0 && (trials > 0 || is_randomised))
         return EVD_META_PRINT(run->arena, "%s, %s observational", evd_count_studies((size_t)count, run->arena),
                               observational == count ? "all" : evd_count_digits((size_t)observational, run->arena));
-    if (!is_rated) return evd_count_studies((size_t)count, run->arena);
+    /* Another design may or may not be randomised. */
+    if (!is_rated || (is_randomised && evidence != NULL && evidence->other_design_count > 0))
+        return evd_count_studies((size_t)count, run->arena);
     if (!is_randomised) return evd_count_text(count, "non-randomised study", "non-randomised studies", run->arena);
     return evd_count_text(count, run->words.trial, EVD_META_PRINT(run->arena, "%ss", run->words.trial), run->arena);
 }

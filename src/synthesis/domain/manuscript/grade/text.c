@@ -1,6 +1,7 @@
 #include "synthesis/domain/manuscript/grade/text.h"
 
 #include "evidenced/base/rounding.h"
+#include "evidenced/synthesis/domain/grade/conclusion.h"
 #include "evidenced/synthesis/domain/wording/counts.h"
 
 #include <assert.h>
@@ -77,7 +78,12 @@ static const char *change(const struct evd_grade_format *format, int per, double
     const double rounding_error = per > 0 ? 1e-12 : fmin(1e-12, pow(10, -2 - decimals_of_means(format)));
     if (fabs(difference) <= rounding_error) return EVD_META_PRINT(format->arena, "0%s", unit);
     if (per > 0) return EVD_META_PRINT(format->arena, "%s %s%s", size, difference < 0 ? "fewer" : "more", unit);
-    return EVD_META_PRINT(format->arena, "%s%s %s", size, unit, difference < 0 ? "lower" : "higher");
+    const struct evd_pooling *pooling = format->evidence->pooling;
+    if (!evd_result_has_reversed_scale(&pooling->meta))
+        return EVD_META_PRINT(format->arena, "%s%s %s", size, unit, difference < 0 ? "lower" : "higher");
+    if (pooling->better == 0) return EVD_META_PRINT(format->arena, "%s%s%s", difference < 0 ? "−" : "", size, unit);
+    return EVD_META_PRINT(format->arena, "%s%s %s", size, unit,
+                          (difference < 0) == (pooling->better == EVD_BENEFIT_LOWER) ? "better" : "worse");
 }
 
 struct evd_grade_phrase evd_grade_difference(const struct evd_grade_format *format, int per,

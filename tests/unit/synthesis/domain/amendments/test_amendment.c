@@ -178,7 +178,7 @@ static struct evd_protocol_change analysis_change(struct evd_analysis_definition
     struct evd_analysis before = {.id = {{1}}, .version = 1, .definition = was};
     struct evd_analysis after = {.id = {{1}}, .version = 2, .definition = is};
     return evd_plan_change(
-        (struct evd_plan_ends){.is_published = true,
+        (struct evd_plan_ends){.are_defaults_planned = true,
                                .before = &(struct evd_analysis_plan){.analyses = {&before, was != NULL}},
                                .after =
                                    &(struct evd_analysis_plan){.base.stamp = 20, .analyses = {&after, is != NULL}}},
@@ -319,7 +319,16 @@ START_TEST(a_version_or_a_reason_ends_an_amendment) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: amendments", stating_the_question_is_no_change_but_clearing_and_restating_it_is,
+START_TEST(a_default_that_was_left_with_a_reason_was_a_plan) {
+    const struct evd_plan_edit edits[] = {{0}, {.has_reason = true}, {.period = 1}};
+    ck_assert(!evd_edits_leave_plan(&edits[0], &edits[0]));
+    ck_assert(evd_edits_leave_plan(&edits[0], &edits[1]));
+    ck_assert(evd_edits_leave_plan(&edits[2], &edits[2]));
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: amendments", a_default_that_was_left_with_a_reason_was_a_plan,
+              stating_the_question_is_no_change_but_clearing_and_restating_it_is,
               the_kind_of_question_changes_only_if_it_was_stated, an_event_or_a_rank_changes_only_if_it_was_stated,
               a_first_event_is_a_change_only_if_it_reverses_the_sides_of_counts, criteria_are_compared_by_line,
               a_long_change_is_cut_between_characters, only_the_listed_outcomes_of_a_form_count,
