@@ -35997,6 +35997,9 @@ components:
           type: string
           format: date-time
           description: When it was stored.
+        ownModel:
+          type: boolean
+          description: It keeps its model when the review's methods change, even if they now have the same.
     AnalysisArm:
       type: object
       description: "One side's numbers as they are pooled: combined, converted, and divided by any design effect."
@@ -46468,6 +46471,17 @@ components:
           items:
             $ref: "#/components/schemas/GradeRow"
           description: The outcomes, in order.
+        interventionPhrase:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The intervention as the singular subject of a conclusion, such as "treatment with statins". It is used with
+            `comparatorPhrase`.
+        comparatorPhrase:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The comparator as it reads after "compared with".
     GradeDefinitionInput:
       type: object
       description: What a summary-of-findings table shows.
@@ -46515,6 +46529,21 @@ components:
           items:
             $ref: "#/components/schemas/GradeRowInput"
           description: The outcomes, in order.
+        interventionPhrase:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: The intervention as the singular subject of a conclusion, such as "treatment with statins". It is used with
+            `comparatorPhrase`.
+        comparatorPhrase:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: The comparator as it reads after "compared with".
       additionalProperties: false
     GradeDesign:
       type: string
@@ -46830,6 +46859,12 @@ components:
           items:
             $ref: "#/components/schemas/NamedId"
           description: What its subgroup, and the outcome in its title, refer to. Send them back.
+        outcomePhrase:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The outcome as it reads inside its conclusion. For counts, rates and hazards it names the event, as in "the
+            risk of death from stroke".
     GradeRowInput:
       type: object
       description: One outcome, with an analysis or a narrative. A setting that the analysis's measure does not use is ignored.
@@ -46935,6 +46970,14 @@ components:
           items:
             $ref: "#/components/schemas/NamedIdInput"
           description: What its subgroup, and the outcome in its title, refer to. Send them back.
+        outcomePhrase:
+          type:
+            - string
+            - "null"
+          maxLength: 400
+          x-max-bytes: 400
+          description: The outcome as it reads inside its conclusion. For counts, rates and hazards it names the event, as in "the
+            risk of death from stroke".
       additionalProperties: false
     GradeRowView:
       type: object

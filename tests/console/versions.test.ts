@@ -171,6 +171,6 @@ story('a reversed conclusion is the first thing on the Changes page', async () =
   const page = await open(published.review.admin, `/projects/${published.review.project}/versions/${version}/changes`);
   await sees(card(page, 'Conclusions'), 'Changed: direction');
   assert.equal(await page.locator('main h2').first().innerText(), 'Conclusions');
-  assert.match((await rowsOf(page, 'Conclusions')).join(), /better results .* High certainty\. .* worse results/);
+  assert.match((await rowsOf(page, 'Conclusions')).join(), /better outcome\. High certainty\. .* worse outcome/);
   await audit(page, 'changes-conclusions');
 });

@@ -144,3 +144,20 @@ test('a further analysis belongs to the main one of its own time', async () => {
   }
   assert.match(textOf(await manuscriptOf(review)), /\(analysis 4, [^)]*compare analysis 3\)/);
 });
+
+test('an analysis keeps its own model when the methods pass through it', async () => {
+  const review = await gradedReview(daemon);
+  await chooseMethods(review, {});
+  await redefine(review, (await plan(review)).items[0]!.id, { model: 'inverseVariance' });
+  await chooseMethods(review, { model: 'inverseVariance' });
+  await redefine(review, (await plan(review)).items[0]!.id, { name: 'Common effect' });
+  await chooseMethods(review, { model: 'reml' });
+  assert.deepEqual(await models(review), ['inverseVariance', 'reml']);
+});
+
+test('only a main analysis can be named as one', async () => {
+  const review = await gradedReview(daemon);
+  const definition = { ...(await plan(review)).items[0]!.definition, role: 'subgroup', mainAnalysisId: review.form };
+  const { json } = await review.admin.post(`${review.path}/analyses`, { definition });
+  assert.equal(json.errors[0].pointer, '/definition/mainAnalysisId');
+});

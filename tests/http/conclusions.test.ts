@@ -30,7 +30,7 @@ test('a version stores its conclusions, and the same ones are unchanged', async 
     direction: 'benefit',
     size: 'important',
     certainty: 'high',
-    statement: 'Pain at 8 weeks: the intervention (Drug versus Placebo) improves the outcome.',
+    statement: 'Pain at 8 weeks: the intervention (Drug versus Placebo) improves this outcome.',
     intervention: 'Drug',
     comparator: 'Placebo',
     outcome: 'Pain at 8 weeks',
@@ -61,7 +61,7 @@ test('a changed direction comes first, before and after the rating is confirmed'
   assert.match(text, /^One conclusion differs from the previous version\./);
   assert.match(
     text,
-    /changed in direction\. Before: .* improves the outcome\. High certainty\. Now: .* worsens the outcome/,
+    /changed in direction\. Before: .* improves this outcome\. High certainty\. Now: .* worsens this outcome/,
   );
   assert.doesNotMatch(text, /unchanged/);
   const second = await published.save('Update');

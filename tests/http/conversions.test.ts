@@ -277,7 +277,7 @@ test('an SMD is called Hedges’ g only if some row is one', async () => {
   const conversions = { otherMeasures: true, signs: [{ reversed: false }] };
   const mixed = await analysed(review, { measure: 'SMD', outcomes: ['Pain'], conversions });
   assert.match(mixed.methods, /Hedges' g/);
-  assert.match(textOf(await manuscriptOf(review), 'measures'), /as Hedges' g/);
+  assert.match(textOf(await manuscriptOf(review), 'measures'), /\(Hedges' g where calculated from means\)/);
 
   const exclusions = mixed.studies.slice(2).map(({ id }) => ({ studyId: id, reason: 'Means' }));
   const converted = await edited(review, mixed, { exclusions });

@@ -85,7 +85,7 @@ test('an analysis is reported with the numbers of its result, and shared methods
   assert.ok(forestSvg.includes(estimate!));
   for (const sentence of [
     `In 10 studies with 2,000 participants, the pooled mean difference was ${estimate} VAS (95% CI ${lower} to ${upper};`,
-    'Pain at 8 weeks: the intervention (Drug versus Placebo) was associated with a better outcome.',
+    'Pain (8 weeks): the intervention (Drug versus Placebo) was associated with a better outcome.',
     `I² was ${Math.round(Number(total!.i2))}%`,
     'was “Low” for 9 results and “High” for 1.',
     `ranged from ${twoPlaces(`${Math.min(...without)}`)} to ${twoPlaces(`${Math.max(...without)}`)}.`,

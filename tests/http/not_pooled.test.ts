@@ -59,7 +59,7 @@ test('cohorts with a hazard ratio and a risk ratio are printed beside the pooled
 
   const manuscript = await manuscriptOf(review);
   const table = textOf(manuscript, 'not-pooled');
-  const number = /^(Table \d+) gives 2 results that are in no analysis/.exec(table)![1];
+  const number = /^(Table \d+) gives 2 results that were not pooled/.exec(table)![1];
   assert.match(
     table,
     /S2.* \| Stroke, 1 year \| Drug v Placebo: HR 1\.02 \(95% CI 0\.95 to 1\.10\) \| 48,000 \| age, smoking \| Does not give the odds ratio that is pooled\./,

@@ -50,7 +50,10 @@ test('the methods do not claim a minimum of ten studies that one analysis waives
   const { review, result } = await analysed({ smallStudyTests: true });
   const definition = { ...result.analysis.definition, name: 'Odds', measure: 'OR', smallStudyTests: false };
   await post(review, 'analyses', { definition });
-  assert.match(textOf(await manuscriptOf(review)), /no funnel plot, because we otherwise required at least 10 studies/);
+  assert.match(
+    textOf(await manuscriptOf(review)),
+    /no funnel plot, because we otherwise required an overall estimate from at least 10 studies/,
+  );
 });
 
 test('the estimator R0 is named in the methods and the script, and no client drops it unawares', async () => {

@@ -241,7 +241,7 @@ test('the table names its population and setting, and the text does not recite i
   const [, paragraph, caption] = await lines();
   assert.match(
     paragraph!,
-    /^Table \d+ summarises the findings\. The certainty was moderate for 1 outcome and low for 1\. We rated down for risk of bias \(2 outcomes\) and imprecision \(1 outcome\)\./,
+    /^Table \d+ summarises the findings \(Drug versus Placebo\)\. The certainty was moderate for 1 outcome and low for 1\. We rated down for risk of bias \(2 outcomes\) and imprecision \(1 outcome\)\./,
   );
   assert.doesNotMatch(paragraph!, /probably/);
   assert.match(caption!, /\. Population: Older adults\. Setting: Intensive care\.$/);
@@ -387,7 +387,7 @@ test('a table of single groups gives the estimate and its spread, and names no c
   assert.match(texts(await row())[5]!, /^5\.2% to 57\.0%$/);
   assert.match(
     (await row()).statement!,
-    /^Burnout: the proportion is about 21\.2%\. The studies ranged from 10\.0% to 40\.0%\.$/,
+    /^Burnout: the proportion is about 21\.2%\. The studies' estimates ranged from 10\.0% to 40\.0%\.$/,
   );
   assert.doesNotMatch(
     JSON.stringify((await row()).domains) + (await certaintyText(review)),

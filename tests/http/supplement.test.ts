@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
-import { confirm, pooled } from './support/analyses.js';
+import { chooseMethods, confirm, pooled, redefine } from './support/analyses.js';
 import { Caller, type Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { testData } from './support/data.js';
@@ -183,6 +183,22 @@ async function imported(path: string) {
 }
 
 const soreThroat = testData('reviews/sore-throat.rm5');
+test('choosing a published review’s own model is no amendment', { skip: soreThroat.skip }, async () => {
+  const { review } = await imported(soreThroat.path);
+  async function amendments() {
+    const protocol: Schemas['Protocol'] = await body(review.admin.get(`${review.path}/protocol`));
+    return protocol.amendments.map(({ summary }) => summary);
+  }
+  await chooseMethods(review, { model: 'derSimonianLaird', beggTest: true });
+  assert.deepEqual(await amendments(), []);
+  await chooseMethods(review, { model: 'reml' }, true);
+  assert.deepEqual(await amendments(), ['The statistical methods of several analyses were changed together.']);
+
+  const { id } = (await body(review.admin.get(`${review.path}/analyses`))).items[0]!;
+  const { event } = await redefine(review, id, { event: { name: 'sore throat', is: 'unwanted' } });
+  assert.equal(event, 'sore throat');
+});
+
 test('the main analyses of a published review are the six of its own table', { skip: soreThroat.skip }, async () => {
   const { review, numbers } = await imported(soreThroat.path);
   assert.deepEqual(numbers('main'), ['1.1', '1.5', '4.1', '4.4', '4.7', '4.8']);
@@ -195,8 +211,8 @@ test('the main analyses of a published review are the six of its own table', { s
   assert.equal(analysesIn(parts.paper).length, 6);
   assert.doesNotMatch(JSON.stringify(parts.paper), /not sought/, 'the file does not say what its authors sought');
   assert.doesNotMatch(textOf(parts.paper, 'synthesis'), /\(analys/, 'the six share their methods');
-  assert.match(textOf(parts.paper, 'reporting-bias'), /It is not known for every study whether it reported/);
-  assert.match(textOf(parts.paper, 'reporting-bias-methods'), /^Where we could not tell whether a study had reported/);
+  assert.match(textOf(parts.paper, 'reporting-bias'), /we could not establish whether an outcome had been reported/);
+  assert.match(textOf(parts.paper, 'reporting-bias-methods'), /^We examined small-study effects/);
   assert.match(textOf(parts.paper, 'characteristics'), /The years of publication ranged from 1950 to 2003\./);
   assert.match(
     textOf(parts.paper, 'bias'),

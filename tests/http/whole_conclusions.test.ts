@@ -11,6 +11,7 @@ import { means, trial } from './support/pooling.js';
 import type { Tree } from './support/results.js';
 import type { Review } from './support/review.js';
 import { body } from './support/screening.js';
+import { TRIAL_QUESTIONS, trialWith } from './support/trials.js';
 
 let daemon: Daemon;
 before(async () => (daemon = await Daemon.start()));
@@ -44,6 +45,36 @@ test('a conclusion names its comparator and its whole outcome', async () => {
   assert.ok(textOf(await manuscriptOf(made), 'analysis-').includes(`was high. The ${claim}`), 'under its heading');
 });
 
+test('the authors’ phrases stand in the sentence, and the names stay in its lead', async () => {
+  const made = await review([counts('Death from breast cancer', 90, 60)]);
+  await confirm(made, DEATH);
+  const sides = { interventionPhrase: 'aspirin', comparatorPhrase: 'warfarin' };
+  const [row] = await rateAll(made, { size: 'moderate' }, { outcomePhrase: 'dying of breast cancer' }, sides);
+  const claim = 'ompared with warfarin, aspirin increases the risk of dying of breast cancer.';
+  assert.equal(row!.statement, `Death from breast cancer at 5 years: c${claim}`);
+  assert.ok(textOf(await manuscriptOf(made), 'analysis-').includes(`was high. C${claim}`));
+});
+
+test('a total of one subgroup names it', async () => {
+  for (const settings of [{}, { subgroupsWithin: 'participants', subgroups: [{ name: 'Women' }] }]) {
+    const made = await reviewOf(
+      daemon,
+      [trialWith({ '1 year': [{ means: [30, 40], subgroup: 'Women' }] })],
+      TRIAL_QUESTIONS,
+    );
+    await confirm(made, settings);
+    assert.match(textOf(await manuscriptOf(made), 'analysis-'), /\(subgroup: Women\): the intervention/);
+    assert.match((await rateAll(made, { size: 'small' }))[0]!.statement!, /^Pain at 1 year \(subgroup: Women\): /);
+  }
+});
+
+test('a row of survivors says what was counted', async () => {
+  const made = await review([counts('Death', 90, 60)]);
+  await confirm(made, { better: 'lower' });
+  const [row] = await rateAll(made, { size: 'moderate' }, { outcome: 'Survival', eventFree: true });
+  assert.match(row!.statement!, /^Survival \(5 years\): .* increases the risk of the event \(Death\), which is a harm/);
+});
+
 test('conclusions at two times say when, whatever their rows are called', async () => {
   const made = await review([counts('Death', 90, 60, { time: '30 days' }), counts('Death', 60, 90)]);
   const { sorting, proposals } = await proposed(made);
@@ -54,8 +85,8 @@ test('conclusions at two times say when, whatever their rows are called', async 
   assert.deepEqual(
     (await rateAll(made, { size: 'moderate' })).map(({ statement }) => statement),
     [
-      'Death at 30 days: the intervention (Aspirin versus Warfarin) increases the risk.',
-      'Death at 5 years: the intervention (Aspirin versus Warfarin) reduces the risk.',
+      'Death (30 days): the intervention (Aspirin versus Warfarin) increases the risk.',
+      'Death (5 years): the intervention (Aspirin versus Warfarin) reduces the risk.',
     ],
   );
 });
@@ -98,8 +129,17 @@ test('cohorts beside trials are marked, counted, and contradict a rating as rand
     /as randomised, but it has 2 observational studies/,
   );
   assert.deepEqual(forestSvg.match(/S\d n\.d\. °/g), ['S2 n.d. °', 'S3 n.d. °']);
-  assert.match(forestSvg, /An observational study, beside trials/);
+  assert.match(forestSvg, /An observational study\./);
   assert.equal(forestSvg.match(/>·</g)!.length, 2);
+});
+
+test('cohorts beside studies of no stated design are not all non-randomised', async () => {
+  const unstated = (): Tree =>
+    Object.fromEntries(Object.entries(counts('Death', 60, 90)()).filter(([id]) => id !== 'design'));
+  const made = await review([unstated, counts('Death', 60, 90, { design: 'cohort' })]);
+  assert.equal((await pooled(made, await confirm(made, DEATH))).forestSvg.match(/n\.d\. °/g)!.length, 1);
+  const [row] = await rateAll(made, { design: 'nonRandomised' });
+  assert.equal(row!.cells[1]!.lines[1], '(2 studies, 1 observational)');
 });
 
 test('studies of another design are not called randomised trials', async () => {
@@ -125,7 +165,7 @@ test('a converted result whose sign goes against its outcome’s direction is a 
   const { forestSvg, methods } = await redefine(made, id, signed(false));
   assert.deepEqual(await findings(made, 'analysis'), []);
   assert.doesNotMatch(forestSvg, /Hedges/);
-  assert.match(methods, /as Hedges' g where calculated from means/);
+  assert.match(methods, /\(Hedges' g where calculated from means\)/);
 });
 
 test('9 fewer per 1,000 is not a large reduction where 50 is the least that matters', async () => {

@@ -64,11 +64,16 @@ export function judgement(steps: Steps = {}, design: Schemas['GradeDesign'] = 'r
 export const seen = (row: Row) => ({ rowId: row.id, baseVersion: row.rating?.version ?? 0, resultId: row.result!.id });
 
 /** Stores the proposed table with these members in its rows, and rates each row. Returns the rows. */
-export async function rateAll(review: Review, rating: object = {}, members: object = {}): Promise<Row[]> {
+export async function rateAll(
+  review: Review,
+  rating: object = {},
+  members: object = {},
+  table: object = {},
+): Promise<Row[]> {
   const post = (path: string, request: object) => body(review.admin.post(`${review.path}/${path}`, request));
   const { definition } = (await summaryOf(review)).proposals[0]!;
   const rows = definition.rows.map((row) => ({ ...row, ...members }));
-  const { id } = await post('grade-tables', { definition: { ...definition, rows } });
+  const { id } = await post('grade-tables', { definition: { ...definition, ...table, rows } });
   for (const row of (await summaryOf(review)).tables[0]!.rows)
     await post(`grade-tables/${id}/rate`, { ...seen(row), judgement: { ...judgement(), ...rating } });
   return (await summaryOf(review)).tables[0]!.rows;

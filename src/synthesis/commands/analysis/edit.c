@@ -51,8 +51,7 @@ static void identify(struct evd_call *call, struct edit *edit) {
     const struct evd_analysis *stored = evd_analysis_find(naming.plan, call->ids.analysis);
     edit->replaced = stored == NULL ? NULL : stored->definition;
     edit->definition = evd_definition_identify(edit->definition, edit->replaced, naming);
-    if (stored == NULL ||
-        (!edit->resets_omitted && evd_definition_follows(edit->replaced, evd_review_methods_of(edit->plan))))
+    if (stored == NULL || (!edit->resets_omitted && evd_analysis_follows(stored, evd_review_methods_of(edit->plan))))
         *edit->definition = evd_definition_in_plan(edit->definition, edit->plan);
     if (stored != NULL && !edit->resets_omitted)
         edit->definition = evd_analysis_with_kept_event(
@@ -85,7 +84,10 @@ static bool changes_no_analysis(const struct edit *edit) {
 static struct evd_analysis_plan next_plan(struct evd_call *call, const struct edit *edit) {
     struct evd_arena *arena = evd_call_arena(call);
     struct evd_analysis_plan next = *edit->plan;
+    const struct evd_analysis *stored = evd_analysis_find(edit->plan, analysis_id(call, edit));
     const struct evd_analysis analysis = {.id = analysis_id(call, edit),
+                                          .has_own_model = stored != NULL && edit->definition != NULL &&
+                                                           evd_analysis_keeps_own_model(stored, edit->definition),
                                           .version = edit->base_version + 1,
                                           .definition = edit->definition,
                                           .actor = call->caller,
@@ -105,8 +107,7 @@ static struct evd_analysis_plan next_plan(struct evd_call *call, const struct ed
     if (edit->methods != NULL) evd_plan_choose_methods(&next, *edit->methods, edit->changes_all, arena);
     evd_import_doubts_confirm(&next, edit->confirmed, call->caller, call->now_ms, arena);
     if (!changes_no_analysis(edit))
-        EVD_LIST_PUT(arena, next.analyses, evd_analysis_find(edit->plan, analysis.id),
-                     edit->definition == NULL ? NULL : &analysis);
+        EVD_LIST_PUT(arena, next.analyses, stored, edit->definition == NULL ? NULL : &analysis);
     return next;
 }
 
@@ -130,6 +131,7 @@ static struct evd_outcome refuse_content(struct evd_call *call, const struct edi
         if (!evd_uuid_is_nil(edit->definition->bias_form) && edit->bias_form == NULL)
             evd_errors_note(errors, EVD_TEXT("/definition/biasFormId"), EVD_ERROR_UNKNOWN_FORM);
         evd_analysis_definition_check(edit->definition, next.sorting, errors);
+        evd_analysis_main_check(edit->definition, edit->replaced, &next, errors);
         if (edit->base_version > 0 && !edit->resets_omitted)
             evd_analysis_update_check(edit->replaced, edit->definition, errors);
     }
@@ -275,7 +277,7 @@ static void list_derive(struct evd_call *call) {
                                      .outcome_sorting = &outcome_sorting,
                                      .methods = &methods};
     for (const struct evd_analysis *each = list.items.items; each < list.items.items + list.items.count; each++)
-        list.own_model_count += !evd_definition_follows(each->definition, &methods);
+        list.own_model_count += !evd_analysis_follows(each, &methods);
     evd_call_receipt(call, &evd_type_analysis_list, &list);
 }
 

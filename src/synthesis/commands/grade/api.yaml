@@ -125,6 +125,7 @@ types:
     members:
       id: Your id for the row, unique in the table.
       outcome: The outcome's name.
+      outcomePhrase: The outcome as it reads inside its conclusion. For counts, rates and hazards it names the event, as in "the risk of death from stroke".
       followUp: When it was measured. The absolute effect of a hazard ratio needs it.
       analysisId: The analysis, which must make the table's comparison.
       subgroup: The name of one of its subgroups. By default, its total.
@@ -144,6 +145,8 @@ types:
       title: By default, the comparison.
       population: Who the findings apply to. By default, the protocol's population.
       setting: Where the studies were done.
+      interventionPhrase: The intervention as the singular subject of a conclusion, such as "treatment with statins". It is used with `comparatorPhrase`.
+      comparatorPhrase: The comparator as it reads after "compared with".
       interventionId: The intervention, as in the analyses.
       comparatorId: The comparator, as in the analyses.
       rows: The outcomes, in order.

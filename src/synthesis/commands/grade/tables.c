@@ -62,6 +62,13 @@ static struct evd_grade_table next_table(struct evd_call *call, const struct edi
     return next;
 }
 
+static bool has_phrase(const struct evd_grade_definition *definition) {
+    bool has = definition->intervention_phrase.size_bytes + definition->comparator_phrase.size_bytes > 0;
+    for (size_t i = 0; i < definition->rows.count; i++)
+        has |= definition->rows.items[i].phrase.size_bytes > 0;
+    return has;
+}
+
 static struct evd_outcome edit_refuse(struct evd_call *call) {
     const struct edit *edit = call->state;
     const struct evd_grade_table *stored = edit->stored.table;
@@ -81,6 +88,7 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
     evd_grade_outside_results_check(edit->definition, stored_definition(edit), edit->syntheses, errors);
     if (edit->included_count != NULL)
         evd_grade_claims_check(edit->definition, stored_definition(edit), *edit->included_count, errors);
+    if (errors->count == 0 && has_phrase(edit->definition)) return evd_call_require_level(call, EVD_LEVEL_METHODS);
     const bool states_scope = edit->definition->population.size_bytes > 0 || edit->definition->setting.size_bytes > 0;
     if (errors->count == 0 && (states_scope || evd_grade_asks_overall_risk(edit->definition)))
         return evd_call_require_level(call, EVD_LEVEL_MEANINGS);

@@ -242,10 +242,11 @@ static bool had_planned_methods(struct evd_plan_ends ends) {
 }
 
 /* What was planned for the analysis. A change of the review's methods is an amendment of its own. */
-static struct evd_analysis_definition as_planned(const struct evd_analysis_definition *was,
+static struct evd_analysis_definition as_planned(const struct evd_analysis *earlier,
                                                  const struct evd_analysis_definition *is, struct evd_plan_ends ends) {
+    const struct evd_analysis_definition *was = earlier->definition;
     if (!had_planned_methods(ends)) return with_first_choices(*was, is);
-    if (!evd_definition_follows(was, evd_review_methods_of(ends.before))) return *was;
+    if (!evd_analysis_follows(earlier, evd_review_methods_of(ends.before))) return *was;
     return evd_definition_with_methods(was, evd_review_methods_of(ends.after));
 }
 
@@ -264,7 +265,7 @@ static struct evd_protocol_change analysis_change(struct evd_plan_ends ends, evd
     const struct evd_analysis_definition *definition = either->definition;
     struct evd_change_text wording = evd_change_text_new(arena), whole = evd_change_text_new(arena);
     if (was != NULL && is != NULL) {
-        const struct evd_analysis_definition planned = as_planned(was->definition, is->definition, ends);
+        const struct evd_analysis_definition planned = as_planned(was, is->definition, ends);
         compare_analyses(&wording, &planned, is->definition);
         if (!had_planned_methods(ends)) compare_analyses(&whole, was->definition, is->definition);
     } else {
@@ -297,9 +298,22 @@ static struct evd_text method_lines(const struct evd_review_methods *methods, st
         EVD_TEXT_ARG(methods->trim_fill.value == 0 ? EVD_TEXT("not used") : estimator));
 }
 
+/* A default model that no analysis had was never the review's. */
+static struct evd_review_methods methods_before(struct evd_plan_ends ends) {
+    struct evd_review_methods before = *evd_review_methods_of(ends.before);
+    bool is_used = ends.before->methods != NULL;
+    for (size_t i = 0; i < ends.before->analyses.count; i++)
+        is_used |= evd_analysis_follows(&ends.before->analyses.items[i], &before);
+    if (is_used) return before;
+    before.model = evd_review_methods_of(ends.after)->model;
+    before.hartung_knapp = evd_review_methods_of(ends.after)->hartung_knapp;
+    return before;
+}
+
 static struct evd_protocol_change methods_change(struct evd_plan_ends ends, struct evd_arena *arena) {
+    const struct evd_review_methods before = methods_before(ends);
     struct evd_change_text wording = evd_change_text_new(arena);
-    if (!evd_change_text_compare(&wording, method_lines(evd_review_methods_of(ends.before), arena),
+    if (!evd_change_text_compare(&wording, method_lines(&before, arena),
                                  method_lines(evd_review_methods_of(ends.after), arena)))
         return (struct evd_protocol_change){0};
     if (!had_planned_methods(ends)) return (struct evd_protocol_change){.first_choices = 1};

@@ -49,6 +49,8 @@ static struct evd_text joined(struct evd_text first, const char *separator, stru
                               struct evd_arena *arena) {
     struct evd_buffer out;
     if (second.size_bytes == 0 || first.size_bytes > SHOWN_BYTES) return first;
+    if (first.size_bytes > 0 && strstr(evd_text_copy(arena, first).bytes, evd_text_copy(arena, second).bytes) != NULL)
+        return first;
     evd_buffer_init(&out, arena, 0);
     evd_buffer_add_text(&out, first);
     evd_lines_separate(&out, separator);

@@ -5,6 +5,9 @@
 #include <assert.h>
 #include <stdlib.h>
 
+/* Only a choice of methods changes more analyses at once. */
+enum { MOST_JOINED_SENTENCES = 3 };
+
 struct run {
     struct evd_plan_history history;
     struct evd_net_changes net;
@@ -18,7 +21,7 @@ bool evd_edit_counts(const struct evd_plan_edit *edit, evd_stamp planned) {
 
 bool evd_edits_leave_plan(const struct evd_plan_edit *first, const struct evd_plan_edit *last) {
     for (const struct evd_plan_edit *edit = first; edit <= last; edit++)
-        if (edit->period > 0 || edit->has_reason) return true;
+        if (edit->follows_own_version || edit->has_reason) return true;
     return false;
 }
 
@@ -102,11 +105,14 @@ static int by_subject(const void *left, const void *right) {
 /* A reason belongs to a command, which may have changed several analyses. */
 static void join_commands(struct evd_net_changes *net, struct evd_arena *arena) {
     size_t count = 0;
-    for (size_t i = 0; i < net->count; i++)
-        if (count > 0 && evd_uuid_equal(net->items[count - 1].id, net->items[i].id))
-            evd_amendment_join(&net->items[count - 1], &net->items[i], arena);
-        else
-            net->items[count++] = net->items[i];
+    for (size_t first = 0, end = 0; first < net->count; first = end) {
+        struct evd_amendment joined = net->items[first];
+        for (end = first + 1; end < net->count && evd_uuid_equal(joined.id, net->items[end].id); end++)
+            evd_amendment_join(&joined, &net->items[end], arena);
+        if (end - first > MOST_JOINED_SENTENCES)
+            joined.summary = EVD_TEXT("The statistical methods of several analyses were changed together.");
+        net->items[count++] = joined;
+    }
     net->count = count;
 }
 

@@ -19,15 +19,20 @@ static struct evd_term own_name(const struct evd_analysis_rules *rules, struct e
     return evd_sorted_name_find(&rules->names.outcomes, evd_uuid_nil(), outcome).term;
 }
 
-/* The review's list comes first, then the definition. */
+/* The review's list comes first, then the definition, which may also name an event that the list only values. */
 static struct evd_event_meaning event_of(const struct evd_analysis_rules *rules, struct evd_term outcome) {
     const struct evd_outcome_event *stated = rules->definition->event;
+    const struct evd_event_meaning own =
+        stated == NULL ? (struct evd_event_meaning){0}
+                       : (struct evd_event_meaning){.name = evd_text_trim(stated->name), .value = stated->is.value};
     const struct evd_term names[] = {outcome, own_name(rules, outcome)};
     for (size_t at = 0; at < EVD_COUNT_OF(names); at++)
-        for (size_t i = 0; i < rules->form->event_count; i++)
-            if (evd_uuid_equal(rules->form->events[i].outcome, names[at].key)) return rules->form->events[i].meaning;
-    if (stated == NULL) return (struct evd_event_meaning){0};
-    return (struct evd_event_meaning){.name = evd_text_trim(stated->name), .value = stated->is.value};
+        for (size_t i = 0; i < rules->form->event_count; i++) {
+            const struct evd_event_meaning listed = rules->form->events[i].meaning;
+            if (evd_uuid_equal(rules->form->events[i].outcome, names[at].key))
+                return listed.name.size_bytes == 0 && listed.value == own.value ? own : listed;
+        }
+    return own;
 }
 
 /* Its name is dropped if the outcomes count different things. */

@@ -63,15 +63,15 @@ static size_t likeness(const struct evd_analysis_definition *whole, const struct
     return is_like ? 1 + 2 * whole->restrictions.count + (whole->measure.value == part->measure.value) : 0;
 }
 
-static bool stands_alone(const struct evd_analysis_definition *definition) {
+bool evd_analysis_stands_alone(const struct evd_analysis_definition *definition) {
     const enum evd_analysis_role role = evd_analysis_role_of(definition);
     return role == EVD_ANALYSIS_MAIN || role == EVD_ANALYSIS_OTHER;
 }
 
 evd_uuid evd_analysis_main_of(const struct evd_analysis_plan *plan, const struct evd_analysis_definition *definition) {
     const struct evd_analysis *named = evd_analysis_find(plan, definition->main_analysis);
-    if (stands_alone(definition)) return evd_uuid_nil();
-    if (named != NULL && stands_alone(named->definition)) return named->id;
+    if (evd_analysis_stands_alone(definition)) return evd_uuid_nil();
+    if (named != NULL && evd_analysis_stands_alone(named->definition)) return named->id;
     evd_uuid found = evd_uuid_nil();
     for (size_t i = 0, best = 0; i < plan->analyses.count; i++) {
         const struct evd_analysis *each = &plan->analyses.items[i];

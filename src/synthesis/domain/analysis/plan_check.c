@@ -323,6 +323,17 @@ static bool turns_by_omission(const struct evd_analysis_definition *stored,
            next->better.value == evd_direction_reversed(evd_direction_of_event(stored->event->is.value));
 }
 
+void evd_analysis_main_check(const struct evd_analysis_definition *next, const struct evd_analysis_definition *stored,
+                             const struct evd_analysis_plan *plan, struct evd_errors *errors) {
+    if (evd_uuid_is_nil(next->main_analysis) ||
+        (stored != NULL && evd_uuid_equal(stored->main_analysis, next->main_analysis)))
+        return;
+    const struct evd_analysis *named = evd_analysis_find(plan, next->main_analysis);
+    if (named == NULL || !evd_analysis_stands_alone(named->definition))
+        note(errors, EVD_TEXT("/definition/mainAnalysisId"),
+             "Name an analysis of this review whose role is main or other.");
+}
+
 void evd_analysis_update_check(const struct evd_analysis_definition *stored, const struct evd_analysis_definition *next,
                                struct evd_errors *errors) {
     if (turns_by_omission(stored, next))

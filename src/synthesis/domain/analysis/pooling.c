@@ -377,6 +377,20 @@ static struct evd_text name_of(const struct evd_arm_sorting *sorting, struct evd
     return intervention == NULL ? ((struct evd_text){0}) : intervention->name;
 }
 
+/* The part of the participants to which every row is limited. */
+static struct evd_text shared_participants(const struct evd_pooling *pooling) {
+    for (size_t i = 0; i < pooling->view.rows.count; i++)
+        if (!evd_text_equal(pooling->details[i].participants, pooling->details[0].participants)) return EVD_TEXT("");
+    return pooling->view.rows.count == 0 ? EVD_TEXT("") : pooling->details[0].participants;
+}
+
+static struct evd_text only_subgroup_of(const struct evd_pooling *pooling) {
+    const struct evd_analysis_definition *definition = pooling->view.analysis->definition;
+    const struct evd_meta_result *result = &pooling->meta;
+    if (definition->subgroups_within.value != EVD_WITHIN_PARTICIPANTS) return shared_participants(pooling);
+    return result->subgroup_count == 1 && !result->subgroups[0].is_unstated ? result->subgroups[0].name : EVD_TEXT("");
+}
+
 static struct evd_pooling *pool(const struct evd_analysis *analysis, const struct evd_analysis_plan *plan,
                                 const struct evd_review_data *data, bool omits_leave_one_out, struct evd_arena *arena) {
     static const struct evd_form_data no_studies;
@@ -409,6 +423,7 @@ static struct evd_pooling *pool(const struct evd_analysis *analysis, const struc
     settings.omits_leave_one_out = omits_leave_one_out;
     pooling->meta = evd_meta_analyse(settings, run.rows.items, run.rows.count, arena);
     evd_meta_add_unconverted(&pooling->meta, settings, arena);
+    pooling->only_subgroup = only_subgroup_of(pooling);
     pooling->view.warning = warning_of(&run);
     evd_pooling_add_retractions(pooling, plan, data, arena);
     return pooling;

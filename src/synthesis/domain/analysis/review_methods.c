@@ -20,11 +20,17 @@ struct evd_analysis_definition evd_definition_with_methods(const struct evd_anal
     return next;
 }
 
-bool evd_definition_follows(const struct evd_analysis_definition *definition,
-                            const struct evd_review_methods *methods) {
-    const struct evd_analysis_definition following = evd_definition_with_methods(definition, methods);
-    return evd_analysis_model(definition) == evd_analysis_model(&following) &&
-           definition->hartung_knapp == following.hartung_knapp;
+static bool have_same_model(const struct evd_analysis_definition *a, const struct evd_analysis_definition *b) {
+    return evd_analysis_model(a) == evd_analysis_model(b) && a->hartung_knapp == b->hartung_knapp;
+}
+
+bool evd_analysis_follows(const struct evd_analysis *analysis, const struct evd_review_methods *methods) {
+    const struct evd_analysis_definition following = evd_definition_with_methods(analysis->definition, methods);
+    return !analysis->has_own_model && have_same_model(analysis->definition, &following);
+}
+
+bool evd_analysis_keeps_own_model(const struct evd_analysis *stored, const struct evd_analysis_definition *next) {
+    return stored->has_own_model && have_same_model(stored->definition, next);
 }
 
 struct evd_analysis_definition evd_definition_in_plan(const struct evd_analysis_definition *definition,
@@ -41,9 +47,14 @@ void evd_plan_choose_methods(struct evd_analysis_plan *plan, struct evd_review_m
     plan->analyses.items =
         evd_arena_copy(arena, plan->analyses.items, plan->analyses.count * sizeof *plan->analyses.items);
     for (struct evd_analysis *each = plan->analyses.items; each < plan->analyses.items + plan->analyses.count; each++) {
-        if (evd_definition_follows(each->definition, &methods)) continue;
-        if (!changes_all && !evd_definition_follows(each->definition, earlier)) continue;
+        if (!changes_all && !evd_analysis_follows(each, earlier)) {
+            /* Leaving a default may only have anticipated this choice. */
+            each->has_own_model = plan->methods != NULL || each->definition->role.value == EVD_ANALYSIS_SENSITIVITY;
+            continue;
+        }
         const struct evd_analysis_definition next = evd_definition_with_methods(each->definition, &methods);
+        each->has_own_model = false;
+        if (have_same_model(each->definition, &next)) continue;
         each->definition = evd_arena_copy(arena, &next, sizeof next);
         each->version++;
     }

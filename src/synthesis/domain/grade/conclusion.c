@@ -102,18 +102,28 @@ static struct evd_conclusion_subject subject_of(const struct evd_evidence *evide
     const struct evd_grade_row *row = evidence->row;
     const struct evd_pooling *pooling = evidence->pooling;
     const struct evd_timed_name timed = evd_finding_timed(row->outcome, pooling, row->subgroup, arena);
-    return (struct evd_conclusion_subject){.scope = pooling->scope,
-                                           .intervention = pooling->view.intervention,
-                                           .comparator = pooling->view.comparator,
-                                           .outcome = evd_text_trim(timed.name),
-                                           .event = pooling->event,
-                                           .time =
-                                               timed.times.size_bytes > 0 ? timed.times : evd_text_trim(row->follow_up),
-                                           .subgroup = row->subgroup,
-                                           .restriction = pooling->restricted_to,
-                                           .outcome_states_time = timed.states_times,
-                                           .is_event_free = evidence->is_event_free,
-                                           .better = pooling->better};
+    struct evd_conclusion_subject subject = {
+        .scope = pooling->scope,
+        .intervention = pooling->view.intervention,
+        .comparator = pooling->view.comparator,
+        .outcome = evd_text_trim(timed.name),
+        .event = pooling->event,
+        .time = timed.times.size_bytes > 0 ? timed.times : evd_text_trim(row->follow_up),
+        .subgroup = row->subgroup.size_bytes > 0 ? row->subgroup : pooling->only_subgroup,
+        .restriction = pooling->restricted_to,
+        .outcome_states_time = timed.states_times,
+        .is_event_free = evidence->is_event_free,
+        .better = pooling->better,
+        .phrases.outcome = evd_text_trim(row->phrase)};
+    /* Such a row is named for the opposite of what was counted. The outcome of a hazard may be either. */
+    if (subject.is_event_free && subject.event.size_bytes == 0 &&
+        evd_meta_measure_info(evidence->measure)->kind == EVD_META_EVENTS)
+        subject.event = pooling->outcome;
+    if (evidence->table != NULL) {
+        subject.phrases.intervention = evd_text_trim(evidence->table->intervention_phrase);
+        subject.phrases.comparator = evd_text_trim(evidence->table->comparator_phrase);
+    }
+    return subject;
 }
 
 struct evd_conclusion evd_evidence_conclusion(const struct evd_evidence *evidence, int certainty, int size,

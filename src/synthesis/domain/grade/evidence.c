@@ -104,7 +104,6 @@ static void count_studies(struct evd_evidence *evidence, struct evd_arena *arena
         const enum evd_study_design design =
             evidence->rows[i].shown == NULL ? EVD_DESIGN_UNSTATED : evidence->rows[i].shown->design;
         evidence->study_count += is_new;
-        evidence->trial_count += is_new && design == EVD_DESIGN_TRIAL;
         evidence->other_design_count += is_new && design == EVD_DESIGN_OTHER;
         evidence->observational_count += is_new && evd_design_is_observational(design);
         evidence->retracted_count += is_new && evd_uuids_contain(evidence->pooling->retracted, row->study_id);

@@ -362,6 +362,12 @@ static void add_analyses_table(struct evd_written_analyses analyses, struct evd_
     }
 }
 
+static bool has_several_comparisons(struct evd_written_analyses analyses, struct evd_text first) {
+    for (const struct evd_written_analysis *each = analyses.items; each < analyses.items + analyses.count; each++)
+        if (is_among(each, OF_MAIN) && each->sides.size_bytes > 0 && !evd_text_equal(each->sides, first)) return true;
+    return false;
+}
+
 /* Of the main analyses. */
 static void add_comparisons(struct evd_written_analyses analyses, struct evd_builder *builder) {
     struct scope scope = scope_new(analyses, builder);
@@ -374,8 +380,10 @@ static void add_comparisons(struct evd_written_analyses analyses, struct evd_bui
             scope_set(&scope, at,
                       is_among(&analyses.items[at], OF_MAIN) && evd_text_equal(analyses.items[at].sides, sides));
         if (sides.size_bytes == 0 || !scope.has[i] || !starts_at(scope, i)) continue;
-        const char *start = main_count < analyses.count ? "The main comparison was " : "The comparison was ";
-        evd_builder_print(builder, "%s" EVD_TEXT_FMT, named++ == 0 ? start : ", or ", EVD_TEXT_ARG(sides));
+        if (named++ == 0)
+            evd_builder_print(builder, "The %scomparison%s ", main_count < analyses.count ? "main " : "",
+                              has_several_comparisons(analyses, sides) ? "s were:" : " was");
+        evd_builder_print(builder, "%s" EVD_TEXT_FMT, named == 1 ? "" : "; ", EVD_TEXT_ARG(sides));
         if (scope.count < main_count) add_scope(scope, builder);
     }
     if (named > 0) evd_builder_print(builder, ". ");
@@ -384,11 +392,9 @@ static void add_comparisons(struct evd_written_analyses analyses, struct evd_bui
 static void add_measures(struct evd_written_analyses analyses, struct evd_builder *builder) {
     struct scope scope = scope_new(analyses, builder);
     size_t measure_count = 0;
-    bool has_several_outcomes = false;
     for (size_t i = 0; i < analyses.count; i++) {
         set_measure(&scope, i);
         measure_count += starts_at(scope, i);
-        has_several_outcomes |= !evd_text_equal(analyses.items[i].outcome, analyses.items[0].outcome);
     }
     evd_prose_section(builder, 2, "measures", evd_builder_worded(builder, "{Measure}s"));
     add_comparisons(analyses, builder);
@@ -400,10 +406,9 @@ static void add_measures(struct evd_written_analyses analyses, struct evd_builde
                           EVD_TEXT_ARG(analyses.items[i].measure));
         add_scope(scope, builder);
     }
-    evd_builder_print(builder, ", with 95%% confidence intervals (CI), for the outcome%s in ",
-                      has_several_outcomes ? "s" : "");
+    evd_builder_print(builder, ", with 95%% confidence intervals (CI; ");
     evd_builder_refer(builder, "analyses-table");
-    evd_builder_print(builder, ". ");
+    evd_builder_print(builder, "). ");
     ask_for_outcome_names(analyses, builder);
     evd_builder_begin_supplement(builder);
     add_analyses_table(analyses, builder);
@@ -422,23 +427,19 @@ static void add_reporting_bias_methods(struct evd_written_analyses analyses, str
     }
     evd_prose_section(builder, 2, "reporting-bias-methods", "Assessment of reporting bias");
     if (has_missing || !has_unsought)
-        evd_builder_print(builder, "%s outcome was sought and not found. ",
-                          count == 1 ? "We counted the included studies in which the"
-                                     : "For each analysis, we counted the included studies in which its");
-    if (has_unsought)
-        evd_builder_print(
-            builder,
-            "Where we could not tell whether a study had reported an outcome, we did not count it as missing. ");
+        evd_builder_print(builder,
+                          "To look for missing results, we checked which included studies did not report %s outcome. ",
+                          count == 1 ? "the" : "each");
     (void)add_topic(analyses, EVD_META_SMALL_STUDIES, OF_INDEPENDENT, true, builder);
     if (funnels < count)
-        evd_builder_print(builder, "%s, because we %srequired at least %d studies pooled in one model. ",
+        evd_builder_print(builder, "%s, because we %srequired an overall estimate from at least %d studies. ",
                           funnels == 0           ? "No funnel plot was drawn"
                           : funnels + 1 == count ? "The other analysis has no funnel plot"
                                                  : "The other analyses have no funnel plot",
                           has_exception ? "otherwise " : "", EVD_META_FUNNEL_MIN_STUDIES);
-    if (count < analyses.count)
+    if (count < analyses.count && funnels > 0)
         evd_builder_print(builder,
-                          "We did not repeat this assessment for the subgroup or sensitivity analyses of an outcome. ");
+                          "We did not repeat a funnel plot for subgroup or sensitivity analyses of the same results. ");
 }
 
 static void add_retraction_methods(struct evd_written_analyses analyses, struct evd_builder *builder) {
@@ -457,7 +458,7 @@ void evd_analyses_write_methods(struct evd_written_analyses analyses, struct evd
         evd_builder_gap(builder, EVD_PLACE_AUTHORS, "No analysis is stored. Say how the findings were summarised.");
         return;
     }
-    evd_builder_print(builder, "A study entered an analysis if it had a usable result for its %soutcome and times. ",
+    evd_builder_print(builder, "Each analysis included the studies with usable data for its %soutcome and time point. ",
                       compare_nothing(analyses, builder) ? "" : "comparison, ");
     (void)add_synthesis(analyses, OF_MAIN, true, builder);
     add_retraction_methods(analyses, builder);
@@ -555,10 +556,16 @@ static void add_asymmetry(struct evd_written_analyses analyses, struct evd_build
         scope_set(&scope, i, analyses.items[i].is_asymmetric);
         is_tested |= analyses.items[i].is_tested;
     }
-    if (scope.count > 0)
-        evd_builder_print(builder, "The regression test indicated funnel plot asymmetry at the 5%% level in %s %s. ",
-                          scope.count == 1 ? "analysis" : "analyses", numbers_of(scope, builder));
-    else if (is_tested)
+    for (size_t i = 0, named = 0; i < analyses.count; i++) {
+        const struct evd_written_analysis *each = &analyses.items[i];
+        if (!scope.has[i]) continue;
+        if (named == 0) evd_builder_print(builder, "The regression test indicated funnel plot asymmetry for ");
+        evd_builder_print(builder, "%s“" EVD_TEXT_FMT "” (analysis %s; " EVD_TEXT_FMT ")",
+                          evd_list_separator(named, scope.count), EVD_TEXT_ARG(each->title), each->number.bytes,
+                          EVD_TEXT_ARG(each->small_studies));
+        if (++named == scope.count) evd_builder_print(builder, ". ");
+    }
+    if (scope.count == 0 && is_tested)
         evd_builder_print(builder, "The regression test did not indicate funnel plot asymmetry at the 5%% level. ");
     (void)add_topic(analyses, EVD_META_ASYMMETRY_CAUTIONS, OF_INDEPENDENT, true, builder);
 }
@@ -578,7 +585,8 @@ static void add_missing_outcomes(struct evd_written_analyses analyses, struct ev
                           evd_prose_count(builder, most, "included study", "included studies"));
     else if (has_unsought)
         evd_builder_print(
-            builder, "It is not known for every study whether it reported each outcome, so results may be missing");
+            builder,
+            "For some studies, we could not establish whether an outcome had been reported, so results may be missing");
     else
         evd_builder_print(builder, "We found no included study that omitted %s outcome",
                           count > 1 ? "an analysed" : "the");

@@ -39,23 +39,14 @@ static bool ends_outcome(const struct sentence *sentence, struct evd_text name) 
                               evd_text_print(sentence->arena, ": " EVD_TEXT_FMT, EVD_TEXT_ARG(name)));
 }
 
-/* After "Pain (VAS), at rest", "at 8 weeks" would read as a part of the name. */
-static bool is_plain(struct evd_text outcome, struct evd_arena *arena) {
-    const char *name = evd_text_copy(arena, outcome).bytes;
-    return strpbrk(name, ",:;(") == NULL && strstr(name, " at ") == NULL;
-}
-
 struct evd_text evd_conclusion_lead(const struct evd_conclusion *conclusion, struct evd_arena *arena) {
     const struct sentence sentence = sentence_of(conclusion, arena);
     const struct evd_conclusion_subject *subject = sentence.subject;
-    struct evd_text outcome = evd_name_without_stop(evd_text_from(evd_meta_name(subject->outcome, "Outcome", arena)));
+    const struct evd_text outcome =
+        evd_name_without_stop(evd_text_from(evd_meta_name(subject->outcome, "Outcome", arena)));
     const char *list = "";
-    if (!subject->outcome_states_time && !ends_outcome(&sentence, subject->time)) {
-        if (evd_time_follows_at(subject->time) && is_plain(outcome, arena))
-            outcome = evd_name_with_time(outcome, subject->time, arena);
-        else
-            list = with_name(&sentence, list, "", subject->time);
-    }
+    if (!subject->outcome_states_time && !ends_outcome(&sentence, subject->time))
+        list = with_name(&sentence, list, "", subject->time);
     if (!ends_outcome(&sentence, subject->subgroup) && !evd_text_equal(subject->subgroup, subject->time))
         list = with_name(&sentence, list, "subgroup: ", subject->subgroup);
     list = with_name(&sentence, list, "", subject->restriction);
@@ -70,8 +61,18 @@ static const char *comparison(const struct sentence *sentence) {
     return second[0] == '\0' ? first : PRINT(sentence, "%s versus %s", first, second);
 }
 
+static const char *phrase(const struct sentence *sentence, struct evd_text text) {
+    return evd_meta_name(text, "", sentence->arena);
+}
+
+static bool has_side_phrases(const struct sentence *sentence) {
+    return sentence->subject->phrases.intervention.size_bytes > 0 &&
+           sentence->subject->phrases.comparator.size_bytes > 0;
+}
+
 /* "the intervention (Aspirin versus Warfarin)". An import may have named it just that. */
 static const char *agent(const struct sentence *sentence) {
+    if (has_side_phrases(sentence)) return phrase(sentence, sentence->subject->phrases.intervention);
     const char *role = sentence->words.treated;
     const bool is_named = !evd_text_equal_ignoring_case(sentence->subject->intervention, evd_text_from(role));
     const char *sides =
@@ -120,13 +121,27 @@ static struct noun noun_of(const struct sentence *sentence) {
     return nouns[sentence->conclusion->quantity];
 }
 
+static bool is_of_scores(const struct sentence *sentence) {
+    return !evd_quantity_is_of_events(sentence->conclusion->quantity);
+}
+
 /* "risk of the event (death)" */
 static const char *quantity(const struct sentence *sentence) {
     const char *name = noun_of(sentence).name;
+    const char *own = phrase(sentence, sentence->subject->phrases.outcome);
+    if (own[0] != '\0') return PRINT(sentence, is_of_scores(sentence) ? "%s for %s" : "%s of %s", name, own);
     if (!evd_quantity_is_of_events(sentence->conclusion->quantity)) return name;
     if (outcome_is_event(sentence)) return is_of_risk(sentence) ? name : PRINT(sentence, "%s of the event", name);
     return PRINT(sentence, "%s of the event%s", name,
                  in_brackets(sentence, with_name(sentence, "", "", sentence->subject->event)));
+}
+
+/* As an object: "the risk of death", "this outcome" or "pain". */
+static const char *the_quantity(const struct sentence *sentence) {
+    const char *own = phrase(sentence, sentence->subject->phrases.outcome);
+    const enum evd_quantity kind = sentence->conclusion->quantity;
+    if (kind == EVD_QUANTITY_OUTCOME || kind == EVD_QUANTITY_REVERSED) return own[0] != '\0' ? own : "this outcome";
+    return PRINT(sentence, "the %s", quantity(sentence));
 }
 
 /* "lower" or "higher", but "better" or "worse" where the scales may run either way. */
@@ -179,15 +194,15 @@ static const char *effect(const struct sentence *sentence) {
     const struct evd_conclusion *conclusion = sentence->conclusion;
     const struct verb verb = verb_of(conclusion);
     if (conclusion->kind == EVD_CONCLUSION_TRIVIAL)
-        return PRINT(sentence, "%s little or no difference to the %s", hedged(sentence, "make", "makes"),
-                     quantity(sentence));
+        return PRINT(sentence, "%s little or no difference to %s", hedged(sentence, "make", "makes"),
+                     the_quantity(sentence));
     const char *value = !needs_value(sentence)                 ? ""
                         : evd_conclusion_value(conclusion) > 0 ? ", which is a benefit"
                                                                : ", which is a harm";
     if (conclusion->size == EVD_SIZE_LARGE)
-        return PRINT(sentence, "%s in a large %s the %s%s", hedged(sentence, "result", "results"), verb.noun,
-                     quantity(sentence), value);
-    return PRINT(sentence, "%s the %s%s%s", hedged(sentence, verb.plain, verb.singular), quantity(sentence),
+        return PRINT(sentence, "%s in a large %s %s%s", hedged(sentence, "result", "results"), verb.noun,
+                     the_quantity(sentence), value);
+    return PRINT(sentence, "%s %s%s%s", hedged(sentence, verb.plain, verb.singular), the_quantity(sentence),
                  by_size(sentence, " slightly", ""), value);
 }
 
@@ -195,9 +210,9 @@ static const char *effect(const struct sentence *sentence) {
 static const char *difference(const struct sentence *sentence) {
     const struct evd_conclusion *conclusion = sentence->conclusion;
     if (conclusion->kind == EVD_CONCLUSION_TRIVIAL)
-        return PRINT(sentence, "little or no difference in the %s", quantity(sentence));
+        return PRINT(sentence, "little or no difference in %s", the_quantity(sentence));
     if (conclusion->quantity == EVD_QUANTITY_REVERSED)
-        return PRINT(sentence, "a %sdifference in the %s", by_size(sentence, "small ", "large "), quantity(sentence));
+        return PRINT(sentence, "a %sdifference in %s", by_size(sentence, "small ", "large "), the_quantity(sentence));
     const char *value = !needs_value(sentence)                 ? ""
                         : evd_conclusion_value(conclusion) > 0 ? ", which is a better outcome"
                                                                : ", which is a worse outcome";
@@ -205,10 +220,17 @@ static const char *difference(const struct sentence *sentence) {
                  comparative(conclusion), quantity(sentence), value);
 }
 
+/* "compared with warfarin, ". The plain agent has both sides already. */
+static const char *reference(const struct sentence *sentence) {
+    if (!has_side_phrases(sentence)) return "";
+    return PRINT(sentence, "compared with %s, ", phrase(sentence, sentence->subject->phrases.comparator));
+}
+
 static const char *of_direction(const struct sentence *sentence) {
     if (sentence->words.is_causal && sentence->conclusion->certainty != 0)
-        return PRINT(sentence, "%s %s", agent(sentence), effect(sentence));
-    return PRINT(sentence, "%s %s associated with %s", agent(sentence), hedged_be(sentence), difference(sentence));
+        return PRINT(sentence, "%s%s %s", reference(sentence), agent(sentence), effect(sentence));
+    return PRINT(sentence, "%s%s %s associated with %s", reference(sentence), agent(sentence), hedged_be(sentence),
+                 difference(sentence));
 }
 
 static const char *favoured(const struct sentence *sentence) {
@@ -221,23 +243,35 @@ static const char *favoured(const struct sentence *sentence) {
                  sentence->words.treated);
 }
 
+/* "the proportion" or "the proportion with loss of smell" */
+static const char *the_measure(const struct sentence *sentence, const struct evd_conclusion_numbers *numbers) {
+    const char *own = phrase(sentence, sentence->subject->phrases.outcome);
+    if (own[0] == '\0' || sentence->subject->is_event_free) return PRINT(sentence, "the %s", numbers->measure);
+    const bool is_share =
+        sentence->subject->comparator.size_bytes == 0 && sentence->conclusion->quantity <= EVD_QUANTITY_ODDS;
+    return PRINT(sentence, "the %s %s %s", numbers->measure, is_share ? "with" : "for", own);
+}
+
 static const char *of_estimate(const struct sentence *sentence, const struct evd_conclusion_numbers *numbers) {
     const bool is_one_group = sentence->conclusion->kind == EVD_CONCLUSION_ONE_GROUP;
     const char *counted = !sentence->subject->is_event_free ? ""
                           : is_one_group                    ? " without the event"
                                                             : " for the event";
-    return PRINT(sentence, "the %s%s%s %s about %s%s%s", numbers->measure, counted, comparison_and_event(sentence),
-                 hedged_be(sentence), numbers->estimate, favoured(sentence),
-                 numbers->range == NULL ? "" : PRINT(sentence, ". The studies ranged from %s", numbers->range));
+    return PRINT(sentence, "%s%s%s %s about %s%s%s", the_measure(sentence, numbers), counted,
+                 comparison_and_event(sentence), hedged_be(sentence), numbers->estimate, favoured(sentence),
+                 numbers->range == NULL ? ""
+                                        : PRINT(sentence, ". The studies' estimates ranged from %s", numbers->range));
 }
 
 static const char *of_very_low_certainty(const struct sentence *sentence,
                                          const struct evd_conclusion_numbers *numbers) {
-    const char *topic = PRINT(sentence, "the association of %s with the %s", agent(sentence), quantity(sentence));
+    const char *topic = PRINT(sentence, "the association of %s with %s", agent(sentence), the_quantity(sentence));
     if (sentence->words.is_causal)
-        topic = PRINT(sentence, "the effect of %s on the %s", agent(sentence), quantity(sentence));
+        topic = PRINT(sentence, "the effect of %s on %s", agent(sentence), the_quantity(sentence));
     if (sentence->subject->comparator.size_bytes == 0)
-        topic = PRINT(sentence, "the %s%s", numbers->measure, comparison_and_event(sentence));
+        topic = PRINT(sentence, "%s%s", the_measure(sentence, numbers), comparison_and_event(sentence));
+    else if (has_side_phrases(sentence))
+        topic = PRINT(sentence, "%s, compared with %s", topic, phrase(sentence, sentence->subject->phrases.comparator));
     return PRINT(sentence, "the evidence is very uncertain about %s", topic);
 }
 
@@ -269,10 +303,13 @@ struct evd_text evd_conclusion_sentence(const struct evd_conclusion *conclusion,
 
 struct evd_text evd_conclusion_under(struct evd_text heading, struct evd_text sentence, struct evd_arena *arena) {
     heading = evd_name_without_stop(heading);
-    const struct evd_text start = evd_text_print(arena, EVD_TEXT_FMT ": the ", EVD_TEXT_ARG(heading));
+    const struct evd_text start = evd_text_print(arena, EVD_TEXT_FMT ": ", EVD_TEXT_ARG(heading));
     if (!evd_text_starts_with(sentence, start)) return sentence;
-    return evd_text_print(arena, "The %.*s", (int)(sentence.size_bytes - start.size_bytes),
-                          sentence.bytes + start.size_bytes);
+    const struct evd_text rest = {sentence.bytes + start.size_bytes, sentence.size_bytes - start.size_bytes};
+    /* Otherwise the colon is a part of a longer name. */
+    if (!evd_text_starts_with(rest, EVD_TEXT("the ")) && !evd_text_starts_with(rest, EVD_TEXT("compared with ")))
+        return sentence;
+    return evd_text_from(evd_review_capitalised(evd_text_copy(arena, rest).bytes, arena));
 }
 
 const char *evd_conclusion_side(struct evd_conclusion conclusion, int direction, struct evd_arena *arena) {

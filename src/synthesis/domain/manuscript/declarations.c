@@ -74,7 +74,7 @@ static void add_amendments(const struct evd_protocol *protocol, bool has_importe
         return;
     }
     evd_builder_refer(builder, "amendments-table");
-    evd_builder_print(builder, " lists the changes that were made after the work on their subject began. ");
+    evd_builder_print(builder, " lists the amendments that we made during the review. ");
     add_undone(protocol->undone_settings, builder);
     evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS, "Further changes are not listed", protocol->unlisted_amendments,
                           "Add them.");

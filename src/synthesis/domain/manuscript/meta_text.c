@@ -18,7 +18,7 @@ const char *evd_meta_measure_text(const struct evd_meta_result *result, struct e
     const struct evd_meta_measure_info *info = evd_meta_measure_info(result->settings.measure);
     const size_t count = count_by_estimator(result);
     if (info->estimator == NULL || (count == 0 && result->row_count > 0)) return info->name;
-    return EVD_META_PRINT(arena, "%s as %s%s", info->name, info->estimator,
+    return EVD_META_PRINT(arena, "%s (%s%s)", info->name, info->estimator,
                           count < result->row_count ? " where calculated from means" : "");
 }
 
@@ -84,6 +84,7 @@ struct evd_conclusion evd_meta_conclusion(const struct evd_meta_report *report, 
                                              .outcome = report->outcome,
                                              .event = report->event,
                                              .time = time,
+                                             .subgroup = report->only_subgroup,
                                              .restriction = report->restricted_to,
                                              .better = sides[report->direction]};
     /* A title such as "Primary analysis" cannot stand for the outcome. */

@@ -17,7 +17,8 @@ const char *evd_meta_name(struct evd_text text, const char *fallback, struct evd
     return name;
 }
 
-bool evd_time_follows_at(struct evd_text time) {
+/* Does the time read well after "at"? Only a duration does, such as "8 weeks" or "8 to 12 weeks". */
+static bool follows_at(struct evd_text time) {
     for (size_t i = 0; i < time.size_bytes; i++)
         if (evd_ascii_lower(time.bytes[i]) != time.bytes[i] || time.bytes[i] == '(') return false;
     return time.size_bytes > 0 && time.bytes[0] >= '0' && time.bytes[0] <= '9';
@@ -25,7 +26,7 @@ bool evd_time_follows_at(struct evd_text time) {
 
 struct evd_text evd_name_with_time(struct evd_text name, struct evd_text time, struct evd_arena *arena) {
     if (time.size_bytes == 0 || name.size_bytes == 0) return name.size_bytes == 0 ? time : name;
-    if (evd_time_follows_at(time))
+    if (follows_at(time))
         return evd_text_print(arena, EVD_TEXT_FMT " at " EVD_TEXT_FMT, EVD_TEXT_ARG(name), EVD_TEXT_ARG(time));
     return evd_text_print(arena, EVD_TEXT_FMT " (" EVD_TEXT_FMT ")", EVD_TEXT_ARG(name), EVD_TEXT_ARG(time));
 }

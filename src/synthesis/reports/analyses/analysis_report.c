@@ -68,6 +68,7 @@ static struct evd_meta_report forest_report(const struct evd_pooling *pooling, s
                                      .outcome = pooling->outcome,
                                      .unit = pooling->unit,
                                      .subgroup_by = pooling->subgroup_by,
+                                     .only_subgroup = pooling->only_subgroup,
                                      .conversions = definition->conversions,
                                      .direction = directions[pooling->better],
                                      .is_unconfirmed = view->lacks_direction,
@@ -87,12 +88,12 @@ static struct evd_meta_report forest_report(const struct evd_pooling *pooling, s
                                      .subgroup_order = pooling->subgroup_order.items,
                                      .subgroup_order_count = pooling->subgroup_order.count,
                                      .axis = axis_of(definition, arena)};
-    bool has_trial = false;
+    bool has_other = false;
     for (size_t i = 0; i < view->rows.count; i++)
-        has_trial |= pooling->details[i].design == EVD_DESIGN_TRIAL;
+        has_other |= !evd_design_is_observational(pooling->details[i].design);
     for (size_t i = 0; i < view->rows.count; i++) {
         details[i] = detail_of(&pooling->details[i], arena);
-        details[i].is_observational = has_trial && evd_design_is_observational(pooling->details[i].design);
+        details[i].is_observational = has_other && evd_design_is_observational(pooling->details[i].design);
         if (details[i].is_new) report.new_since = pooling->details[i].new_since;
     }
     add_studies(&report, view, arena);

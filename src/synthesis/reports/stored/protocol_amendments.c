@@ -213,6 +213,8 @@ static void read_periods(struct changes *changes) {
     size_t count;
     struct evd_plan_edit *edits = edits_of(changes, &count);
     if (count == 0) return;
+    const struct evd_project *project;
+    EVD_WANT(reading->call, PROJECT, reading->call->ids.project, &project);
     EVD_WANT(reading->call, UPDATE_HISTORY, reading->call->ids.project, &updates);
     evd_reader_fetch(reading->call);
     size_t version_count = 0;
@@ -221,8 +223,13 @@ static void read_periods(struct changes *changes) {
             const struct evd_flow_report *version = batch.records[i];
             if (version->flow == NULL || version->base.stamp > reading->cut) continue;
             if (version->files.count == 0 && !was_updated(updates, version->base.id, reading->cut)) continue;
-            for (size_t at = 0; at < count; at++)
-                edits[at].period += evd_version_cut(version) < edits[at].change.amendment.stamp;
+            const bool is_as_imported =
+                project != NULL && project->origin != NULL && version->flow->as_of == project->origin->imported_at;
+            for (size_t at = 0; at < count; at++) {
+                const bool precedes = evd_version_cut(version) < edits[at].change.amendment.stamp;
+                edits[at].period += precedes;
+                edits[at].follows_own_version |= precedes && !is_as_imported;
+            }
         }
     evd_protocol_count(reading, version_count);
 }

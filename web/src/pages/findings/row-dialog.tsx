@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { explainStale } from '../../api/failure';
 import { useGet } from '../../api/query';
+import { isUpgradePending, RELEASE_LEVEL } from '../../api/upgrade';
 import { Button, Field, Form } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
 import { Loaded } from '../../ui/layout';
@@ -90,7 +91,6 @@ export function RowDialog({ table: latest, rowId, onClose }: Props) {
             />
             <TextField
               label="Outcome"
-              hint="As it reads in a sentence: the effect on…"
               required
               maxLength={130}
               value={row.outcome}
@@ -102,6 +102,15 @@ export function RowDialog({ table: latest, rowId, onClose }: Props) {
               value={row.followUp}
               onChange={(followUp) => change({ followUp })}
             />
+            {analysis && !isUpgradePending(RELEASE_LEVEL) && (
+              <TextField
+                label="In a sentence"
+                hint="Such as “pain”. For counts, rates and hazards, name the event: the risk of “death from stroke”."
+                maxLength={130}
+                value={row.outcomePhrase}
+                onChange={(outcomePhrase) => change({ outcomePhrase })}
+              />
+            )}
             {analysis && <EffectFields analysis={analysis} row={row} onChange={change} />}
             {!row.analysisId && (
               <Field label="What the studies found">

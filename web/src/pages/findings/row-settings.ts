@@ -20,7 +20,7 @@ export function rowToSend(row: StoredRow, measure?: EffectMeasure): StoredRow {
   if (!measure)
     return { ...row, outsideResultId: undefined, narrative: undefined, studyCount: undefined, participants: undefined };
   return {
-    ...{ id, outcome, followUp, analysisId, subgroup },
+    ...{ id, outcome, followUp, analysisId, subgroup, outcomePhrase: row.outcomePhrase },
     ...(hasRisks(measure) && { risks, importantPer1000: row.importantPer1000 }),
     ...(hasEvents(measure) && { eventFree: row.eventFree }),
     ...(hasMeans(measure) && { importantDifference: row.importantDifference }),

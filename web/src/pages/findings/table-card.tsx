@@ -58,7 +58,7 @@ export function TableCard({ table }: { table: Schemas['GradeTableView'] }) {
         <div class="row">
           <Button onClick={() => show('row')}>Add an outcome</Button>
           <Button kind="quiet" onClick={() => show('title')}>
-            Title, population and setting
+            Title and wording
           </Button>
           <Button kind="quiet" confirm="Delete this table and its ratings?" onClick={remove}>
             Delete the table

@@ -2,7 +2,7 @@ import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { explainStale } from '../../api/failure';
-import { isUpgradePending } from '../../api/upgrade';
+import { isUpgradePending, RELEASE_LEVEL } from '../../api/upgrade';
 import { Button, Field, Form, textOf } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
 
@@ -14,10 +14,8 @@ export function TitleDialog({ table: latest, onClose }: Props) {
   const [opened, setOpened] = useState<typeof latest | undefined>(latest);
   const { id, version, definition } = opened ?? latest;
   async function save(data: FormData) {
-    const [title, population, setting] = ['title', 'population', 'setting'].map(
-      (name) => textOf(data, name) || undefined,
-    );
-    const request = { baseVersion: version, definition: { ...definition, title, population, setting } };
+    const texts = Object.fromEntries([...data.keys()].map((name) => [name, textOf(data, name) || undefined]));
+    const request = { baseVersion: version, definition: { ...definition, ...texts } };
     await api.post('/grade-tables/{table}', { table: id }, request).catch((error: unknown) => {
       setOpened(undefined);
       explainStale(error);
@@ -25,7 +23,7 @@ export function TitleDialog({ table: latest, onClose }: Props) {
     onClose();
   }
   return (
-    <Dialog title="Title, population and setting" onClose={onClose}>
+    <Dialog title="Title and wording" onClose={onClose}>
       <Form submit="Save" onSubmit={save}>
         <Field label="Title" hint="Without a title, the comparison is shown.">
           <input name="title" maxLength={130} defaultValue={definition.title ?? ''} />
@@ -41,6 +39,20 @@ export function TitleDialog({ table: latest, onClose }: Props) {
         <Field label="Setting" hint="Where the studies were done, such as primary care in high-income countries.">
           <input name="setting" readOnly={isUpgradePending()} maxLength={130} defaultValue={definition.setting ?? ''} />
         </Field>
+        {definition.comparatorId && !isUpgradePending(RELEASE_LEVEL) && (
+          <fieldset class="stack">
+            <legend>In a conclusion: “Compared with warfarin, aspirin probably reduces…”</legend>
+            <Field label="Comparator in a sentence" hint="Such as “warfarin” or “usual care”.">
+              <input name="comparatorPhrase" maxLength={130} defaultValue={definition.comparatorPhrase ?? ''} />
+            </Field>
+            <Field
+              label="Intervention in a sentence"
+              hint="In the singular, such as “aspirin” or “treatment with statins”."
+            >
+              <input name="interventionPhrase" maxLength={130} defaultValue={definition.interventionPhrase ?? ''} />
+            </Field>
+          </fieldset>
+        )}
         {isUpgradePending() && (
           <p class="muted">You can state the population and setting once the server’s upgrade is activated.</p>
         )}

@@ -58,7 +58,7 @@ evd_uuid evd_methods_subject(void);
  */
 struct evd_protocol_change evd_plan_change(struct evd_plan_ends ends, evd_uuid subject, struct evd_arena *arena);
 
-/** Append the sentences and lines of `other`. */
+/** Append the sentences and lines of `other`, unless it has those. */
 void evd_amendment_join(struct evd_amendment *amendment, const struct evd_amendment *other, struct evd_arena *arena);
 
 #endif

@@ -15,6 +15,7 @@ struct evd_plan_edit {
     struct evd_protocol_change change; /* as if a version preceded it */
     evd_stamp began;                   /* the first work in its scope, or EVD_WORK_NOT_BEGUN */
     size_t period;                     /* how many versions precede it */
+    bool follows_own_version;          /* one of those is the team's own, and not the review as it was imported */
     bool has_reason;
     const void *source; /* for `compare` */
 };
@@ -42,7 +43,8 @@ struct evd_net_changes {
  */
 bool evd_edit_counts(const struct evd_plan_edit *edit, evd_stamp planned);
 
-/** Do these edits leave a plan, even if it was only the defaults? A version makes one, and a reason admits one. */
+/** Do these edits leave a plan, even if it was only the defaults? The team's own version makes one, and a reason admits
+ * one. */
 bool evd_edits_leave_plan(const struct evd_plan_edit *first, const struct evd_plan_edit *last);
 
 struct evd_net_changes evd_net_changes_of(struct evd_plan_history history, struct evd_arena *arena);

@@ -93,6 +93,13 @@ void evd_arm_sorting_check(const struct evd_analysis_plan *plan, struct evd_erro
 /** Notes under `/outcomeSorting` what is wrong with it. */
 void evd_outcome_sorting_check(const struct evd_outcome_sorting *sorting, struct evd_errors *errors);
 
+/** Is it neither a subgroup nor a sensitivity analysis? */
+bool evd_analysis_stands_alone(const struct evd_analysis_definition *definition);
+
+/** Check the main analysis that `next` names, unless `stored` did too. That may be NULL. */
+void evd_analysis_main_check(const struct evd_analysis_definition *next, const struct evd_analysis_definition *stored,
+                             const struct evd_analysis_plan *plan, struct evd_errors *errors);
+
 /**
  * Notes it if `next` drops all that `stored` has of the settings which clients of release 0.5.0 do not know, or drops
  * an event and keeps a `better` that says the opposite. `next` comes from evd_analysis_with_kept_event.

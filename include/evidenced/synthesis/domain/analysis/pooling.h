@@ -37,6 +37,7 @@ struct evd_pooling {
     struct evd_review_scope scope;
     struct evd_text outcome, unit; /* of the rows */
     struct evd_text subgroup_by;
+    struct evd_text only_subgroup; /* "Women", if the total is of no others; may be empty */
     struct evd_text restricted_to; /* "Species: Mouse"; empty without restrictions */
     struct evd_texts subgroup_order;
     enum evd_analysis_overlap overlap;

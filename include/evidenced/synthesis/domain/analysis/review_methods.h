@@ -1,8 +1,8 @@
 /*
  * The methods that a review states once. Pure.
  *
- * An analysis follows them while its model and interval are theirs. Its definition always holds both, so that every
- * client and rule reads the model that is fitted.
+ * An analysis follows them while its model and interval are theirs, unless it is marked as having its own. Its
+ * definition always holds both, so that every client and rule reads the model that is fitted.
  */
 #ifndef EVIDENCED_SYNTHESIS_DOMAIN_ANALYSIS_REVIEW_METHODS_H
 #define EVIDENCED_SYNTHESIS_DOMAIN_ANALYSIS_REVIEW_METHODS_H
@@ -17,7 +17,10 @@ const struct evd_review_methods *evd_review_methods_of(const struct evd_analysis
 struct evd_analysis_definition evd_definition_with_methods(const struct evd_analysis_definition *definition,
                                                            const struct evd_review_methods *methods);
 
-bool evd_definition_follows(const struct evd_analysis_definition *definition, const struct evd_review_methods *methods);
+bool evd_analysis_follows(const struct evd_analysis *analysis, const struct evd_review_methods *methods);
+
+/** Does an analysis keep its own model through an update to `next`? */
+bool evd_analysis_keeps_own_model(const struct evd_analysis *stored, const struct evd_analysis_definition *next);
 
 /** A definition that asks for no model takes that of the plan's methods. */
 struct evd_analysis_definition evd_definition_in_plan(const struct evd_analysis_definition *definition,

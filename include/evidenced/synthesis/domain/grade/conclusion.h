@@ -11,6 +11,9 @@
 struct evd_conclusion_subject {
     struct evd_review_scope scope;
     struct evd_text intervention, comparator, outcome, event, time, subgroup, restriction;
+    struct {
+        struct evd_text intervention, comparator, outcome;
+    } phrases;                /* the authors' words for these inside a sentence */
     bool outcome_states_time; /* as in "Pain at 8 weeks" */
     bool is_event_free;       /* the outcome is named for those without the event */
     int better;               /* a benefit_direction; 0: unconfirmed */

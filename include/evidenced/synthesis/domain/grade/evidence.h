@@ -41,18 +41,19 @@ struct evd_evidence_row {
 
 struct evd_evidence {
     const struct evd_grade_row *row;
+    const struct evd_grade_definition *table; /* the caller sets it for its phrases; may be NULL */
     const struct evd_pooling *pooling;
     const char *problem; /* why the row has no result; the rest is then zero */
     enum evd_meta_measure measure;
     const struct evd_meta_fit *fit; /* not fitted if no study gives an estimate, and there are no effects then */
     struct evd_evidence_row *rows;  /* of the total or the subgroup, also those without an estimate */
     size_t row_count, study_count;
-    size_t trial_count, observational_count, other_design_count; /* studies whose design is recorded so */
-    size_t retracted_count;                                      /* studies with a retracted report */
-    size_t unestimated_count, unsized_count; /* studies without an estimate, and without the size of an arm */
-    double participants;                     /* as far as they are known */
-    bool has_clusters;                       /* which count with their effective size */
-    bool is_event_free;                      /* the row asks for it, and the measure is of a risk */
+    size_t observational_count, other_design_count; /* studies whose design is recorded so */
+    size_t retracted_count;                         /* studies with a retracted report */
+    size_t unestimated_count, unsized_count;        /* studies without an estimate, and without the size of an arm */
+    double participants;                            /* as far as they are known */
+    bool has_clusters;                              /* which count with their effective size */
+    bool is_event_free;                             /* the row asks for it, and the measure is of a risk */
     struct evd_assumed_effect effects[3];
     size_t effect_count;
     struct evd_text unit; /* of a difference in means; empty for an SMD that is not converted */

@@ -2,8 +2,10 @@
  * A conclusion in words. Pure. Texts are constant or in the arena.
  *
  *     Stroke at 2 years: the intervention (Aspirin versus Warfarin) probably increases the risk.
+ *     Stroke at 2 years: compared with warfarin, aspirin probably increases the risk of stroke.
  *
- * Names stand only before the colon or in brackets, so the sentence holds for a name of any form.
+ * Names stand only before the colon or in brackets, so the sentence holds for a name of any form. The second form needs
+ * the authors' phrases.
  */
 #ifndef EVIDENCED_SYNTHESIS_DOMAIN_MANUSCRIPT_CONCLUSION_TEXT_H
 #define EVIDENCED_SYNTHESIS_DOMAIN_MANUSCRIPT_CONCLUSION_TEXT_H

@@ -27,7 +27,7 @@ struct evd_meta_row_detail {
     size_t time_count;
     struct evd_meta_arm_names treated, controls;
     bool is_crossover;
-    bool is_observational;        /* and other rows are of trials */
+    bool is_observational;        /* and other rows are not known to be */
     double stated_size;           /* the n beside a reported estimate; 0: unknown */
     struct evd_text adjusted_for; /* its covariates */
     int year;                     /* of publication, or 0 */
@@ -51,6 +51,7 @@ struct evd_meta_report {
     const struct evd_meta_result *result;
     const struct evd_small_studies *small_studies; /* of that result; may be NULL */
     struct evd_text title, intervention, comparator, outcome, unit, subgroup_by;
+    struct evd_text only_subgroup; /* as in evd_pooling */
     enum evd_meta_direction direction;
     bool is_unconfirmed;   /* nobody has said which side is better */
     bool has_doubts;       /* it rests on a reading of an imported file that nobody has confirmed */

@@ -52,7 +52,7 @@ const char *evd_meta_event(const struct evd_meta_report *report, struct evd_aren
 /** " (Dose or arm)". Empty without subgroups, and for that heading. */
 const char *evd_meta_grouping(const struct evd_meta_report *report, struct evd_arena *arena);
 
-/** The measure in a sentence: "standardised mean difference as Hedges' g". It names an estimator only where it is used.
+/** The measure in a sentence: "standardised mean difference (Hedges' g)". It names an estimator only where it is used.
  */
 const char *evd_meta_measure_text(const struct evd_meta_result *result, struct evd_arena *arena);
 

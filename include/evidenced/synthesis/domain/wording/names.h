@@ -8,9 +8,6 @@
 /** A user's text on one line, shortened if it is very long. `fallback` if it is empty. */
 const char *evd_meta_name(struct evd_text text, const char *fallback, struct evd_arena *arena);
 
-/** Does the time read well after "at"? Only a duration does, such as "8 weeks" or "8 to 12 weeks". */
-bool evd_time_follows_at(struct evd_text time);
-
 /** "Pain at 8 weeks", or "Pain (End of treatment)". The name alone without a time. Borrows, or is in the arena. */
 struct evd_text evd_name_with_time(struct evd_text name, struct evd_text time, struct evd_arena *arena);
 

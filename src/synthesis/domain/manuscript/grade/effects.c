@@ -48,7 +48,7 @@ static void add_pooled(struct evd_grade_cells *cells, const struct evd_grade_for
                            measure->has_comparator ? "effect" : "estimate", named, format->words.review.subjects));
     else if (event.size_bytes > 0 && measure->has_comparator && measure->kind != EVD_META_MEANS)
         evd_grade_footnote(cells, EVD_GRADE_COLUMN_RELATIVE,
-                           EVD_META_PRINT(arena, "The numbers are for the event%s.", named));
+                           EVD_META_PRINT(arena, "Event: %s.", evd_meta_name(event, "", arena)));
     if (measure->kind == EVD_META_MEANS && better != 0)
         evd_grade_footnote(cells, EVD_GRADE_COLUMN_RELATIVE,
                            better == EVD_BENEFIT_LOWER ? "Lower is better." : "Higher is better.");

@@ -128,10 +128,11 @@ void evd_grade_show_methods(struct evd_grade_summary *summary, const struct evd_
              ? "Evidence from other non-randomised studies started at low certainty."
              : "Evidence from non-randomised studies started at low certainty."},
         {survey.has_high_single_group != survey.has_low_single_group,
-         survey.has_low_single_group ? "Evidence from single groups started at low certainty."
-                                     : "Evidence from single groups started at high certainty."},
+         survey.has_low_single_group ? "Evidence from studies of a single group started at low certainty."
+                                     : "Evidence from studies of a single group started at high certainty."},
         {survey.has_high_single_group && survey.has_low_single_group,
-         "Evidence from single groups started at high certainty, or at low certainty where a footnote says so."},
+         "Evidence from studies of a single group started at high certainty, or at low certainty where a footnote says "
+         "so."},
         {may_raise,
          "Non-randomised evidence could be rated up for a large effect, a dose response or opposing confounding."},
         {rated_count > 0, confirmation(survey.confirmed_count, rated_count, arena)},

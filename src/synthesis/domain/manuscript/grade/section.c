@@ -168,7 +168,7 @@ static void write_table(const struct evd_grade_table_view *table, struct evd_bui
     const char *id = evd_builder_id(builder, "findings", table->id);
     evd_builder_paragraph(builder);
     evd_builder_refer(builder, id);
-    evd_builder_print(builder, " summarises the findings. ");
+    evd_builder_print(builder, " summarises the findings (" EVD_TEXT_FMT "). ", EVD_TEXT_ARG(table->title));
     if (has_unnamed_arm(table)) evd_builder_gap(builder, EVD_PLACE_ANALYSES, "Name the treatment and the control. ");
     write_levels(table, builder);
     write_reasons(table, builder);

@@ -40,7 +40,9 @@ static struct evd_evidence evidence_of(struct run *run, const struct evd_grade_d
         return (struct evd_evidence){.problem = "The analysis of this outcome now makes another comparison."};
     if (evd_review_data_refuse(run->sources.data, run->arena).code != EVD_OK)
         return (struct evd_evidence){.problem = "The review has more data than its analyses can read."};
-    return evd_evidence_of(row, pooling_of(run, analysis), run->arena);
+    struct evd_evidence evidence = evd_evidence_of(row, pooling_of(run, analysis), run->arena);
+    evidence.table = table;
+    return evidence;
 }
 
 /* Rows of one analysis are one outcome, such as its subgroups. */
@@ -124,12 +126,11 @@ static bool is_of_one_group(const struct evd_grade_row_view *row) {
 static const char *studies_of(const struct run *run, const struct evd_grade_row_view *row,
                               const struct evd_evidence *evidence) {
     const int64_t count = row->study_count;
-    const int64_t observational = evidence == NULL ? 0 : (int64_t)evidence->observational_count,
-                  trials = evidence == NULL ? 0 : (int64_t)evidence->trial_count;
+    const int64_t observational = evidence == NULL ? 0 : (int64_t)evidence->observational_count;
     /* Randomisation says nothing about a study of one group. */
     const bool is_rated = row->state.value == EVD_GRADE_STATE_CURRENT && !is_of_one_group(row);
     const bool is_randomised = is_rated && row->rating->judgement->design.value == EVD_GRADE_DESIGN_RANDOMISED;
-    if (observational > 0 && (trials > 0 || is_randomised))
+    if (observational > 0 && ((observational < count && !is_of_one_group(row)) || is_randomised))
         return EVD_META_PRINT(run->arena, "%s, %s observational", evd_count_studies((size_t)count, run->arena),
                               observational == count ? "all" : evd_count_digits((size_t)observational, run->arena));
     /* Another design may or may not be randomised. */

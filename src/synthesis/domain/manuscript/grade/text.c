@@ -181,33 +181,37 @@ const char *evd_grade_obstacle(const struct evd_grade_format *format, enum evd_a
     switch (obstacle) {
     case EVD_ABSOLUTE_GIVEN:
     case EVD_ABSOLUTE_ONE_GROUP: break;
-    case EVD_ABSOLUTE_NO_RISK:
-        return EVD_META_PRINT(arena, "There is no absolute effect, because no %s has counts and no risk is stated.",
-                              words->control);
+    case EVD_ABSOLUTE_NO_RISK: return "The absolute effect was not calculated, because no baseline risk was available.";
     case EVD_ABSOLUTE_CASE_CONTROL:
-        return "There is no absolute effect, because the counts of a case-control study give no risk, and none is "
+        return "The absolute effect was not calculated, because the counts of a case-control study give no risk, and "
+               "none is "
                "stated.";
     case EVD_ABSOLUTE_FEW_COUNTS:
-        return EVD_META_PRINT(
-            arena, "There is no absolute effect, because too few of the studies give a risk %s, and none is stated.",
-            words->with_untreated);
-    case EVD_ABSOLUTE_EXTREME_RISK: return "There is no absolute effect, because the assumed risk is 0 or 100%.";
+        return EVD_META_PRINT(arena,
+                              "The absolute effect was not calculated, because too few of the studies give a risk %s, "
+                              "and none is stated.",
+                              words->with_untreated);
+    case EVD_ABSOLUTE_EXTREME_RISK:
+        return "The absolute effect was not calculated, because the assumed risk is 0 or 100%.";
     case EVD_ABSOLUTE_UNSUITABLE_RISK:
         return EVD_META_PRINT(
             arena,
             "The risk %s is not given, because the pooled effect would take the assumed risk below 0 or above 100%%.",
             words->with_treated);
     case EVD_ABSOLUTE_NO_TIME:
-        return "There is no absolute effect, because a hazard ratio needs a stated risk and its follow-up time.";
+        return "The absolute effect was not calculated, because a hazard ratio needs a stated risk and its follow-up "
+               "time.";
     case EVD_ABSOLUTE_NO_RATE:
-        return EVD_META_PRINT(arena, "There is no absolute effect, because no rate %s is stated.",
+        return EVD_META_PRINT(arena, "The absolute effect was not calculated, because no rate %s is stated.",
                               words->with_untreated);
-    case EVD_ABSOLUTE_NO_SD: return "The difference is in standard deviations, because no scale's SD is stated.";
+    case EVD_ABSOLUTE_NO_SD:
+        return "The difference is in standard deviations, and was not converted to the units of a scale.";
     case EVD_ABSOLUTE_NO_MEAN:
-        return EVD_META_PRINT(arena, "There is no absolute effect, because no mean %s is stated.",
+        return EVD_META_PRINT(arena, "The absolute effect was not calculated, because no mean %s is stated.",
                               words->with_untreated);
     case EVD_ABSOLUTE_NO_DIRECTION:
-        return "There is no absolute effect, because the stated scale's direction cannot be matched with that of the "
+        return "The absolute effect was not calculated, because the stated scale's direction cannot be matched with "
+               "that of the "
                "analysis.";
     }
     return "";

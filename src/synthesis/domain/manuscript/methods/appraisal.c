@@ -146,10 +146,9 @@ static void add_tool(const struct evd_bias_form *form, const struct evd_bias_too
     if (tool->has_overall && evd_bias_aspect(tool) != EVD_RATES_APPLICABILITY)
         add_meanings(tool->columns[count], builder);
     if (!tool->has_overall && count > 1)
-        evd_builder_print(builder, "No overall judgement was recorded. %s",
-                          evd_bias_has_domains(tool)
-                              ? "Where a result is given one risk of bias, that is the worst judgement in any domain. "
-                              : "");
+        evd_builder_print(
+            builder, "No overall judgement was recorded. %s",
+            evd_bias_has_domains(tool) ? "We took the worst judgement in any domain as a result's risk of bias. " : "");
     if (origin.about == NULL) evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Name the tool, or say that none was used. ");
 }
 

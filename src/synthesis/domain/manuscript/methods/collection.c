@@ -189,7 +189,7 @@ void evd_methods_add_items(const struct evd_methods_form *form, struct evd_build
 
 /* The same for a paper, which names no form. An import's items are only the headings of its file. */
 static void add_paper_items(const struct evd_methods_form *form, struct evd_builder *builder) {
-    add_outcomes(form, is_only_imported(form) ? "We had results for: " : "We sought results for: ", builder);
+    add_outcomes(form, is_only_imported(form) ? "The outcomes were as follows: " : "We sought results for: ", builder);
     if (!is_only_imported(form) && add_labels(form, "We extracted these items: ", builder) > 0)
         evd_builder_print(builder, ". ");
 }

@@ -139,11 +139,11 @@ static void write_conversions(const struct evd_meta_report *report, struct evd_b
         unsigned conversion;
         const char *sentence;
     } sentences[] = {
-        {EVD_META_SD_FROM_SE, "Some standard deviations were calculated from standard errors."},
+        {EVD_META_SD_FROM_SE, "Where needed, standard deviations were calculated from standard errors."},
         {EVD_META_SD_FROM_INTERVAL,
-         "Some standard deviations were calculated from confidence intervals, using the t distribution."},
+         "Where needed, standard deviations were calculated from confidence intervals, using the t distribution."},
         {EVD_META_SE_FROM_INTERVAL,
-         "Some standard errors were calculated from confidence intervals, using the normal distribution."},
+         "Where needed, standard errors were calculated from confidence intervals, using the normal distribution."},
         {EVD_META_FROM_PERCENT, "Risk differences in percent were converted to proportions."},
         {EVD_META_INVERTED, "Estimates that compared the {arms} the other way round were inverted."},
         {EVD_META_FROM_OTHER_UNIT, "Results in other units were converted by the factors given under the forest plot."},
@@ -260,9 +260,9 @@ static bool has_prediction(const struct evd_meta_result *result, const struct ev
 
 /* The cited paper takes the t distribution with k − 2 degrees of freedom, so the sentence says what we take. */
 static void write_prediction(struct evd_work_marks *marks, struct evd_buffer *out) {
-    evd_meta_add("For a total of three or more estimates, we calculated a 95% prediction interval", out);
+    evd_meta_add("Where three or more estimates were pooled, we calculated a 95% prediction interval", out);
     evd_work_marks_add(marks, EVD_WORK_BIT(PREDICTION_INTERVAL), out);
-    evd_buffer_print(out, ", with the same critical value as its confidence interval.");
+    evd_buffer_print(out, ", based on the same distribution as the confidence interval.");
 }
 
 static void write_subgroups(const struct evd_meta_report *report, const struct evd_meta_survey *survey,
@@ -290,7 +290,8 @@ static void write_sensitivity(const struct evd_meta_result *result, const struct
 
 static void write_restriction(const struct evd_meta_report *report, struct evd_buffer *out) {
     evd_meta_add_if(report->omits_high_risk, "Studies at high risk of bias were left out.", out);
-    evd_meta_add_if(report->omits_by_choice, "Some studies were left out for the reasons given under the forest plot.",
+    evd_meta_add_if(report->omits_by_choice,
+                    "Studies that we excluded from an analysis are listed with the reasons under its forest plot.",
                     out);
 }
 

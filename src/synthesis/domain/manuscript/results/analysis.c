@@ -39,7 +39,9 @@ static const char *effect_of(const struct writing *writing, const struct evd_met
 /* " with 357,347 participants". Nothing where the number may not be that of people. */
 static const char *with_participants(const struct writing *writing, double people, bool has_repeated_study) {
     const struct evd_meta_report *report = writing->report;
-    bool may_count_twice = has_repeated_study && evd_meta_has_mark(report, EVD_META_MARK_SHARED);
+    /* A RevMan file may total one trial's people at several times. */
+    bool may_count_twice = has_repeated_study && (evd_meta_has_mark(report, EVD_META_MARK_SHARED) ||
+                                                  report->result->settings.conventions == EVD_META_REVMAN_5);
     if (people <= 0 || people > 1e15 || fabs(people - round(people)) > 1e-6 || may_count_twice ||
         evd_meta_has_mark(report, EVD_META_MARK_CLUSTER))
         return "";
@@ -136,6 +138,11 @@ static void add_direction(const struct writing *writing, const struct evd_meta_f
                          evd_review_words_of(report->scope).relation);
         return;
     }
+    /* Beside a limit that is printed as no effect, a direction would seem to contradict the numbers. */
+    const char *none = value_of(writing, evd_meta_to_natural(writing->format.measure, 0));
+    if (strcmp(value_of(writing, fit->shown.lower), none) == 0 ||
+        strcmp(value_of(writing, fit->shown.upper), none) == 0)
+        return;
     const struct evd_conclusion conclusion = evd_meta_conclusion(report, arena);
     const struct evd_text sentence = evd_conclusion_sentence(&conclusion, NULL, arena);
     evd_buffer_add_text(writing->out,
@@ -283,8 +290,15 @@ static void add_brief_subgroups(const struct writing *writing, size_t fitted) {
     const size_t *order = evd_meta_subgroup_order(writing->report, arena);
     const char *p = result->subgroup_test.df > 0 ? evd_meta_p(result->subgroup_test.p, arena) : NULL;
     const char *grouping = grouping_unless_titled(writing->report, arena);
-    if (result->subgroup_count > MOST_SUBGROUPS_IN_TEXT) {
-        evd_buffer_print(writing->out, "the results were in %zu subgroups%s", result->subgroup_count, grouping);
+    if (fitted > MOST_SUBGROUPS_IN_TEXT) {
+        double least = INFINITY, most = -INFINITY;
+        for (size_t i = 0; i < result->subgroup_count; i++) {
+            if (result->subgroups[i].fit.status != EVD_META_FITTED) continue;
+            least = fmin(least, result->subgroups[i].fit.shown.estimate);
+            most = fmax(most, result->subgroups[i].fit.shown.estimate);
+        }
+        evd_buffer_print(writing->out, "the %s ranged from %s to %s across %zu subgroups%s", measure_of(writing),
+                         value_of(writing, least), value_of(writing, most), fitted, grouping);
     } else {
         if (grouping[0] != '\0') evd_buffer_print(writing->out, "by subgroup%s, ", grouping);
         evd_buffer_print(writing->out, "the %s was ", measure_of(writing));
@@ -313,20 +327,46 @@ static bool is_told_by_subgroups(const struct evd_meta_result *result, enum evd_
            (result->overall.status != EVD_META_FITTED || (role == EVD_ANALYSIS_SUBGROUP && result->subgroup_count > 1));
 }
 
+/* Of estimates that have no total. */
+static void add_brief_rows(const struct writing *writing) {
+    const struct evd_meta_result *result = writing->report->result;
+    const char *count =
+        evd_meta_count(result, result->overall.row_count, result->overall.study_count, writing->out->arena);
+    struct evd_meta_fit least = {.shown.estimate = INFINITY};
+    double most = -INFINITY;
+    for (size_t i = 0; i < result->row_count; i++) {
+        const struct evd_meta_row_result *row = &result->row_results[i];
+        if (row->effect.estimability != EVD_META_ESTIMABLE) continue;
+        if (row->shown.estimate < least.shown.estimate) least.shown = row->shown;
+        most = fmax(most, row->shown.estimate);
+    }
+    if (least.shown.estimate > most)
+        evd_buffer_print(writing->out, "the results of %s were not pooled", count);
+    else if (result->overall.row_count == 1)
+        evd_buffer_print(writing->out, "the %s was %s, in %s", measure_of(writing), brief_effect_of(writing, &least),
+                         count);
+    else
+        evd_buffer_print(writing->out, "the %s ranged from %s to %s in %s, which were not pooled", measure_of(writing),
+                         value_of(writing, least.shown.estimate), value_of(writing, most), count);
+}
+
 /* One clause, without a full stop. */
 static void add_brief_total(const struct writing *writing) {
     const struct evd_meta_result *result = writing->report->result;
     const struct evd_meta_fit *total = &result->overall;
+    const char *subgroup = evd_meta_name(writing->report->only_subgroup, "", writing->out->arena);
+    if (subgroup[0] != '\0') evd_buffer_print(writing->out, "in the subgroup “%s”, ", subgroup);
     if (total->status == EVD_META_FITTED)
         evd_buffer_print(writing->out, "the %s was %s, in %s", measure_of(writing), brief_effect_of(writing, total),
                          evidence_of(writing, total));
     else if (total->row_count > 0)
-        evd_buffer_print(writing->out, "the results of %s have no total",
-                         evd_meta_count(result, total->row_count, total->study_count, writing->out->arena));
+        add_brief_rows(writing);
     else if (total->left_out.row_count > 0 && unestimated_of(result, result->subgroup_count).are_eventless)
         evd_buffer_print(
             writing->out, "no events occurred in %s",
-            evd_meta_count(result, total->left_out.row_count, total->left_out.study_count, writing->out->arena));
+            total->left_out.row_count == 1
+                ? "the only study"
+                : evd_meta_count(result, total->left_out.row_count, total->left_out.study_count, writing->out->arena));
     else
         evd_buffer_print(writing->out, "no study gave an estimate");
 }

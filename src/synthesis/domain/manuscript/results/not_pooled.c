@@ -85,8 +85,8 @@ void evd_not_pooled_write_section(const struct evd_results_not_pooled *list, boo
         evd_builder_print(builder, " gives %s%s. ",
                           evd_prose_count(builder, (int64_t)list->results.count, "result", "results"),
                           !has_analyses              ? " as reported. Nothing was pooled"
-                          : list->results.count == 1 ? " that is in no analysis, with the reason"
-                                                     : " that are in no analysis, with the reasons");
+                          : list->results.count == 1 ? " that was not pooled, with the reason"
+                                                     : " that were not pooled, with the reasons");
         if (has_analyses) evd_builder_begin_supplement(builder);
         const size_t rest = list->results.count - add_table(list, has_analyses, builder);
         evd_builder_end_supplement(builder);

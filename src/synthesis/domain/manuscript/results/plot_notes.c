@@ -21,7 +21,7 @@ static const struct {
     [EVD_META_MARK_DIVIDED] = {"÷", "The {control} group is divided between the study's rows."},
     [EVD_META_MARK_SHARED] = {"◊", "The same {control} group is in several of the study's rows."},
     [EVD_META_MARK_CONVERTED] = {"≈", "Converted: estimated from other numbers, under an assumption."},
-    [EVD_META_MARK_OBSERVATIONAL] = {"°", "An observational study, beside trials."},
+    [EVD_META_MARK_OBSERVATIONAL] = {"°", "An observational study."},
 };
 
 const char *evd_meta_mark_symbol(enum evd_meta_mark mark) {

@@ -389,7 +389,7 @@ void evd_studies_write_characteristics(const struct evd_cited_studies *included,
     evd_prose_section(builder, 2, "characteristics", "Characteristics of the studies");
     for (size_t i = 0; i < form_count; i++)
         table_count += count_answered(&forms[i]) > 0;
-    if (table_count > 0) evd_builder_print(builder, "The included studies are described in ");
+    if (table_count > 0) evd_builder_print(builder, "The included studies are listed in ");
     for (size_t i = 0, at = 0; i < form_count; i++) {
         if (count_answered(&forms[i]) == 0) continue;
         for (struct evd_described_study *study = forms[i].studies; study != NULL; study = study->next)

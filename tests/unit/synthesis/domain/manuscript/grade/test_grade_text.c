@@ -70,7 +70,8 @@ START_TEST(each_measure_has_its_absolute_effect_or_says_why_not) {
         {EVD_META_HR,
          {0.7, 0.5, 1.2},
          {.risks = {&stated, 1}},
-         "HR 0.70 (0.50 to 1.20)||||There is no absolute effect, because a hazard ratio needs a stated risk and its "
+         "HR 0.70 (0.50 to 1.20)||||The absolute effect was not calculated, because a hazard ratio needs a stated risk "
+         "and its "
          "follow-up time."},
         {EVD_META_IRR,
          {3, 2, 4},
@@ -80,7 +81,8 @@ START_TEST(each_measure_has_its_absolute_effect_or_says_why_not) {
         {EVD_META_IRR,
          {3, 2, 4},
          {.is_event_free = false},
-         "Rate ratio 3.00 (2.00 to 4.00)||||There is no absolute effect, because no rate with the comparator is "
+         "Rate ratio 3.00 (2.00 to 4.00)||||The absolute effect was not calculated, because no rate with the "
+         "comparator is "
          "stated."},
         {EVD_META_MD,
          {-2, -5, 1},
@@ -120,9 +122,9 @@ START_TEST(a_median_risk_of_zero_gives_way_to_the_overall_risk_or_asks_for_one) 
     ck_assert_str_eq(cells_of(&(struct evd_grade_row){0}, pooling),
                      "RR 0.50 (0.25 to 0.75)|40 per 1,000|20 per 1,000 (10 to 30)|20 fewer per 1,000 (30 fewer to 10 "
                      "fewer)|The risk in all control arms together, because their median is 0 or 100%.");
-    ck_assert_ptr_nonnull(
-        strstr(cells_of(&(struct evd_grade_row){0}, pooling_of(EVD_META_RR, trials, 1)),
-               "||||There is no absolute effect, because the assumed risk is 0 or 100%. [State an assumed risk"));
+    ck_assert_ptr_nonnull(strstr(
+        cells_of(&(struct evd_grade_row){0}, pooling_of(EVD_META_RR, trials, 1)),
+        "||||The absolute effect was not calculated, because the assumed risk is 0 or 100%. [State an assumed risk"));
 }
 END_TEST
 

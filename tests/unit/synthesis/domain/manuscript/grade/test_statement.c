@@ -114,9 +114,9 @@ START_TEST(the_event_and_its_direction_choose_the_verb) {
         {EVD_META_HR, 0, 0.74, "", "reduces the hazard of the event."},
         {EVD_META_RR, LOWER, 0.5, "", "reduces the risk of the event."},
         {EVD_META_RR, 0, 0.5, "death", "reduces the frequency of the event (death)."},
-        {EVD_META_MD, HIGHER, 6, "", "improves the outcome."},
+        {EVD_META_MD, HIGHER, 6, "", "improves this outcome."},
         {EVD_META_MD, 0, -6, "", "reduces the values."},
-        {EVD_META_SMD, HIGHER, -0.5, "", "worsens the outcome."},
+        {EVD_META_SMD, HIGHER, -0.5, "", "worsens this outcome."},
         {EVD_META_SMD, 0, -0.5, "", "reduces the standardised scores."},
     };
     const struct evd_grade_row row = {.outcome = TEXT("Overall survival")};
@@ -145,9 +145,9 @@ START_TEST(a_row_of_those_without_the_event_agrees_with_its_absolute_effect) {
                             1e-12);
     ck_assert_str_eq(said(&alive, deaths, HIGH, MEDIUM),
                      "Survival: " AGENT "reduces the risk of the event (death), which is a benefit.");
-    ck_assert_str_eq(
-        said(&alive, result_of(EVD_META_RR, 0.5, LOWER, ""), HIGH, 0),
-        "Survival: the risk ratio for the event (Exercise versus Rest) is about 0.50, which favours the intervention.");
+    ck_assert_str_eq(said(&alive, result_of(EVD_META_RR, 0.5, LOWER, ""), HIGH, 0),
+                     "Survival: the risk ratio for the event (Exercise versus Rest; event: Death) is about 0.50, which "
+                     "favours the intervention.");
 }
 END_TEST
 
@@ -173,7 +173,7 @@ START_TEST(reversed_scales_are_better_or_worse_and_never_lower_or_higher) {
     pooling->scope.kind = EVD_REVIEW_OF_ASSOCIATION;
     const struct evd_evidence evidence = evd_evidence_of(&pain, pooling, test_arena());
     ck_assert_ptr_nonnull(
-        strstr(said(&pain, pooling, HIGH, MEDIUM), "is associated with a difference in the outcome."));
+        strstr(said(&pain, pooling, HIGH, MEDIUM), "is associated with a difference in this outcome."));
     ck_assert_str_eq(evd_conclusion_side(evd_evidence_conclusion(&evidence, 0, 0, test_arena()), -1, test_arena()), "");
     pooling->better = HIGHER;
     ck_assert_ptr_nonnull(strstr(said(&pain, pooling, HIGH, MEDIUM), "is associated with a worse outcome."));

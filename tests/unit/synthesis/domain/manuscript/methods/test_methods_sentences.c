@@ -423,8 +423,8 @@ START_TEST(the_items_and_the_tool_are_those_of_the_form) {
     set_questions("[" ROB_2 "," DOMAIN("more") "]");
     review.form.used_tools = 1;
     ck_assert_ptr_null(strstr(text_now(), "RoB 2"));
-    adds("more. No overall judgement was recorded. Where a result is given one risk of bias, that is the worst "
-         "judgement in any domain. [Name the tool");
+    adds("more. No overall judgement was recorded. We took the worst judgement in any domain as a result's risk of "
+         "bias. [Name the tool");
     set_questions("[" ROB_2 ",{'id':'all','kind':'choice','measures':'biasOverall'}]");
     review.form.used_tools = 1;
     ck_assert_ptr_null(strstr(text_now(), "worst judgement"));
@@ -467,7 +467,7 @@ START_TEST(the_declarations_say_only_what_the_authors_stated) {
     adds("registered in PROSPERO as CRD1. The protocol is available at: osf.io/x\n");
     review.protocol.amendments.items = &amendment;
     review.protocol.amendments.count = 1;
-    expect("Table 1 lists the changes", true);
+    expect("Table 1 lists the amendments", true);
     removes("No amendment");
     review.statements.funding = EVD_TEXT("None");
     removes("[State the support");
