@@ -106,11 +106,14 @@ const AMENDMENT = [
 
 const TABLE: Schemas['GradeDefinitionInput'] = {
   setting: 'Outpatient clinics',
+  interventionPhrase: 'a self-management programme',
+  comparatorPhrase: 'usual care',
   interventionId: INTERVENTIONS[0],
   comparatorId: INTERVENTIONS[1],
   rows: OUTCOMES.map(({ id, label, outcome }) => ({
     id,
     outcome: label,
+    outcomePhrase: label.toLowerCase(),
     followUp: TIME,
     analysisId: `<<${id}>>`,
     ...(outcome.type === 'events' ? { importantPer1000: '30' } : { importantDifference: '0.5' }),
@@ -133,6 +136,7 @@ export const commands = (papers: Map<Reference, Paper>): Command[] => [
   // Otherwise the methods could not say that Ada, an administrator, worked independently.
   post('blinding', { blinding: 'strict' }),
   ...PROTOCOL,
+  post('protocol/methods', { methods: { version: 0, model: 'reml', regressionTest: true } }),
   ...ANALYSES,
   ...[...TRIALS, ...EXCLUDED_REPORTS].flatMap((study) => votes(BOTH, ABSTRACTS, study, INCLUDE)),
   ...[...EXCLUDED_ABSTRACTS, LIKELY_DUPLICATE].flatMap((study) => votes(BOTH, ABSTRACTS, study, exclude(study))),

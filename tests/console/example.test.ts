@@ -138,7 +138,7 @@ async function publish(page: Page, commands: string) {
   await page.getByRole('combobox', { name: 'Study design' }).selectOption('randomised');
   for (const domain of ['Risk of bias', 'Inconsistency', 'Indirectness', 'Imprecision', 'Publication bias'])
     await question(page, domain).getByRole('radio').first().check();
-  await question(page, 'Size of the effect').getByRole('radio', { name: 'Small' }).check();
+  await question(page, 'Size of the effect').getByRole('radio', { name: 'Trivial' }).check();
   await click(page, 'Save the rating');
   await click(page, 'Go to the manuscript');
   await Promise.all([page.waitForEvent('download'), click(page, 'Download Word')]);

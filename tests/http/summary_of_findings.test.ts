@@ -241,7 +241,7 @@ test('the table names its population and setting, and the text does not recite i
   const [, paragraph, caption] = await lines();
   assert.match(
     paragraph!,
-    /^Table \d+ summarises the findings \(Drug versus Placebo\)\. The certainty was moderate for 1 outcome and low for 1\. We rated down for risk of bias \(2 outcomes\) and imprecision \(1 outcome\)\./,
+    /^Table \d+ summarises the findings\. The certainty was moderate for 1 outcome and low for 1\. We rated down for risk of bias \(2 outcomes\) and imprecision \(1 outcome\)\./,
   );
   assert.doesNotMatch(paragraph!, /probably/);
   assert.match(caption!, /\. Population: Older adults\. Setting: Intensive care\.$/);

@@ -68,11 +68,11 @@ test('a total of one subgroup names it', async () => {
   }
 });
 
-test('a row of survivors says what was counted', async () => {
+test('a row of survivors asks what was counted', async () => {
   const made = await review([counts('Death', 90, 60)]);
   await confirm(made, { better: 'lower' });
   const [row] = await rateAll(made, { size: 'moderate' }, { outcome: 'Survival', eventFree: true });
-  assert.match(row!.statement!, /^Survival \(5 years\): .* increases the risk of the event \(Death\), which is a harm/);
+  assert.match(row!.request!, /Name the event in the protocol/);
 });
 
 test('conclusions at two times say when, whatever their rows are called', async () => {
@@ -114,6 +114,15 @@ test('more depression on opposed scales is worse, in the text and the plot', asy
   const cells = JSON.stringify((await rateAll(made, { size: 'small' }))[0]!.cells);
   assert.match(cells, /standard deviations worse/);
   assert.doesNotMatch(cells, /lower|higher/);
+});
+
+test('a difference that is converted to one scale is lower or higher on that scale', async () => {
+  const wellbeing = means({ Drug: 50, Placebo: 40 }, { outcome: 'Mood', scale: 'WHO-5', direction: 'higher' });
+  const bdi = means({ Drug: 10, Placebo: 20 }, { outcome: 'Mood', scale: 'BDI', direction: 'lower' });
+  const made = await review([wellbeing, bdi, bdi]);
+  await confirm(made);
+  const [row] = await rateAll(made, { size: 'small' }, { scale: { unit: 'points', sd: '10', better: 'higher' } });
+  assert.match(row!.cells[5]!.lines[0]!, /points higher$/);
 });
 
 test('cohorts beside trials are marked, counted, and contradict a rating as randomised', async () => {

@@ -144,6 +144,15 @@ async function changedCourse(daemon: Daemon): Promise<Stored> {
   return { review, reads };
 }
 
+/** Drops the sentences, headings and plots that this build words differently. Their numbers are members too. */
+function withoutWords(responses: object): object {
+  return JSON.parse(JSON.stringify(responses), (name, value) => {
+    if (['methods', 'forestSvg', 'statement'].includes(name)) return undefined;
+    if (value?.footnotes) return { ...value, title: '', columns: [], footnotes: value.footnotes.length };
+    return value?.rating && value.cells ? { ...value, cells: value.cells.slice(0, -1) } : value;
+  });
+}
+
 /** Verifies the project, and returns the responses by path. */
 async function readAll({ review, reads }: Stored): Promise<object> {
   const responses: Record<string, unknown> = { verification: await verified(review) };
@@ -174,8 +183,10 @@ testUpgrade(
       const stored = await create(daemon);
       projects.push({ ...stored, expected: await readAll(stored) });
     }
-    async function assertSame(when: string): Promise<void> {
-      for (const project of projects) assertContains(await readAll(project), project.expected, when);
+    async function assertSame(when: string, isRelease = false): Promise<void> {
+      const compared = isRelease ? (responses: object) => responses : withoutWords;
+      for (const project of projects)
+        assertContains(compared(await readAll(project)), compared(project.expected), when);
     }
     const dumpAll = () => projects.map(({ review }) => dump(review));
     function loadAll(files: string[]): void {
@@ -191,8 +202,8 @@ testUpgrade(
 
     const newDumps = dumpAll();
     await replace(daemon, released);
-    await assertSame('gone back');
+    await assertSame('gone back', true);
     loadAll(newDumps);
-    await assertSame('loaded by the release');
+    await assertSame('loaded by the release', true);
   },
 );

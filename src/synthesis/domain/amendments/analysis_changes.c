@@ -45,7 +45,7 @@ static struct evd_analysis_definition aspect_of(const struct evd_analysis_defini
         part.three_level = whole->three_level;
         part.glmm = evd_analysis_model(whole) == EVD_META_GLMM;
         part.experiments_apart = whole->experiments_apart;
-        part.trim_fill_estimator = whole->trim_fill_estimator;
+        if (whole->trim_fill_estimator.value == EVD_ESTIMATOR_R0) part.trim_fill_estimator = whole->trim_fill_estimator;
         if (whole->conventions.value == EVD_CONVENTIONS_REVMAN5) part.conventions = whole->conventions;
         if (whole->shared_control.value == EVD_SHARED_CONTROL_COMBINED) part.shared_control = whole->shared_control;
         break;
@@ -237,6 +237,12 @@ static struct evd_analysis_definition with_first_choices(struct evd_analysis_def
     return was;
 }
 
+static bool leaves_default(const struct evd_analysis_definition *was, const struct evd_analysis_definition *is,
+                           struct evd_arena *arena) {
+    const struct evd_analysis_definition chosen = with_first_choices(*was, is);
+    return settings_between(aspect_of(was, MODEL), aspect_of(&chosen, MODEL), MODEL, arena) != 0;
+}
+
 static bool had_planned_methods(struct evd_plan_ends ends) {
     return ends.before->methods != NULL || ends.are_defaults_planned;
 }
@@ -278,6 +284,8 @@ static struct evd_protocol_change analysis_change(struct evd_plan_ends ends, evd
     change.adds_analysis = was == NULL;
     change.removes_analysis = is == NULL;
     change.first_choices = whole.settings & ~wording.settings;
+    change.leaves_default = was != NULL && is != NULL && ends.before->methods == NULL &&
+                            leaves_default(was->definition, is->definition, arena);
     change.finds = change.leaves = digest_of(ends.before);
     return change;
 }
@@ -298,16 +306,28 @@ static struct evd_text method_lines(const struct evd_review_methods *methods, st
         EVD_TEXT_ARG(methods->trim_fill.value == 0 ? EVD_TEXT("not used") : estimator));
 }
 
-/* A default model that no analysis had was never the review's. */
+/* Of unchosen methods, only what was used counts. Earlier releases also reported the further tests. */
 static struct evd_review_methods methods_before(struct evd_plan_ends ends) {
-    struct evd_review_methods before = *evd_review_methods_of(ends.before);
-    bool is_used = ends.before->methods != NULL;
-    for (size_t i = 0; i < ends.before->analyses.count; i++)
-        is_used |= evd_analysis_follows(&ends.before->analyses.items[i], &before);
-    if (is_used) return before;
-    before.model = evd_review_methods_of(ends.after)->model;
-    before.hartung_knapp = evd_review_methods_of(ends.after)->hartung_knapp;
+    const struct evd_review_methods *defaults = evd_review_methods_of(ends.before);
+    if (ends.before->methods != NULL) return *ends.before->methods;
+    struct evd_review_methods before = *evd_review_methods_of(ends.after);
+    before.regression_test = defaults->regression_test;
+    for (size_t i = 0; i < ends.before->analyses.count; i++) {
+        if (!evd_analysis_follows(&ends.before->analyses.items[i], defaults)) continue;
+        before.model = defaults->model;
+        before.hartung_knapp = defaults->hartung_knapp;
+    }
     return before;
+}
+
+/* A RevMan file may state what is also our default. */
+static bool file_stated_defaults(const struct evd_analysis_plan *plan) {
+    for (const struct evd_analysis *each = plan->analyses.items; each < plan->analyses.items + plan->analyses.count;
+         each++)
+        if (each->definition->conventions.value == EVD_CONVENTIONS_REVMAN5 &&
+            evd_analysis_follows(each, evd_review_methods_of(plan)))
+            return true;
+    return false;
 }
 
 static struct evd_protocol_change methods_change(struct evd_plan_ends ends, struct evd_arena *arena) {
@@ -316,7 +336,8 @@ static struct evd_protocol_change methods_change(struct evd_plan_ends ends, stru
     if (!evd_change_text_compare(&wording, method_lines(&before, arena),
                                  method_lines(evd_review_methods_of(ends.after), arena)))
         return (struct evd_protocol_change){0};
-    if (!had_planned_methods(ends)) return (struct evd_protocol_change){.first_choices = 1};
+    if (!had_planned_methods(ends) && !file_stated_defaults(ends.before))
+        return (struct evd_protocol_change){.first_choices = 1};
     wording.settings = 1;
     evd_buffer_print(&wording.summary, "The statistical methods were changed.");
     struct evd_protocol_change change =

@@ -21,7 +21,7 @@ bool evd_edit_counts(const struct evd_plan_edit *edit, evd_stamp planned) {
 
 bool evd_edits_leave_plan(const struct evd_plan_edit *first, const struct evd_plan_edit *last) {
     for (const struct evd_plan_edit *edit = first; edit <= last; edit++)
-        if (edit->follows_own_version || edit->has_reason) return true;
+        if (edit->follows_own_version || (edit->has_reason && edit->change.leaves_default)) return true;
     return false;
 }
 

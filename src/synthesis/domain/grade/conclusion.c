@@ -115,10 +115,6 @@ static struct evd_conclusion_subject subject_of(const struct evd_evidence *evide
         .is_event_free = evidence->is_event_free,
         .better = pooling->better,
         .phrases.outcome = evd_text_trim(row->phrase)};
-    /* Such a row is named for the opposite of what was counted. The outcome of a hazard may be either. */
-    if (subject.is_event_free && subject.event.size_bytes == 0 &&
-        evd_meta_measure_info(evidence->measure)->kind == EVD_META_EVENTS)
-        subject.event = pooling->outcome;
     if (evidence->table != NULL) {
         subject.phrases.intervention = evd_text_trim(evidence->table->intervention_phrase);
         subject.phrases.comparator = evd_text_trim(evidence->table->comparator_phrase);

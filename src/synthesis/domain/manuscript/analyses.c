@@ -88,8 +88,11 @@ void evd_analyses_number(struct evd_written_analyses analyses, struct evd_arena 
             each->number = evd_text_copy(arena, each->number);
         }
     }
-    for (struct evd_written_analysis *each = analyses.items; each < end; each++)
+    for (struct evd_written_analysis *each = analyses.items; each < end; each++) {
         attach_to_main(analyses, each);
+        for (const struct evd_written_analysis *other = analyses.items; other < end; other++)
+            each->has_rivals |= other->role == EVD_ANALYSIS_MAIN && !evd_text_equal(other->sides, each->sides);
+    }
 }
 
 /* Which analyses have the same text. */
@@ -417,16 +420,15 @@ static void add_measures(struct evd_written_analyses analyses, struct evd_builde
 static void add_reporting_bias_methods(struct evd_written_analyses analyses, struct evd_builder *builder) {
     const size_t count = count_independent(analyses);
     size_t funnels = 0;
-    bool has_exception = false, has_unsought = false, has_missing = false;
+    bool has_exception = false, has_missing = false;
     for (const struct evd_written_analysis *each = analyses.items; each < analyses.items + analyses.count; each++) {
         if (each->main != NULL) continue;
         funnels += each->funnel.count > 0;
-        has_unsought |= each->has_unsought;
         has_missing |= each->without_outcome > 0;
         has_exception |= each->funnel.count > 0 && each->with_rows < EVD_META_FUNNEL_MIN_STUDIES;
     }
     evd_prose_section(builder, 2, "reporting-bias-methods", "Assessment of reporting bias");
-    if (has_missing || !has_unsought)
+    if (has_missing)
         evd_builder_print(builder,
                           "To look for missing results, we checked which included studies did not report %s outcome. ",
                           count == 1 ? "the" : "each");
@@ -468,6 +470,13 @@ void evd_analyses_write_methods(struct evd_written_analyses analyses, struct evd
 
 /* Results. */
 
+static const char *full_title(const struct evd_written_analysis *analysis, struct evd_builder *builder) {
+    struct evd_arena *arena = evd_builder_arena(builder);
+    if (!analysis->has_rivals || analysis->sides.size_bytes == 0) return evd_text_copy(arena, analysis->title).bytes;
+    return EVD_META_PRINT(arena, EVD_TEXT_FMT " (" EVD_TEXT_FMT ")", EVD_TEXT_ARG(analysis->title),
+                          EVD_TEXT_ARG(analysis->sides));
+}
+
 static void add_plot(const struct evd_written_analysis *analysis, enum evd_figure_kind kind,
                      struct evd_builder *builder) {
     const struct {
@@ -481,8 +490,8 @@ static void add_plot(const struct evd_written_analysis *analysis, enum evd_figur
         builder, evd_builder_id(builder, plots[kind].prefix, analysis->id), kind, plots[kind].pages);
     figure->analysis = analysis->id;
     figure->row_studies = kind == EVD_FIGURE_FOREST ? analysis->row_studies : analysis->total_row_studies;
-    evd_builder_print(builder, "%s of analysis %s: " EVD_TEXT_FMT, plots[kind].name, analysis->number.bytes,
-                      EVD_TEXT_ARG(analysis->title));
+    evd_builder_print(builder, "%s of analysis %s: %s", plots[kind].name, analysis->number.bytes,
+                      full_title(analysis, builder));
 }
 
 /* "… (95% CI 0.59 to 0.79; Figure 4). " */
@@ -521,8 +530,8 @@ static void add_repeated_total(const struct evd_written_analysis *analysis, stru
 
 static void add_analysis(const struct evd_written_analyses *analyses, size_t at, struct evd_builder *builder) {
     const struct evd_written_analysis *analysis = &analyses->items[at];
-    const struct evd_text title = evd_text_print(evd_builder_arena(builder), "Analysis %s: " EVD_TEXT_FMT,
-                                                 analysis->number.bytes, EVD_TEXT_ARG(analysis->title)),
+    const struct evd_text title = evd_text_print(evd_builder_arena(builder), "Analysis %s: %s", analysis->number.bytes,
+                                                 full_title(analysis, builder)),
                           results = analysis->repeats_total ? analysis->grouping : analysis->results;
     struct evd_text first = {results.bytes, 0};
     while (first.size_bytes < results.size_bytes && results.bytes[first.size_bytes] != '\n')

@@ -62,7 +62,7 @@ static const char *comparison(const struct sentence *sentence) {
 }
 
 static const char *phrase(const struct sentence *sentence, struct evd_text text) {
-    return evd_meta_name(text, "", sentence->arena);
+    return evd_meta_name(evd_name_without_stop(text), "", sentence->arena);
 }
 
 static bool has_side_phrases(const struct sentence *sentence) {

@@ -88,7 +88,7 @@ struct evd_conclusion evd_meta_conclusion(const struct evd_meta_report *report, 
                                              .restriction = report->restricted_to,
                                              .better = sides[report->direction]};
     /* A title such as "Primary analysis" cannot stand for the outcome. */
-    if (strcasestr(title, evd_meta_name(report->outcome, "", arena)) != NULL) {
+    if (evd_title_has_name(title, evd_meta_name(report->outcome, "", arena))) {
         subject.outcome = evd_text_from(title);
         subject.restriction = (struct evd_text){0};
         subject.outcome_states_time = evd_meta_times_differ(report, true);

@@ -160,11 +160,20 @@ static struct evd_text digits_of(struct evd_text text, struct evd_arena *arena) 
     return evd_buffer_text(&digits);
 }
 
+/* "12 weeks" for that, and for "8 to 12 weeks". */
+static struct evd_meta_time end_of(struct evd_text time, struct evd_arena *arena) {
+    const char *to = strstr(evd_text_copy(arena, time).bytes, " to ");
+    return evd_meta_time_of(to == NULL ? time : evd_text_from(to + strlen(" to ")));
+}
+
 /* A rename changes no conclusion. So times differ only in their length or their numbers. */
 static bool times_differ(struct evd_text before, struct evd_text after, struct evd_arena *arena) {
-    const struct evd_meta_time was = evd_meta_time_of(before), is = evd_meta_time_of(after);
     if (before.size_bytes == 0 || after.size_bytes == 0) return false;
-    if (was.has_days && is.has_days) return fabs(was.days - is.days) > fmax(was.days, is.days) / 10;
+    const struct evd_meta_time was = end_of(before, arena), is = end_of(after, arena);
+    if (was.has_days && is.has_days) {
+        if (fabs(was.days - is.days) > fmax(was.days, is.days) / 10) return true;
+        if (was.name.size_bytes == before.size_bytes && is.name.size_bytes == after.size_bytes) return false;
+    }
     return !evd_text_equal(digits_of(before, arena), digits_of(after, arena));
 }
 
@@ -245,7 +254,9 @@ static bool compare_claims(struct evd_conclusion_change *change, struct evd_aren
     if (parts_agree(change->before, change->after)) return true;
     const struct evd_text was = claim_of(change->before, arena), is = claim_of(change->after, arena);
     if (was.size_bytes == 0 || is.size_bytes == 0) return false;
-    if (evd_text_equal(was, is)) return true;
+    /* Names and phrases may have changed, but they conclude nothing. */
+    const struct evd_text numbers = digits_of(was, arena);
+    if (numbers.size_bytes > 0 ? evd_text_equal(numbers, digits_of(is, arena)) : evd_text_equal(was, is)) return true;
     change->parts.items[change->parts.count++] = EVD_TEXT("statement");
     return false;
 }

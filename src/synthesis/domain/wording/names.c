@@ -46,3 +46,10 @@ struct evd_text evd_name_without_stop(struct evd_text name) {
     if (name.size_bytes > 0 && ends_sentence(name, name.size_bytes - 1)) name.size_bytes--;
     return name;
 }
+
+bool evd_title_has_name(const char *title, const char *name) {
+    const struct evd_text whole = evd_text_from(title), part = evd_text_from(name);
+    for (size_t at = 0; at + part.size_bytes <= whole.size_bytes; at++)
+        if (evd_text_equal_ignoring_case((struct evd_text){title + at, part.size_bytes}, part)) return true;
+    return false;
+}

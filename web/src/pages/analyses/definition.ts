@@ -24,18 +24,6 @@ type Scale = Schemas['AnalysisScale'];
 
 const MEASURE_FLAGS = EFFECT_MEASURES.flatMap(({ flag }) => flag ?? []);
 
-export const MODELS: Record<ModelChoice, string> = {
-  reml: 'Random effects (REML)',
-  derSimonianLaird: 'Random effects (DerSimonian-Laird)',
-  mantelHaenszelRandom: 'Random effects (Mantel-Haenszel)',
-  glmm: 'Random effects (GLMM)',
-  threeLevel: 'Three levels: experiments within studies',
-  inverseVariance: 'Common effect (inverse variance)',
-  mantelHaenszel: 'Common effect (Mantel-Haenszel)',
-};
-
-export const TRIM_AND_FILL = { L0: 'With the usual estimator, L0', R0: 'With the estimator R0' };
-
 export const CHANGE_DIRECTIONS: Record<Direction, string> = {
   lower: 'A lower change is better',
   higher: 'A higher change is better',

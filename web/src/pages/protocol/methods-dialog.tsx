@@ -5,7 +5,7 @@ import { count } from '../../rules/format';
 import { Button, Choice, Form } from '../../ui/controls';
 import { Dialog } from '../../ui/dialog';
 import { Select } from '../../ui/select';
-import { MODELS, TRIM_AND_FILL } from '../analyses/definition';
+import { MODELS, TRIM_AND_FILL } from '../../rules/model-names';
 import { hasRandomEffects, MODEL_CHOICES, type Methods } from './methods';
 
 type Props = { stored: Methods; ownModelCount: number; onClose: () => void };

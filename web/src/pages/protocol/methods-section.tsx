@@ -3,7 +3,7 @@ import { useProject } from '../../api/context';
 import { isUpgradePending, RELEASE_LEVEL } from '../../api/upgrade';
 import { count } from '../../rules/format';
 import { Button } from '../../ui/controls';
-import { Facts } from '../analyses/result/facts';
+import { Facts } from '../../ui/facts';
 import { methodFacts, type Methods } from './methods';
 import { MethodsDialog } from './methods-dialog';
 import { Section } from './section';

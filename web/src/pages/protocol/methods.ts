@@ -1,6 +1,6 @@
 // The review's statistical methods in words. Pure.
 import type { Schemas } from '@evidenced/client';
-import { MODELS, TRIM_AND_FILL } from '../analyses/definition';
+import { MODELS, TRIM_AND_FILL } from '../../rules/model-names';
 
 export type Methods = Schemas['ReviewMethods'];
 

@@ -21,6 +21,7 @@ struct evd_protocol_change {
     evd_uuid scope;         /* the profile or form whose work counts; nil: all */
     unsigned settings;      /* a bit for each part of the subject that differs */
     unsigned first_choices; /* the same for defaults that were left, which is no amendment */
+    bool leaves_default;    /* whether or not that counts */
     bool adds_analysis, removes_analysis;
     /* Digests of the subject before and after, the second without what was stated for the first time. Nil for subjects
      * that have no such parts. */

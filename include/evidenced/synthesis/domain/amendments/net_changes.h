@@ -43,8 +43,7 @@ struct evd_net_changes {
  */
 bool evd_edit_counts(const struct evd_plan_edit *edit, evd_stamp planned);
 
-/** Do these edits leave a plan, even if it was only the defaults? The team's own version makes one, and a reason admits
- * one. */
+/** Do these edits leave a plan, even one of defaults? The team's own version makes one, as does explaining the edit. */
 bool evd_edits_leave_plan(const struct evd_plan_edit *first, const struct evd_plan_edit *last);
 
 struct evd_net_changes evd_net_changes_of(struct evd_plan_history history, struct evd_arena *arena);

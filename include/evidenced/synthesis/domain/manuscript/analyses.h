@@ -17,6 +17,7 @@ struct evd_written_analysis {
     struct evd_text title, comparison, outcome, measure;
     struct evd_text topics[EVD_META_TOPICS]; /* of the methods */
     struct evd_work_marks cited[EVD_META_TOPICS];
+    bool has_rivals;       /* a main analysis makes another comparison, so its title does not say which it makes */
     struct evd_text sides; /* “Aspirin” versus “Placebo”; empty unless both are named */
     enum evd_analysis_role role;
     struct evd_text method; /* equal for analyses that follow the same rules */

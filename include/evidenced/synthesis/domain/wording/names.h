@@ -8,6 +8,9 @@
 /** A user's text on one line, shortened if it is very long. `fallback` if it is empty. */
 const char *evd_meta_name(struct evd_text text, const char *fallback, struct evd_arena *arena);
 
+/** Does the title have the name, in any ASCII case? An empty name is in every title. */
+bool evd_title_has_name(const char *title, const char *name);
+
 /** "Pain at 8 weeks", or "Pain (End of treatment)". The name alone without a time. Borrows, or is in the arena. */
 struct evd_text evd_name_with_time(struct evd_text name, struct evd_text time, struct evd_arena *arena);
 

@@ -46,7 +46,8 @@ static void add_pooled(struct evd_grade_cells *cells, const struct evd_grade_for
             cells, EVD_GRADE_COLUMN_RELATIVE,
             EVD_META_PRINT(arena, "The pooled %s is for the event%s. The absolute numbers count the %s without it.",
                            measure->has_comparator ? "effect" : "estimate", named, format->words.review.subjects));
-    else if (event.size_bytes > 0 && measure->has_comparator && measure->kind != EVD_META_MEANS)
+    else if (event.size_bytes > 0 && evidence->row->phrase.size_bytes == 0 && measure->has_comparator &&
+             measure->kind != EVD_META_MEANS)
         evd_grade_footnote(cells, EVD_GRADE_COLUMN_RELATIVE,
                            EVD_META_PRINT(arena, "Event: %s.", evd_meta_name(event, "", arena)));
     if (measure->kind == EVD_META_MEANS && better != 0)

@@ -164,11 +164,13 @@ static bool shows_column(const struct evd_grade_table_view *table, size_t column
     return column < EVD_GRADE_COLUMN_COMPARATOR || column > EVD_GRADE_COLUMN_DIFFERENCE;
 }
 
-static void write_table(const struct evd_grade_table_view *table, struct evd_builder *builder) {
+static void write_table(const struct evd_grade_table_view *table, bool is_only, struct evd_builder *builder) {
     const char *id = evd_builder_id(builder, "findings", table->id);
     evd_builder_paragraph(builder);
     evd_builder_refer(builder, id);
-    evd_builder_print(builder, " summarises the findings (" EVD_TEXT_FMT "). ", EVD_TEXT_ARG(table->title));
+    evd_builder_print(builder, " summarises the findings");
+    if (!is_only) evd_builder_print(builder, " (" EVD_TEXT_FMT ")", EVD_TEXT_ARG(table->title));
+    evd_builder_print(builder, ". ");
     if (has_unnamed_arm(table)) evd_builder_gap(builder, EVD_PLACE_ANALYSES, "Name the treatment and the control. ");
     write_levels(table, builder);
     write_reasons(table, builder);
@@ -194,7 +196,7 @@ static void write_table(const struct evd_grade_table_view *table, struct evd_bui
 void evd_grade_write_tables(const struct evd_grade_summary *summary, struct evd_builder *builder) {
     if (summary->tables.count == 0) evd_builder_gap(builder, EVD_PLACE_FINDINGS, "Make a summary of findings.");
     for (size_t i = 0; i < summary->tables.count; i++)
-        write_table(&summary->tables.items[i], builder);
+        write_table(&summary->tables.items[i], summary->tables.count == 1, builder);
     evd_builder_paragraph(builder);
 }
 

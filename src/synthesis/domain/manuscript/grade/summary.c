@@ -4,6 +4,7 @@
 #include "evidenced/synthesis/domain/grade/conclusion.h"
 #include "evidenced/synthesis/domain/grade/proposals.h"
 #include "evidenced/synthesis/domain/identity/findings.h"
+#include "evidenced/synthesis/domain/manuscript/conclusion_text.h"
 #include "evidenced/synthesis/domain/manuscript/grade/contradictions.h"
 #include "evidenced/synthesis/domain/manuscript/grade/statement.h"
 #include "evidenced/synthesis/domain/versions/conclusions.h"
@@ -299,6 +300,10 @@ static struct evd_text conclude(struct evd_grade_cells *cells, const struct evd_
     if (certainty != EVD_CERTAINTY_VERY_LOW && evidence->pooling->view.lacks_direction)
         row->request =
             evd_names_join(row->request, " ", EVD_TEXT("State in the analysis which side is better."), cells->arena);
+    /* Such a row is named for the opposite of the event, so a reader would take "the event" for that. */
+    if (evidence->is_event_free && evidence->pooling->event.size_bytes == 0 && evidence->row->phrase.size_bytes == 0)
+        row->request = evd_names_join(
+            row->request, " ", EVD_TEXT("Name the event in the protocol, which the conclusion needs."), cells->arena);
     if (certainty != EVD_CERTAINTY_VERY_LOW && !evd_evidence_contradicts_size(evidence, size) &&
         evd_evidence_conclusion(evidence, certainty, size, cells->arena).kind == EVD_CONCLUSION_UNSIZED)
         row->request = evd_names_join(
@@ -328,7 +333,8 @@ static void show_current_rating(struct evd_grade_cells *cells, const struct evd_
     if (evd_text_trim(statement).size_bytes == 0) statement = conclude(cells, evidence);
     if (evd_text_trim(statement).size_bytes == 0) return;
     row->statement = evd_grade_sentence(statement, cells->arena);
-    evd_grade_line(cells, EVD_GRADE_COLUMN_STATEMENT, row->statement.bytes);
+    evd_grade_line(cells, EVD_GRADE_COLUMN_STATEMENT,
+                   evd_conclusion_under(row->outcome, row->statement, cells->arena).bytes);
 }
 
 /* An outdated rating keeps its level, but not its reasons or its sentence, which are about another result. */
@@ -412,7 +418,8 @@ static struct evd_text title_of(const struct run *run, const struct evd_grade_de
 static const char *heading_of(const struct run *run, struct evd_text id, const char *side) {
     const struct evd_text name = name_of(run, id);
     const char *heading = evd_review_capitalised(side, run->arena);
-    const bool adds_nothing = evd_text_equal_ignoring_case(name, evd_text_from(strrchr(side, ' ') + 1));
+    const bool adds_nothing =
+        evd_text_equal_ignoring_case(name, evd_text_from((const char *)memrchr(side, ' ', strlen(side)) + 1));
     return name.size_bytes == 0 || adds_nothing ? heading : EVD_META_PRINT(run->arena, "%s: %s", heading, name.bytes);
 }
 

@@ -79,7 +79,9 @@ static const char *change(const struct evd_grade_format *format, int per, double
     if (fabs(difference) <= rounding_error) return EVD_META_PRINT(format->arena, "0%s", unit);
     if (per > 0) return EVD_META_PRINT(format->arena, "%s %s%s", size, difference < 0 ? "fewer" : "more", unit);
     const struct evd_pooling *pooling = format->evidence->pooling;
-    if (!evd_result_has_reversed_scale(&pooling->meta))
+    const bool is_on_one_scale = format->evidence->row->scale != NULL && format->evidence->unit.size_bytes > 0 &&
+                                 !evd_meta_measure_info(format->evidence->measure)->has_unit;
+    if (is_on_one_scale || !evd_result_has_reversed_scale(&pooling->meta))
         return EVD_META_PRINT(format->arena, "%s%s %s", size, unit, difference < 0 ? "lower" : "higher");
     if (pooling->better == 0) return EVD_META_PRINT(format->arena, "%s%s%s", difference < 0 ? "−" : "", size, unit);
     return EVD_META_PRINT(format->arena, "%s%s %s", size, unit,

@@ -259,10 +259,10 @@ static bool has_prediction(const struct evd_meta_result *result, const struct ev
 }
 
 /* The cited paper takes the t distribution with k − 2 degrees of freedom, so the sentence says what we take. */
-static void write_prediction(struct evd_work_marks *marks, struct evd_buffer *out) {
+static void write_prediction(bool is_by_t, struct evd_work_marks *marks, struct evd_buffer *out) {
     evd_meta_add("Where three or more estimates were pooled, we calculated a 95% prediction interval", out);
     evd_work_marks_add(marks, EVD_WORK_BIT(PREDICTION_INTERVAL), out);
-    evd_buffer_print(out, ", based on the same distribution as the confidence interval.");
+    evd_buffer_print(out, ", using the %s distribution.", is_by_t ? "t" : "normal");
 }
 
 static void write_subgroups(const struct evd_meta_report *report, const struct evd_meta_survey *survey,
@@ -365,7 +365,7 @@ void evd_meta_write_topic(const struct evd_meta_report *report, enum evd_meta_to
         evd_meta_add_departures(report, out);
         break;
     case EVD_META_RULES:
-        if (has_prediction(result, &survey)) write_prediction(marks, out);
+        if (has_prediction(result, &survey)) write_prediction(result->settings.is_hartung_knapp, marks, out);
         write_zero_cells(report, &survey, true, out);
         evd_meta_add_sparse_data_rules(report, out);
         break;

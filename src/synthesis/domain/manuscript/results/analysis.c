@@ -281,7 +281,7 @@ static const char *brief_effect_of(const struct writing *writing, const struct e
 /* "Yes" and "No" say nothing without their question, unless the title has it. */
 static const char *grouping_unless_titled(const struct evd_meta_report *report, struct evd_arena *arena) {
     const char *name = evd_meta_name(report->subgroup_by, "", arena);
-    return strcasestr(evd_meta_name(report->title, "", arena), name) != NULL ? "" : evd_meta_grouping(report, arena);
+    return evd_title_has_name(evd_meta_name(report->title, "", arena), name) ? "" : evd_meta_grouping(report, arena);
 }
 
 static void add_brief_subgroups(const struct writing *writing, size_t fitted) {

@@ -47,19 +47,11 @@ void evd_further_write_counts(struct evd_written_analyses analyses, struct evd_b
     }
 }
 
-/* The methods name the comparisons of the main analyses. */
-static bool has_sole_comparison(struct evd_written_analyses analyses, const struct evd_written_analysis *analysis) {
-    for (size_t i = 0; i < analyses.count; i++)
-        if (analyses.items[i].role == EVD_ANALYSIS_MAIN && !evd_text_equal(analyses.items[i].sides, analysis->sides))
-            return false;
-    return true;
-}
-
 static void add_sentence(struct evd_written_analyses analyses, const struct evd_written_analysis *analysis,
                          struct evd_builder *builder) {
     evd_builder_emphasis(builder, EVD_TEXT_FMT " ", EVD_TEXT_ARG(analysis->title));
     evd_builder_print(builder, "(");
-    if (analysis->sides.size_bytes > 0 && !has_sole_comparison(analyses, analysis))
+    if (analysis->sides.size_bytes > 0 && analysis->has_rivals)
         evd_builder_print(builder, EVD_TEXT_FMT "; ", EVD_TEXT_ARG(analysis->sides));
     evd_builder_print(builder, "analysis %s", analysis->number.bytes);
     if (analysis->forest.count > 0) {

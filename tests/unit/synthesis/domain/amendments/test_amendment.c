@@ -320,7 +320,9 @@ START_TEST(a_version_or_a_reason_ends_an_amendment) {
 END_TEST
 
 START_TEST(a_default_that_was_left_with_a_reason_was_a_plan) {
-    const struct evd_plan_edit edits[] = {{.period = 1}, {.has_reason = true}, {.follows_own_version = true}};
+    const struct evd_plan_edit edits[] = {{.period = 1, .has_reason = true},
+                                          {.has_reason = true, .change.leaves_default = true},
+                                          {.follows_own_version = true}};
     ck_assert(!evd_edits_leave_plan(&edits[0], &edits[0]));
     ck_assert(evd_edits_leave_plan(&edits[0], &edits[1]));
     ck_assert(evd_edits_leave_plan(&edits[2], &edits[2]));

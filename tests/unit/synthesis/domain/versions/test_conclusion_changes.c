@@ -33,6 +33,7 @@ START_TEST(another_time_or_subgroup_is_a_change_and_another_label_is_not) {
                                            {"12 months", "1 year", ""},
                                            {"End of treatment", "End of therapy", ""},
                                            {"12 weeks", "12 months", "time"},
+                                           {"8 to 12 weeks", "8 to 12 months", "time"},
                                            {"8 weeks", "8 to 36 weeks", "time"}};
     for (size_t i = 0; i < EVD_COUNT_OF(cases); i++)
         ck_assert_str_eq(changed_part(benefit_at(cases[i][0], ""), benefit_at(cases[i][1], "")), cases[i][2]);
@@ -54,6 +55,8 @@ START_TEST(the_words_of_an_earlier_release_are_no_change) {
     ck_assert(evd_summary_lacks_conclusions(&stored) && !evd_summary_lacks_conclusions(&same));
     evd_summary_add_conclusions(&stored, &same, &arena);
     ck_assert_str_eq(changed_part(stored, same), "");
+    ck_assert_str_eq(changed_part(same, prevalence("Relapse: the proportion with a relapse is probably about 12.0%.")),
+                     "");
     ck_assert_str_eq(changed_part(stored, prevalence("Relapse: the proportion is probably about 20.0%.")), "statement");
     evd_arena_done(&arena);
 }

@@ -1,5 +1,6 @@
 import { isUpgradePending } from '../../../api/upgrade';
 import { measureOf, modelOf } from '../../../rules/analysis';
+import { MODELS, TRIM_AND_FILL } from '../../../rules/model-names';
 import { Choice } from '../../../ui/controls';
 import {
   allowsHartungKnapp,
@@ -8,9 +9,7 @@ import {
   changesChange,
   isGrouped,
   modelChange,
-  MODELS,
   SETTINGS,
-  TRIM_AND_FILL,
 } from '../definition';
 import { Select } from '../../../ui/select';
 import type { Sorting } from '../sorting/sorting';

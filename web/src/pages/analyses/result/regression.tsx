@@ -2,7 +2,7 @@ import type { Schemas } from '@evidenced/client';
 import { Note, Table } from '../../../ui/layout';
 import { modelScale } from '../definition';
 import { numberText, pText, testText } from '../wording';
-import { Facts } from './facts';
+import { Facts } from '../../../ui/facts';
 import { Plot } from './plot';
 import type { Result } from './use-result';
 

@@ -16,7 +16,7 @@ import {
   testText,
   varianceRangeText,
 } from '../wording';
-import { Facts } from './facts';
+import { Facts } from '../../../ui/facts';
 import { smallStudyFacts } from './small-studies';
 import { inPlotOrder, isWithinSubgroups, useSourceLink, type Result, type Row } from './use-result';
 

@@ -92,7 +92,7 @@ START_TEST(each_measure_has_its_absolute_effect_or_says_why_not) {
          {-0.5, -0.8, -0.2},
          {.is_event_free = false},
          "SMD −0.50 (−0.80 to −0.20)|||0.50 standard deviations lower (0.80 lower to 0.20 lower)|The difference is in "
-         "standard deviations, because no scale's SD is stated."},
+         "standard deviations, and was not converted to the units of a scale."},
         {EVD_META_SMD,
          {-0.5, -0.8, -0.2},
          {.scale = &turned},

@@ -146,7 +146,7 @@ START_TEST(a_row_of_those_without_the_event_agrees_with_its_absolute_effect) {
     ck_assert_str_eq(said(&alive, deaths, HIGH, MEDIUM),
                      "Survival: " AGENT "reduces the risk of the event (death), which is a benefit.");
     ck_assert_str_eq(said(&alive, result_of(EVD_META_RR, 0.5, LOWER, ""), HIGH, 0),
-                     "Survival: the risk ratio for the event (Exercise versus Rest; event: Death) is about 0.50, which "
+                     "Survival: the risk ratio for the event (Exercise versus Rest) is about 0.50, which "
                      "favours the intervention.");
 }
 END_TEST
