@@ -1,7 +1,7 @@
 // From the analyses to a rated summary of findings, with a result that changes on the way.
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
-import { deaths, gradedReview, judgement, seen, summaryOf } from '../http/support/grade.js';
+import { deaths, gradedReview, judgement, rateAll, seen, summaryOf } from '../http/support/grade.js';
 import { add } from '../http/support/outcome-form.js';
 import { body } from '../http/support/screening.js';
 import { audit, click, MARKUP, question, sees, textbox, visit } from './browser.js';
@@ -47,7 +47,7 @@ story('a table takes one click, typed reasons outlast a changed result, and the 
   const size = question(page, 'Size of the effect');
   await sees(size, 'The smallest important effect is 10 per 1,000, so this one is at least small.');
   await size.getByRole('radio', { name: 'Small' }).check();
-  await sees(page, 'Moderate certainty. The use of drug probably has a small beneficial effect on death at 12 weeks');
+  await sees(page, 'Moderate certainty. Death at 12 weeks: the intervention (Drug versus Placebo) probably reduces');
   await audit(page, 'findings-rating');
   await add(review, [deaths(15, 30)]);
   await click(page, 'Save the rating');
@@ -67,7 +67,7 @@ story('a table takes one click, typed reasons outlast a changed result, and the 
   await click(page, 'Review Death at 12 weeks');
   await sees(page, 'Joined the analysis:');
   await click(page, 'Confirm it for this result');
-  await sees(row(page, 'Death'), 'probably has a small beneficial effect');
+  await sees(row(page, 'Death'), 'probably reduces the risk of the event slightly');
 
   await click(page, 'Add an outcome');
   await page.getByRole('textbox', { name: /^Outcome/ }).fill('Quality of life');
@@ -146,4 +146,20 @@ story("a kept draft takes in a colleague's newer rating, and asks where both cha
   await sees(page, 'The smallest important effect was taken to be 10 per 1,000.');
   await sees(row(page, 'Death'), 'Follow-up: 12 weeks');
   await sees(page, 'The median of the control arms.');
+});
+
+story('the phrases are given once, and the conclusion reads with them', async () => {
+  const review = await gradedReview(daemon);
+  await rateAll(review, { size: 'moderate' });
+  const page = await open(review.admin, `/projects/${review.project}/findings`);
+  await click(page, 'Title and wording');
+  await page.getByLabel('Comparator in a sentence').fill('placebo');
+  await page.getByLabel('Intervention in a sentence').fill('the drug');
+  await audit(page, 'findings-wording');
+  await click(page.getByRole('dialog'), 'Save');
+  await sees(row(page, 'Death'), 'Compared with placebo, the drug reduces');
+  await click(page, 'Edit Death at 12 weeks');
+  await page.getByLabel('In a sentence').fill('dying');
+  await click(page, 'Save the outcome');
+  await sees(row(page, 'Death'), 'Compared with placebo, the drug reduces the risk of dying.');
 });

@@ -27,7 +27,7 @@ async function downloadFromExample(page: Page, directory: string): Promise<Buffe
     await sees(page, 'Adults with asthma');
     await picture(page, 'protocol', 760, 1366);
     await visit(page, 'Summary of findings');
-    await sees(page, 'probably has a beneficial effect on exacerbations');
+    await sees(page, 'probably reduces the risk of exacerbations');
     await picture(page, 'findings', 700, 1366);
     await visit(page, 'Manuscript');
     await page.getByRole('button', { name: 'Download Word' }).waitFor();

@@ -77,7 +77,7 @@ test('a proposed table is rated and confirmed, and a new trial outdates its rati
     '162 per 1,000 (124 to 212)',
     '88 fewer per 1,000 (126 fewer to 38 fewer)',
     'Moderate^c',
-    'Death at 12 weeks: the intervention (Drug versus Placebo) probably reduces the risk of the event.',
+    'The intervention (Drug versus Placebo) probably reduces the risk of the event.',
   ]);
   assert.deepEqual(
     (await table()).footnotes.slice(0, 3).map(({ text }) => text),

@@ -121,7 +121,11 @@ test('a difference that is converted to one scale is lower or higher on that sca
   const bdi = means({ Drug: 10, Placebo: 20 }, { outcome: 'Mood', scale: 'BDI', direction: 'lower' });
   const made = await review([wellbeing, bdi, bdi]);
   await confirm(made);
-  const [row] = await rateAll(made, { size: 'small' }, { scale: { unit: 'points', sd: '10', better: 'higher' } });
+  const [row] = await rateAll(
+    made,
+    { size: 'small' },
+    { scale: { unit: 'points', sd: '10', better: 'higher', source: 'A survey' } },
+  );
   assert.match(row!.cells[5]!.lines[0]!, /points higher$/);
 });
 

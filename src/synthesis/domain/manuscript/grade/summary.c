@@ -301,7 +301,8 @@ static struct evd_text conclude(struct evd_grade_cells *cells, const struct evd_
         row->request =
             evd_names_join(row->request, " ", EVD_TEXT("State in the analysis which side is better."), cells->arena);
     /* Such a row is named for the opposite of the event, so a reader would take "the event" for that. */
-    if (evidence->is_event_free && evidence->pooling->event.size_bytes == 0 && evidence->row->phrase.size_bytes == 0)
+    if (evidence->is_event_free && !evidence->pooling->view.lacks_direction &&
+        evidence->pooling->event.size_bytes == 0 && evidence->row->phrase.size_bytes == 0)
         row->request = evd_names_join(
             row->request, " ", EVD_TEXT("Name the event in the protocol, which the conclusion needs."), cells->arena);
     if (certainty != EVD_CERTAINTY_VERY_LOW && !evd_evidence_contradicts_size(evidence, size) &&
