@@ -195,7 +195,7 @@ static void add_fragility(const struct evd_meta_format *format, const struct evd
     const struct evd_meta_fragility *fragility = &fit->fragility;
     if (!evd_meta_fit_pools(fit)) return;
     if (fragility->models_disagree)
-        evd_meta_add(EVD_META_PRINT(out->arena, "The result for %s depends on the model: a %s gives %s.", subject,
+        evd_meta_add(EVD_META_PRINT(out->arena, "The conclusion for %s depends on the model: a %s gives %s.", subject,
                                     evd_meta_model_name(fragility->other_model, format->measure),
                                     effect_text(format, fragility->other)),
                      out);
