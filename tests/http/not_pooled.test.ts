@@ -65,9 +65,7 @@ test('cohorts with a hazard ratio and a risk ratio are printed beside the pooled
     /S2.* \| Stroke, 1 year \| Drug v Placebo: HR 1\.02 \(95% CI 0\.95 to 1\.10\) \| 48,000 \| age, smoking \| Does not give the odds ratio that is pooled\./,
   );
   assert.ok(
-    textOf(manuscript, 'analysis-').includes(
-      `Results for this outcome from 2 other studies were not pooled (${number}).`,
-    ),
+    textOf(manuscript, 'analysis-').includes(`Eligible results from 2 other studies were not pooled (${number}).`),
   );
 
   const csv = (await review.admin.get(`${review.path}/exports/not-pooled.csv`)).text;

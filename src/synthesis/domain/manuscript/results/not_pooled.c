@@ -8,7 +8,7 @@
 void evd_not_pooled_write_reference(struct evd_studies_not_pooled studies, struct evd_builder *builder) {
     if (studies.with_row + studies.without_row == 0) return;
     if (studies.without_row > 0)
-        evd_builder_print(builder, "Results for this outcome from %s were not pooled",
+        evd_builder_print(builder, "Eligible results from %s were not pooled",
                           evd_prose_count(builder, studies.without_row, "other study", "other studies"));
     if (studies.with_row > 0)
         evd_builder_print(builder,
