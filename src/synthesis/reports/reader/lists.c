@@ -88,14 +88,23 @@ void evd_report_lists_finish(struct evd_call *call, struct evd_report *report) {
     evd_study_labels_make_unique(report->dropped.studies.items, report->dropped.studies.count, arena);
     evd_study_labels_make_unique(report->included.studies.items, report->included.studies.count, arena);
     evd_study_labels_group(report->included.studies.items, report->included.studies.count, report->totals);
+    int64_t last_ms = 0;
     for (struct evd_batch batch = evd_batch_of(EVD_INDEX_external_steps); evd_batch_next(call, &batch);)
         for (size_t i = 0; i < batch.count; i++) {
             const struct evd_external_step *step = batch.records[i];
             if (!is_listed(call, report, step)) continue;
-            *next = EVD_NEW(arena, struct evd_external_exclusion);
-            (*next)->reason = evd_text_copy(arena, evd_flow_label(step->reason));
-            (*next)->count = step->count;
-            next = &(*next)->next;
+            /* The index has the steps of one millisecond in any order, so `next` stays before those. */
+            while (step->at != last_ms && *next != NULL)
+                next = &(*next)->next;
+            last_ms = step->at;
+            struct evd_external_exclusion **place = next, *added = EVD_NEW(arena, struct evd_external_exclusion);
+            while (*place != NULL && (*place)->stamp < step->base.stamp)
+                place = &(*place)->next;
+            *added = (struct evd_external_exclusion){.reason = evd_text_copy(arena, evd_flow_label(step->reason)),
+                                                     .count = step->count,
+                                                     .stamp = step->base.stamp,
+                                                     .next = *place};
+            *place = added;
         }
 }
 

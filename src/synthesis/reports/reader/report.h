@@ -74,6 +74,7 @@ struct evd_report_list {
     struct evd_external_exclusion {
         struct evd_text reason;
         int64_t count;
+        evd_stamp stamp;
         struct evd_external_exclusion *next;
     } * elsewhere;
     bool is_of_exclusions;
