@@ -8,6 +8,7 @@ import { manuscriptOf, partsOf, textOf } from './support/manuscript.js';
 import { QUESTIONS } from './support/outcome-form.js';
 import { Review } from './support/review.js';
 import { type Counts, importFile, revManFile } from './support/revman.js';
+import { republish } from './support/publishing.js';
 import { body } from './support/screening.js';
 
 let daemon: Daemon;
@@ -242,12 +243,33 @@ test('the first choice of a correlation that the import assumed is no amendment,
   assert.match(textOf(await manuscriptOf(review), 'amendments'), /: 0\.6 \(previously 0\.8\)/);
 });
 
+test('renaming an outcome that the import named is no amendment, but renaming it again is', async () => {
+  const sheet =
+    'Study,Authors,Year,Outcome,Mean difference,SE\nLee 2020,Lee J,2020,pain_vas,-2,1\nKim 2021,Kim S,2021,pain_vas,-3,1';
+  const { review, get } = await importFile(daemon, sheet, { direction: 'lower' });
+  const rename = async (from: string, to: string) => {
+    const { publishedVersionId } = await get(`/forms/${review.form}`);
+    const { questions } = await get(`/forms/${review.form}/versions/${publishedVersionId}`);
+    await republish(review, JSON.parse(JSON.stringify(questions).replace(`"label":"${from}"`, `"label":"${to}"`)), {
+      policy: { completed: 'keepCounted' },
+    });
+    return (await get('/protocol')).amendments.map(({ summary }: { summary: string }) => summary);
+  };
+  assert.deepEqual(await rename('pain_vas', 'Pain'), []);
+  assert.deepEqual(await rename('Pain', 'Stiffness'), ['The outcome “Pain” was renamed “Stiffness”.']);
+  const cited = (await manuscriptOf(review)).references.filter(({ studyId }) => studyId !== undefined);
+  assert.deepEqual(
+    cited.map(({ text }) => text),
+    ['Kim 2021.', 'Lee 2020.'],
+  );
+});
+
 test('estimates of one study’s experiments are not said to be counts', async () => {
   const rows = ['Lee 2020,A,Falls,0.5,0.3,0.9', 'Lee 2020,B,Falls,0.7,0.4,1.2', 'Kim 2021,A,Falls,0.6,0.3,1.2'];
   const sheet = ['Study,Experiment,Outcome,OR,Lower,Upper', ...rows].join('\n');
   const { review } = await importFile(daemon, sheet, { direction: 'lower', repeats: 'experiments' });
   const text = textOf(await manuscriptOf(review));
-  assert.match(text, /of one study were first combined in a common-effect model \(inverse variance\)/);
+  assert.match(text, /independent samples, we first combined them in a common-effect, inverse-variance model/);
   assert.doesNotMatch(text, /Mantel-Haenszel/);
 });
 

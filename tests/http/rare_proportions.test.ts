@@ -43,7 +43,7 @@ test('a proportion is proposed with the GLMM, which has no weights and corrects 
   assert.doesNotMatch(methods + forestSvg, /0\.5 (is|was) added|Weight|100\.0%|Cochran/);
   assert.equal(cautions, undefined);
   assert.equal(smallStudies!.trimAndFill, undefined);
-  assert.match(smallStudies!.cautions!, /standard error of a proportion or a rate depends on its value/);
+  assert.match(smallStudies!.cautions!, /standard error of a proportion depends on its value/);
 });
 
 test('the funnel plot is in percent, and the paper promises no trim and fill of a GLMM', async () => {

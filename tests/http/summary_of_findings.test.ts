@@ -98,7 +98,7 @@ test('a proposed table is rated and confirmed, and a new trial outdates its rati
 
   assert.match(
     await certaintyText(review),
-    /We used GRADE.*The certainty of the evidence was moderate for 1 outcome\. We rated it down for risk of bias \(1 outcome\)\. \[Rate the certainty for “Pain.*88 fewer per 1,000.*not blinded\./,
+    /We used GRADE.*The certainty of the evidence was moderate for 1 outcome\. The only reason for rating down was risk of bias\. \[Rate the certainty for “Pain.*88 fewer per 1,000.*not blinded\./,
   );
 
   const earlier = await row();
@@ -239,7 +239,7 @@ test('the table names its population and setting, and the text does not recite i
   const [, paragraph, caption] = await lines();
   assert.match(
     paragraph!,
-    /^Table \d+ summarises the findings\. The certainty of the evidence was moderate for 1 outcome and low for 1\. We rated it down for risk of bias \(2 outcomes\) and imprecision \(1 outcome\)\./,
+    /^Table \d+ summarises the findings\. The certainty of the evidence was moderate for 1 outcome and low for 1\. The reasons for rating down were risk of bias and imprecision\./,
   );
   assert.doesNotMatch(paragraph!, /probably/);
   assert.match(caption!, /\. Population: Older adults\. Setting: Intensive care\.$/);

@@ -4,7 +4,7 @@ import { after, before, test } from 'node:test';
 import { confirm, pooled, proposed, redefine } from './support/analyses.js';
 import type { Schemas } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
-import { analyseAll, judgement, rateAll, stateKind, summaryOf } from './support/grade.js';
+import { analyseAll, judgement, rateAll, seen, stateKind, summaryOf } from './support/grade.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
 import { choice, QUESTIONS, reviewOf } from './support/outcome-form.js';
 import { means, trial } from './support/pooling.js';
@@ -230,6 +230,54 @@ test('cohorts beside another design are non-randomised if the rating says so', a
   await confirm(made, DEATH);
   const [row] = await rateAll(made, { design: 'nonRandomised' });
   assert.equal(row!.cells[1]!.lines[1], '(2 non-randomised studies)');
+});
+
+test('a low start does not make a trial non-randomised', async () => {
+  const made = await review([counts('Death', 60, 90)]);
+  await confirm(made, DEATH);
+  const [row] = await rateAll(made, { design: 'nonRandomised' });
+  assert.equal(row!.cells[1]!.lines[1], '(1 study)');
+});
+
+test('comparisons of one row each share a table, in which each keeps its footnotes', async () => {
+  const of = (drug: string) => (): Tree =>
+    JSON.parse(JSON.stringify(counts('Death', 60, 90)()).replaceAll('Aspirin', drug));
+  const made = await review([of('Aspirin'), of('Heparin')]);
+  const post = (path: string, request: object) => body(made.admin.post(`${made.path}/${path}`, request));
+  const { proposals, sorting } = await proposed(made);
+  for (const [at, { definition }] of proposals.entries())
+    await post('analyses', { definition: { ...definition, ...DEATH }, sorting: at === 0 ? sorting : undefined });
+  for (const { definition } of (await summaryOf(made)).proposals) await post('grade-tables', { definition });
+  const { tables } = await summaryOf(made);
+  for (const { id, title, rows } of tables) {
+    const steps = title.startsWith('Aspirin')
+      ? judgement({ imprecision: [1, 'Few died'] })
+      : judgement({ indirectness: [2, 'Another dose'] });
+    await post(`grade-tables/${id}/rate`, { ...seen(rows[0]!), judgement: { ...steps, size: 'moderate' } });
+  }
+  const shared = textOf(await manuscriptOf(made), 'certainty');
+  assert.match(
+    shared,
+    /moderate for 1 comparison and low for 1\. The reasons for rating down were indirectness and imprecision\./,
+  );
+  const tablesOf = async () =>
+    (await manuscriptOf(made)).sections
+      .find(({ id }) => id === 'certainty')!
+      .blocks.flatMap(({ table }) => table ?? []);
+  const [table, ...others] = await tablesOf();
+  assert.equal(others.length, 0);
+  const notes = table!.rows.map(({ cells }) => {
+    const mark = cells.at(-2)!.runs.at(-1)!.text;
+    return `${cells[0]!.runs[0]!.text}|${table!.footnotes.find((note) => note.mark === mark)!.runs[0]!.text}`;
+  });
+  assert.deepEqual(notes.sort(), [
+    'Aspirin versus Warfarin|Rated down one level for imprecision: Few died.',
+    'Heparin versus Warfarin|Rated down two levels for indirectness: Another dose.',
+  ]);
+
+  const { id, version, definition } = tables[0]!;
+  await post(`grade-tables/${id}`, { baseVersion: version, definition: { ...definition, setting: 'Hospitals' } });
+  assert.equal((await tablesOf()).length, 2);
 });
 
 test('studies of another design are not called randomised trials', async () => {

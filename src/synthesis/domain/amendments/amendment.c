@@ -188,8 +188,21 @@ static struct evd_text outcome_lines(const struct evd_form_version *version, con
     return evd_buffer_text(&out);
 }
 
+static evd_uuid label_key(const struct evd_question *question, const struct evd_question_option *option) {
+    return evd_uuid_derive("label", (struct evd_text[]){question->id, option->id, evd_text_trim(option->label)}, 3);
+}
+
+void evd_imported_labels_add(struct evd_uuid_map *labels, const struct evd_form_version *version) {
+    for (size_t i = 0; i < version->questions.count; i++) {
+        const struct evd_question *question = &version->questions.items[i];
+        for (size_t at = 0; question->measures.value == EVD_MEASURE_LISTED_OUTCOME && at < question->options.count;
+             at++)
+            evd_uuid_map_put(labels, label_key(question, &question->options.items[at]), labels);
+    }
+}
+
 static void add_renamings(struct evd_change_text *wording, const struct evd_form_version *before,
-                          const struct evd_form_version *after) {
+                          const struct evd_form_version *after, const struct evd_uuid_map *imported_labels) {
     for (size_t i = 0; i < before->questions.count; i++) {
         const struct evd_question *question = &before->questions.items[i];
         for (size_t at = 0; question->measures.value == EVD_MEASURE_LISTED_OUTCOME && at < question->options.count;
@@ -197,6 +210,8 @@ static void add_renamings(struct evd_change_text *wording, const struct evd_form
             const struct evd_question_option *option = &question->options.items[at],
                                              *became = option_in(after, question->id, option->id);
             if (became == NULL) continue;
+            if (imported_labels != NULL && evd_uuid_map_get(imported_labels, label_key(question, option)) != NULL)
+                continue;
             const struct evd_text was = evd_text_trim(option->label), is = evd_text_trim(became->label);
             if (evd_text_equal(was, is)) continue;
             wording->settings |= 1;
@@ -240,7 +255,7 @@ static struct evd_text cut_off_lines(const struct evd_form_version *version, con
 
 struct evd_protocol_change evd_outcomes_change(const struct evd_form_version *before,
                                                const struct evd_form_version *after, struct evd_text name,
-                                               struct evd_arena *arena) {
+                                               const struct evd_uuid_map *imported_labels, struct evd_arena *arena) {
     struct evd_change_text wording = evd_change_text_new(arena);
     const struct evd_text found = outcome_lines(before, NULL, NULL, arena),
                           left = outcome_lines(after, before, NULL, arena);
@@ -251,7 +266,7 @@ struct evd_protocol_change evd_outcomes_change(const struct evd_form_version *be
                                                            : "changed in";
         evd_buffer_print(&wording.summary, "Outcomes were %s the form “" EVD_TEXT_FMT "”.", verb, EVD_TEXT_ARG(name));
     }
-    add_renamings(&wording, before, after);
+    add_renamings(&wording, before, after, imported_labels);
     const struct evd_text cut_offs = cut_off_lines(after, before, after, arena);
     if (evd_change_text_compare(&wording, cut_off_lines(before, after, after, arena), cut_offs)) {
         wording.settings |= 2;

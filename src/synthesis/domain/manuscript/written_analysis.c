@@ -180,10 +180,13 @@ static void keep_subject(struct keeping keeping, const struct evd_meta_report *r
                                                        side_of(report, true, scratch)));
     if (report->intervention.size_bytes == 0 || report->comparator.size_bytes == 0) return;
     written->sides = keep(keeping, evd_comparison_name(report->intervention, report->comparator, scratch));
-    const bool is_absence = !evd_review_words_of(report->scope).is_causal &&
-                            evd_name_is_absence_of(report->comparator, report->intervention);
-    written->title_has_sides = evd_title_has_name(
-        written->title.bytes, is_absence ? evd_meta_name(report->intervention, "", scratch) : written->sides.bytes);
+    /* An exposure against its absence needs only its own name, unless the title has that as a part of the outcome's. */
+    const char *exposure = evd_meta_name(report->intervention, "", scratch);
+    const bool exposure_suffices = !evd_review_words_of(report->scope).is_causal &&
+                                   evd_name_is_absence_of(report->comparator, report->intervention) &&
+                                   !evd_title_has_name(written->outcome.bytes, exposure);
+    written->title_has_sides =
+        evd_title_has_name(written->title.bytes, exposure_suffices ? exposure : written->sides.bytes);
 }
 
 static struct evd_small_studies_cells keep_cells(struct keeping keeping, struct evd_small_studies_cells cells) {
@@ -296,7 +299,7 @@ static void keep_exclusions(struct keeping keeping, const struct evd_analysis_re
     add_excluded(view, BY_AUTHORS, chosen, out);
     evd_buffer_print(out, " from this analysis");
     if (chosen.reason != NULL)
-        evd_buffer_print(out, chosen.count == 1 ? " (reason: %s)" : ", each for the reason “%s”", chosen.reason);
+        evd_buffer_print(out, chosen.count == 1 ? " (reason: %s)" : " (reason for each: %s)", chosen.reason);
     written->omits_reasons = chosen.reason == NULL && chosen.count > MOST_NAMED_EXCLUSIONS;
     written->excluded = keep_written(keeping, out);
 }

@@ -116,9 +116,15 @@ struct evd_text evd_name_without_stop(struct evd_text name) {
     return name;
 }
 
+static bool splits_word(struct evd_text text, size_t at) {
+    return at > 0 && has_letter_at(text, at - 1) && has_letter_at(text, at);
+}
+
 bool evd_title_has_name(const char *title, const char *name) {
     const struct evd_text whole = evd_text_from(title), part = evd_text_from(name);
     for (size_t at = 0; at + part.size_bytes <= whole.size_bytes; at++)
-        if (evd_text_equal_ignoring_case((struct evd_text){title + at, part.size_bytes}, part)) return true;
+        if (evd_text_equal_ignoring_case((struct evd_text){title + at, part.size_bytes}, part) &&
+            !splits_word(whole, at) && !splits_word(whole, at + part.size_bytes))
+            return true;
     return false;
 }

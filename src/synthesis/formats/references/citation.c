@@ -74,7 +74,7 @@ static void add_authors(struct evd_text list, struct evd_buffer *out) {
 
 /* A study that has only a name, such as "Berg 2019", needs its year only once. */
 static bool is_name_with_year(const struct evd_study *study, struct evd_text cited, struct evd_arena *arena) {
-    return study->journal.size_bytes == 0 && study->volume.size_bytes == 0 && study->authors.size_bytes == 0 &&
+    return study->journal.size_bytes == 0 && study->volume.size_bytes == 0 &&
            strstr(evd_text_copy(arena, cited).bytes, evd_text_print(arena, " %lld", (long long)study->year).bytes) !=
                NULL;
 }
@@ -101,14 +101,17 @@ struct evd_manuscript_reference evd_reference_of_study(const struct evd_study *s
                                                        struct evd_arena *arena) {
     struct evd_buffer out;
     evd_buffer_init(&out, arena, 256);
-    add_authors(study->authors, &out);
+    /* An import gives a study without a title its label, which has the author. */
+    const bool is_label = study->journal.size_bytes == 0 && evd_text_equal(study->title, label);
+    if (!is_label) add_authors(study->authors, &out);
     end_part(&out);
     add_part("", study->title, "", &out);
     if (out.size_bytes == 0) add_part("", label, "", &out);
     end_part(&out);
     add_part("", study->journal, "", &out);
     end_part(&out);
-    if (study->year != 0 && !is_name_with_year(study, evd_buffer_text(&out), arena))
+    if (study->year != 0 &&
+        !((is_label || study->authors.size_bytes == 0) && is_name_with_year(study, evd_buffer_text(&out), arena)))
         evd_buffer_print(&out, "%lld", (long long)study->year);
     add_part(";", study->volume, "", &out);
     add_part("(", study->issue, ")", &out);

@@ -27,9 +27,10 @@ struct changes {
     unsigned stated;
     struct evd_review_scope scope; /* the latest that was stated */
     evd_stamp planned;
-    struct evd_glossary *glossary;   /* of the forms with several versions */
-    struct evd_question_names names; /* of those, and of the others whose questions an analysis names */
-    struct evd_uuid_map began;       /* evd_stamp of the earliest work found, by profile or form; nil: by any */
+    const struct evd_project_origin *origin; /* NULL unless the project was imported */
+    struct evd_glossary *glossary;           /* of the forms with several versions */
+    struct evd_question_names names;         /* of those, and of the others whose questions an analysis names */
+    struct evd_uuid_map began;               /* evd_stamp of the earliest work found, by profile or form; nil: by any */
 };
 
 static struct evd_plan_edit *edits_of(const struct changes *changes, size_t *ret_count) {
@@ -44,6 +45,7 @@ struct history {
     evd_uuid subject;
     struct evd_text name;
     int64_t last_seq;
+    struct evd_uuid_map *imported_labels; /* of a form in an imported project */
 };
 
 /* The version that made an edit. */
@@ -77,7 +79,7 @@ static struct evd_protocol_change compare(const struct history *history, const v
                                           unsigned *stated, struct evd_arena *arena) {
     if (history->in == EVD_IN_PROTOCOL_ENTRY) return evd_question_change(before, after, stated, arena);
     if (history->in == EVD_IN_PROFILE_VERSION) return evd_criteria_change(before, after, history->name, arena);
-    return evd_outcomes_change(before, after, history->name, arena);
+    return evd_outcomes_change(before, after, history->name, history->imported_labels, arena);
 }
 
 static const void *scoped(const struct source *source, const void *version, struct evd_arena *arena) {
@@ -174,6 +176,8 @@ static bool read_versions(struct changes *changes, const struct history *history
         if (history->in == EVD_IN_FORM_VERSION && (i > 0 || first == 1)) {
             const struct evd_form_version *version = (const struct evd_form_version *)versions[i];
             evd_glossary_add(changes->glossary, version, evd_call_arena(reading->call));
+            if (changes->origin != NULL && evd_stamp_ms(version->base.stamp) <= changes->origin->imported_at)
+                evd_imported_labels_add(history->imported_labels, version);
             evd_question_names_add(&changes->names, version, evd_call_arena(reading->call));
         }
         if (i > 0 || first == 1)
@@ -240,8 +244,6 @@ static void read_periods(struct changes *changes) {
     size_t count;
     struct evd_plan_edit *edits = edits_of(changes, &count);
     if (count == 0) return;
-    const struct evd_project *project;
-    EVD_WANT(reading->call, PROJECT, reading->call->ids.project, &project);
     EVD_WANT(reading->call, UPDATE_HISTORY, reading->call->ids.project, &updates);
     evd_reader_fetch(reading->call);
     size_t version_count = 0;
@@ -250,8 +252,7 @@ static void read_periods(struct changes *changes) {
             const struct evd_flow_report *version = batch.records[i];
             if (version->flow == NULL || version->base.stamp > reading->cut) continue;
             if (version->files.count == 0 && !was_updated(updates, version->base.id, reading->cut)) continue;
-            const bool is_as_imported =
-                project != NULL && project->origin != NULL && version->flow->as_of == project->origin->imported_at;
+            const bool is_as_imported = changes->origin != NULL && version->flow->as_of == changes->origin->imported_at;
             for (size_t at = 0; at < count; at++) {
                 const bool precedes = evd_version_cut(version) < edits[at].change.amendment.stamp;
                 edits[at].period += precedes;
@@ -338,6 +339,14 @@ static void read_first_saves(struct changes *changes) {
 
 /* The whole. A profile or form with work cannot be deleted, so the present ones are enough. */
 
+/* Empty until the form's versions are read. */
+static struct evd_uuid_map *new_imported_labels(const struct changes *changes) {
+    if (changes->origin == NULL) return NULL;
+    struct evd_uuid_map *labels = EVD_NEW(changes->reading->kept, struct evd_uuid_map);
+    evd_uuid_map_init(labels, changes->reading->kept, EXPECTED_SCOPES);
+    return labels;
+}
+
 static void read_changes(struct changes *changes) {
     struct evd_call *call = changes->reading->call;
     const struct evd_protocol_subject *stated = evd_protocol_subject_find(changes->reading->head, call->ids.project);
@@ -345,8 +354,11 @@ static void read_changes(struct changes *changes) {
     const struct evd_profile *const *profiles;
     const struct evd_form *const *forms;
     changes->glossary = evd_glossary_new(changes->reading->kept);
+    const struct evd_project *project;
     EVD_WANT(call, ANALYSIS_HEAD, call->ids.project, &analyses);
+    EVD_WANT(call, PROJECT, call->ids.project, &project);
     evd_reader_fetch(call);
+    changes->origin = project == NULL ? NULL : project->origin;
     struct evd_scan scan = {.index = EVD_INDEX_profiles, .limit = EVD_LIMIT_PAGE_DEFAULT};
     size_t profile_count = evd_reader_scan_all(call, scan, &profiles);
     scan.index = EVD_INDEX_forms;
@@ -359,7 +371,8 @@ static void read_changes(struct changes *changes) {
         read_history(changes, (struct history){.in = EVD_IN_FORM_VERSION,
                                                .subject = forms[i]->base.id,
                                                .name = forms[i]->name,
-                                               .last_seq = forms[i]->published_seq});
+                                               .last_seq = forms[i]->published_seq,
+                                               .imported_labels = new_imported_labels(changes)});
     evd_glossary_finish(changes->glossary, evd_call_arena(call));
     /* After the forms, which say what its outcomes were called. */
     if (analyses != NULL)

@@ -11,6 +11,7 @@
 #ifndef EVIDENCED_SYNTHESIS_DOMAIN_AMENDMENTS_AMENDMENT_H
 #define EVIDENCED_SYNTHESIS_DOMAIN_AMENDMENTS_AMENDMENT_H
 
+#include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/protocol/views.h"
 #include "evidenced/synthesis/domain/amendments/question_names.h"
 
@@ -46,10 +47,14 @@ struct evd_protocol_change evd_criteria_change(const struct evd_profile_version 
                                                const struct evd_profile_version *after, struct evd_text name,
                                                struct evd_arena *arena);
 
-/** `name` is the form's. */
+/** Notes the outcomes' labels in a version that an import made. A file's label is no plan, so changing it is no change.
+ */
+void evd_imported_labels_add(struct evd_uuid_map *labels, const struct evd_form_version *version);
+
+/** `name` is the form's. `imported_labels` may be NULL. */
 struct evd_protocol_change evd_outcomes_change(const struct evd_form_version *before,
                                                const struct evd_form_version *after, struct evd_text name,
-                                               struct evd_arena *arena);
+                                               const struct evd_uuid_map *imported_labels, struct evd_arena *arena);
 
 struct evd_plan_ends {
     const struct evd_analysis_plan *before, *after;

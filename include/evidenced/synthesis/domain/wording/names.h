@@ -11,7 +11,7 @@ const char *evd_meta_name(struct evd_text text, const char *fallback, struct evd
 /** "Care type" for a question that is labelled "Care_type", like a sheet's column. Ends with a NUL, in the arena. */
 struct evd_text evd_label_in_paper(struct evd_text label, struct evd_arena *arena);
 
-/** Does the title have the name, in any ASCII case? An empty name is in every title. */
+/** Does the title have the name as whole words, in any ASCII case? An empty name is in every title. */
 bool evd_title_has_name(const char *title, const char *name);
 
 /** Does the time read well after "at"? Only a duration does, such as "8 weeks" or "8 to 12 weeks". */

@@ -141,8 +141,8 @@ static const char *studies_of(const struct run *run, const struct evd_grade_row_
                                   ? ""
                                   : EVD_META_PRINT(run->arena, ", %s of unknown design",
                                                    evd_count_digits(evidence->unstated_design_count, run->arena)));
-    /* Another design may or may not be randomised. */
-    if (!is_rated || (is_randomised && evidence != NULL && evidence->other_design_count > 0))
+    /* Another design may or may not be randomised, and a low start does not say that no study was. */
+    if (!is_rated || (evidence != NULL && (is_randomised ? evidence->other_design_count > 0 : non_randomised < count)))
         return evd_count_studies((size_t)count, run->arena);
     if (!is_randomised) return evd_count_text(count, "non-randomised study", "non-randomised studies", run->arena);
     /* One study may report many experiments. */
@@ -473,27 +473,6 @@ static struct evd_text *columns_of(const struct run *run, const struct evd_grade
     return evd_arena_copy(arena, columns, sizeof columns);
 }
 
-/* Of the table's pooled measures, the one whose abbreviation follows `previous` in the alphabet, or NULL. */
-static const struct evd_meta_measure_info *next_abbreviated(const struct evd_grade_table_view *table,
-                                                            const char *previous) {
-    const struct evd_meta_measure_info *next = NULL;
-    for (size_t i = 0; i < table->rows.count; i++) {
-        const struct evd_meta_measure_info *each = evd_meta_measure_named(table->rows.items[i].measure);
-        if (table->rows.items[i].pooled == NULL || each == NULL || each->abbreviation == NULL) continue;
-        if (strcmp(each->abbreviation, previous) <= 0) continue;
-        if (next == NULL || strcmp(each->abbreviation, next->abbreviation) < 0) next = each;
-    }
-    return next;
-}
-
-static struct evd_text legend_of(const struct evd_grade_table_view *table, struct evd_arena *arena) {
-    const char *legend = "CI: confidence interval";
-    for (const struct evd_meta_measure_info *each = next_abbreviated(table, ""); each != NULL;
-         each = next_abbreviated(table, each->abbreviation))
-        legend = evd_text_print(arena, "%s; %s: %s", legend, each->abbreviation, each->name).bytes;
-    return evd_text_print(arena, "%s.", legend);
-}
-
 static struct evd_grade_table_view show_table(struct run *run, const struct evd_grade_table *stored) {
     const struct evd_grade_table *table =
         evd_grade_table_labelled(stored, run->sources.plan, run->sources.data->glossary, run->arena);
@@ -509,7 +488,7 @@ static struct evd_grade_table_view show_table(struct run *run, const struct evd_
         .footnotes.items = EVD_NEW_ARRAY(arena, struct evd_grade_footnote, count * EVD_GRADE_ROW_FOOTNOTES)};
     for (size_t i = 0; i < count; i++)
         show_row(run, table, &view, i);
-    view.legend = legend_of(&view, arena);
+    view.legend = evd_grade_legend(&view, arena);
     struct evd_text population = evd_text_trim(table->definition->population);
     if (population.size_bytes == 0) population = evd_text_trim(run->sources.population);
     if (population.size_bytes > 0) view.population = population;

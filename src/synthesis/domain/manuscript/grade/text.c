@@ -1,11 +1,14 @@
 #include "synthesis/domain/manuscript/grade/text.h"
 
+#include "evidenced/base/ascii.h"
 #include "evidenced/base/rounding.h"
+#include "evidenced/synthesis/domain/grade/certainty.h"
 #include "evidenced/synthesis/domain/grade/conclusion.h"
 #include "evidenced/synthesis/domain/wording/counts.h"
 
 #include <assert.h>
 #include <math.h>
+#include <string.h>
 
 struct evd_grade_words evd_grade_words_of(struct evd_review_scope scope) {
     static const struct evd_grade_words of_arms = {.control = "control arm",
@@ -25,6 +28,11 @@ struct evd_grade_words evd_grade_words_of(struct evd_review_scope scope) {
     words.are_experiments = is_experiment;
     words.years = scope.subjects == EVD_SUBJECTS_ANIMALS ? "animal-years" : "person-years";
     return words;
+}
+
+struct evd_text evd_grade_level_name(int certainty, struct evd_arena *arena) {
+    const char *name = evd_certainty_name(certainty);
+    return evd_text_print(arena, "%c%s", evd_ascii_lower(name[0]), name + 1);
 }
 
 struct evd_grade_format evd_grade_format_of(const struct evd_evidence *evidence, struct evd_arena *arena) {
@@ -250,4 +258,25 @@ void evd_grade_footnote(struct evd_grade_cells *cells, enum evd_grade_column col
         cell->marks.items = EVD_NEW_ARRAY(cells->arena, struct evd_text, EVD_GRADE_ROW_FOOTNOTES);
     assert(cell->marks.count < EVD_GRADE_ROW_FOOTNOTES);
     cell->marks.items[cell->marks.count++] = table->footnotes.items[at].mark;
+}
+
+/* Of the table's pooled measures, the one whose abbreviation follows `previous` in the alphabet, or NULL. */
+static const struct evd_meta_measure_info *next_abbreviated(const struct evd_grade_table_view *table,
+                                                            const char *previous) {
+    const struct evd_meta_measure_info *next = NULL;
+    for (size_t i = 0; i < table->rows.count; i++) {
+        const struct evd_meta_measure_info *each = evd_meta_measure_named(table->rows.items[i].measure);
+        if (table->rows.items[i].pooled == NULL || each == NULL || each->abbreviation == NULL) continue;
+        if (strcmp(each->abbreviation, previous) <= 0) continue;
+        if (next == NULL || strcmp(each->abbreviation, next->abbreviation) < 0) next = each;
+    }
+    return next;
+}
+
+struct evd_text evd_grade_legend(const struct evd_grade_table_view *table, struct evd_arena *arena) {
+    const char *legend = "CI: confidence interval";
+    for (const struct evd_meta_measure_info *each = next_abbreviated(table, ""); each != NULL;
+         each = next_abbreviated(table, each->abbreviation))
+        legend = evd_text_print(arena, "%s; %s: %s", legend, each->abbreviation, each->name).bytes;
+    return evd_text_print(arena, "%s.", legend);
 }

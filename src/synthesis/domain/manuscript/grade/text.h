@@ -18,6 +18,12 @@ struct evd_grade_words {
 
 struct evd_grade_words evd_grade_words_of(struct evd_review_scope scope);
 
+/** "very low" */
+struct evd_text evd_grade_level_name(int certainty, struct evd_arena *arena);
+
+/** "CI: confidence interval; OR: odds ratio." */
+struct evd_text evd_grade_legend(const struct evd_grade_table_view *table, struct evd_arena *arena);
+
 /* How one row prints its numbers: as the forest plot does. */
 struct evd_grade_format {
     const struct evd_evidence *evidence;

@@ -166,22 +166,20 @@ static void write_experiments(const struct evd_meta_result *result, struct evd_w
     for (const struct evd_meta_row *row = result->rows; row < result->rows + result->row_count; row++)
         if (row->experiment_count > 1) *(evd_meta_kind_has_counts(row->data.kind) ? &has_counts : &has_others) = true;
     evd_meta_add_if(has_others,
-                    has_counts ? "Where a study gave estimates, its independent experiments or subgroups were first "
-                                 "combined in a common-effect model (inverse variance)."
-                               : "Independent experiments or subgroups of one study were first combined in a "
-                                 "common-effect model (inverse variance).",
+                    has_counts ? "Where a study gave estimates for several independent samples, we first combined them "
+                                 "in a common-effect, inverse-variance model."
+                               : "Where a study gave results for several independent samples, we first combined them "
+                                 "in a common-effect, inverse-variance model.",
                     out);
     if (!has_counts) return;
     if (info->strata == EVD_STRATA_PETO) {
-        evd_meta_add("Independent experiments or subgroups of one study were combined by Peto's method.", out);
+        evd_meta_add("Independent samples within one study were combined by Peto's method.", out);
         evd_work_marks_add(marks, EVD_WORK_BIT(PETO), out);
     } else if (info->has_comparator) {
-        evd_meta_add("Counts from independent experiments or subgroups of one study were combined as "
-                     "Mantel-Haenszel strata.",
-                     out);
+        evd_meta_add("Counts from independent samples within one study were combined as Mantel-Haenszel strata.", out);
         evd_work_marks_add(marks, EVD_WORK_BIT(MANTEL_HAENSZEL), out);
     } else {
-        evd_meta_add("Counts from independent experiments or subgroups of one study were added.", out);
+        evd_meta_add("Counts from independent samples within one study were added.", out);
     }
 }
 

@@ -76,7 +76,7 @@ static void add_missing_outcomes(struct evd_written_analyses analyses, struct ev
     if (most == 0 && has_imported) {
         evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Say whether any study measured an outcome without reporting it. ");
         evd_builder_refer(builder, "reporting-bias-table");
-        evd_builder_print(builder, " gives the number of studies that contributed results. ");
+        evd_builder_print(builder, " summarises what is known about missing results. ");
         return;
     }
     if (most > 0)

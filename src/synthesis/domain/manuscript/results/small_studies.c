@@ -91,8 +91,12 @@ static struct evd_text cautions_of(const struct evd_meta_result *result, bool ex
                                               : "Begg's test"),
         &out);
     evd_meta_add_if(explains_asymmetry && evd_meta_measure_allows_glmm(evd_meta_measure_info(result->settings.measure)),
-                    "The standard error of a proportion or a rate depends on its value, so a funnel plot can be "
-                    "asymmetric where no result is missing.",
+                    EVD_META_PRINT(arena,
+                                   "The standard error of a %s depends on its value, so a funnel plot can be "
+                                   "asymmetric where no result is missing.",
+                                   evd_meta_measure_is_proportion(evd_meta_measure_info(result->settings.measure))
+                                       ? "proportion"
+                                       : "rate"),
                     &out);
     if (!chosen.omits_regression) add_regression_cautions(result, explains_test, &out);
     evd_meta_add_if(result->overall.row_count > result->overall.study_count &&

@@ -28,11 +28,12 @@ void evd_small_studies_write_table(struct evd_written_analyses analyses, struct 
         columns.has_trim_fill |= analyses.items[i].further_tests.suits_trim_fill;
     }
     if (!columns.has_begg && !columns.has_trim_fill) return;
-    evd_builder_paragraph(builder);
+    evd_builder_end_supplement(builder); /* the methods name them, so the paper points to their results */
     evd_builder_refer(builder, "trim-and-fill-table");
     evd_builder_print(builder, " gives the results of %s%s%s. ", columns.has_begg ? "Begg's test" : "",
                       columns.has_begg && columns.has_trim_fill ? ", and of " : "",
                       columns.has_trim_fill ? "trim and fill" : "");
+    evd_builder_begin_supplement(builder);
     if (columns.has_trim_fill)
         evd_builder_print(
             builder,

@@ -51,5 +51,13 @@ START_TEST(a_slip_is_one_letter_in_a_long_word) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: names in sentences", only_a_duration_follows_at, only_a_name_in_lower_case_stands_in_a_sentence,
-              a_slip_is_one_letter_in_a_long_word)
+START_TEST(a_title_has_a_name_only_as_whole_words) {
+    ck_assert(evd_title_has_name("Knee pain, by age", "Pain"));
+    ck_assert(evd_title_has_name("Pain", ""));
+    ck_assert(!evd_title_has_name("Painful crisis", "Pain"));
+    ck_assert(!evd_title_has_name("Anticoagulant use", "coagulant"));
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: names in sentences", a_title_has_a_name_only_as_whole_words, only_a_duration_follows_at,
+              only_a_name_in_lower_case_stands_in_a_sentence, a_slip_is_one_letter_in_a_long_word)

@@ -1,0 +1,299 @@
+/* The tables of the summary of findings, each with the paragraph before it. */
+#include "evidenced/synthesis/domain/grade/certainty.h"
+#include "evidenced/synthesis/domain/manuscript/grade/section.h"
+#include "evidenced/synthesis/domain/wording/counts.h"
+#include "evidenced/synthesis/domain/wording/lists.h"
+#include "evidenced/synthesis/domain/wording/names.h"
+#include "synthesis/domain/manuscript/grade/text.h"
+
+#include <assert.h>
+#include <string.h>
+
+/* A reported estimate without arms gets these names. */
+static bool has_unnamed_arm(const struct evd_grade_table_view *table) {
+    return strstr(table->columns.items[EVD_GRADE_COLUMN_COMPARATOR].bytes, " Unnamed control") != NULL ||
+           strstr(table->columns.items[EVD_GRADE_COLUMN_INTERVENTION].bytes, " Unnamed treatment") != NULL;
+}
+
+enum { MOST_NAMED_OUTCOMES = 3 };
+
+static const char *count_outcomes(size_t count, struct evd_builder *builder) {
+    return evd_count_text((int64_t)count, "outcome", "outcomes", evd_builder_arena(builder));
+}
+
+/* "The certainty was high for 2 outcomes and low for 1." `noun` is what a row is. */
+static void write_levels(const struct evd_grade_table_view *table, const char *noun, struct evd_builder *builder) {
+    size_t counts[EVD_CERTAINTY_HIGH + 1] = {0}, level_count = 0;
+    for (const struct evd_grade_row_view *row = table->rows.items; row < table->rows.items + table->rows.count; row++)
+        if (row->state.value == EVD_GRADE_STATE_CURRENT) level_count += counts[row->certainty.value]++ == 0;
+    if (level_count == 0) return;
+    evd_builder_print(builder, "The certainty of the evidence was ");
+    size_t named = 0;
+    for (int level = EVD_CERTAINTY_HIGH; level >= EVD_CERTAINTY_VERY_LOW; level--) {
+        if (counts[level] == 0) continue;
+        evd_builder_print(builder, "%s" EVD_TEXT_FMT, evd_list_separator(named, level_count),
+                          EVD_TEXT_ARG(evd_grade_level_name(level, evd_builder_arena(builder))));
+        if (counts[level] < table->rows.count) {
+            evd_builder_print(builder, " for %zu", counts[level]);
+            if (named == 0) evd_builder_print(builder, " %s%s", noun, counts[level] > 1 ? "s" : "");
+        } else if (counts[level] > 1) {
+            evd_builder_print(builder, " for every %s", noun);
+        }
+        named++;
+    }
+    evd_builder_print(builder, ". ");
+}
+
+/* A version's tables have no `rating`, because that names who rated. */
+static bool is_rated_for(const struct evd_grade_table_view *table, int domain) {
+    for (const struct evd_grade_row_view *row = table->rows.items; row < table->rows.items + table->rows.count; row++) {
+        if (row->state.value != EVD_GRADE_STATE_CURRENT || row->rating == NULL) continue;
+        const struct evd_grade_judgement *judgement = row->rating->judgement;
+        for (size_t i = 0; i < judgement->steps.count; i++)
+            if (judgement->steps.items[i].domain.value == domain && judgement->steps.items[i].levels > 0) return true;
+    }
+    return false;
+}
+
+/* "We rated it down for imprecision." Of several rows, the footnotes say which has which reason. */
+static void write_reasons(const struct evd_grade_table_view *table, bool is_up, struct evd_builder *builder) {
+    const char *reasons[EVD_END_OF_grade_domain], *way = is_up ? "up" : "down";
+    size_t count = 0;
+    for (int domain = EVD_GRADE_RISK_OF_BIAS; domain < EVD_END_OF_grade_domain; domain++)
+        if (evd_grade_domain_raises(domain) == is_up && is_rated_for(table, domain))
+            reasons[count++] = evd_grade_domain_name(domain);
+    if (count == 0) return;
+    if (table->rows.count == 1)
+        evd_builder_print(builder, "We rated it %s for ", way);
+    else
+        evd_builder_print(builder,
+                          count == 1 ? "The only reason for rating %s was " : "The reasons for rating %s were ", way);
+    for (size_t i = 0; i < count; i++)
+        evd_builder_print(builder, "%s%s", evd_list_separator(i, count), reasons[i]);
+    evd_builder_print(builder, ". ");
+}
+
+static bool is_outdated(const struct evd_grade_row_view *row) {
+    return row->state.value == EVD_GRADE_STATE_OUTDATED && row->problem.size_bytes == 0;
+}
+
+static bool is_unrated(const struct evd_grade_row_view *row) {
+    return row->state.value == EVD_GRADE_STATE_UNRATED && row->result != NULL;
+}
+
+/* "“Pain” and “Death”", or "5 outcomes". Empty if the test holds for no row. */
+static const char *outcomes_where(const struct evd_grade_table_view *table,
+                                  bool (*holds)(const struct evd_grade_row_view *row), struct evd_builder *builder) {
+    struct evd_arena *arena = evd_builder_arena(builder);
+    const char *names[MOST_NAMED_OUTCOMES];
+    size_t count = 0;
+    for (const struct evd_grade_row_view *row = table->rows.items; row < table->rows.items + table->rows.count; row++)
+        if (holds(row) && count++ < MOST_NAMED_OUTCOMES)
+            names[count - 1] = evd_text_print(arena, "“" EVD_TEXT_FMT "”", EVD_TEXT_ARG(row->outcome)).bytes;
+    if (count > MOST_NAMED_OUTCOMES) return count_outcomes(count, builder);
+    struct evd_buffer out;
+    evd_buffer_init(&out, arena, 64);
+    evd_list_write(&out, names, count);
+    return evd_text_copy(arena, evd_buffer_text(&out)).bytes;
+}
+
+static void write_gaps(const struct evd_grade_table_view *table, struct evd_builder *builder) {
+    const char *outdated = outcomes_where(table, is_outdated, builder),
+               *unrated = outcomes_where(table, is_unrated, builder);
+    if (outdated[0] != '\0')
+        evd_builder_gap(builder, EVD_PLACE_FINDINGS, "Confirm or change the outdated rating for %s. ", outdated);
+    if (unrated[0] != '\0') evd_builder_gap(builder, EVD_PLACE_FINDINGS, "Rate the certainty for %s. ", unrated);
+    for (const struct evd_grade_row_view *row = table->rows.items; row < table->rows.items + table->rows.count; row++) {
+        if (row->problem.size_bytes > 0)
+            evd_builder_gap(builder, EVD_PLACE_FINDINGS, "The row “" EVD_TEXT_FMT "” has no result. " EVD_TEXT_FMT " ",
+                            EVD_TEXT_ARG(row->outcome), EVD_TEXT_ARG(row->problem));
+        if (row->request.size_bytes > 0)
+            evd_builder_gap(builder, EVD_PLACE_FINDINGS, EVD_TEXT_FMT ": " EVD_TEXT_FMT " ", EVD_TEXT_ARG(row->outcome),
+                            EVD_TEXT_ARG(row->request));
+    }
+}
+
+/* The conclusions leave the sides to the caption, and the authors' own title may not have them. */
+static void write_comparison(const struct evd_grade_table_view *table, struct evd_builder *builder) {
+    struct evd_arena *arena = evd_builder_arena(builder);
+    for (const struct evd_grade_row_view *row = table->rows.items; row < table->rows.items + table->rows.count; row++) {
+        if (row->conclusion == NULL || row->conclusion->intervention.size_bytes == 0) continue;
+        const struct evd_text sides =
+            evd_comparison_name(row->conclusion->intervention, row->conclusion->comparator, arena);
+        if (!evd_title_has_name(evd_text_copy(arena, table->title).bytes, sides.bytes))
+            evd_builder_print(builder, "%s: %s ", row->conclusion->comparator.size_bytes > 0 ? "Comparison" : "Group",
+                              evd_grade_sentence(sides, arena).bytes);
+        return;
+    }
+}
+
+static void write_context(const struct evd_grade_table_view *table, struct evd_builder *builder) {
+    struct evd_arena *arena = evd_builder_arena(builder);
+    const struct evd_text setting = evd_text_trim(table->definition->setting);
+    const bool has_population = table->population.size_bytes > 0;
+    if (has_population)
+        evd_builder_print(builder, "Population: %s ", evd_grade_sentence(table->population, arena).bytes);
+    if (setting.size_bytes > 0) evd_builder_print(builder, "Setting: %s ", evd_grade_sentence(setting, arena).bytes);
+    if (!has_population && setting.size_bytes == 0)
+        evd_builder_gap(builder, EVD_PLACE_FINDINGS, "Name the population and the setting.");
+    else if (!has_population || setting.size_bytes == 0)
+        evd_builder_gap(builder, EVD_PLACE_FINDINGS, "Name the %s.", has_population ? "setting" : "population");
+}
+
+static bool has_own_title(const struct evd_grade_table_view *table) {
+    return evd_text_trim(table->definition->title).size_bytes > 0;
+}
+
+static void write_caption(const struct evd_grade_table_view *table, struct evd_builder *builder) {
+    if (!has_own_title(table) && (table->definition->intervention.size_bytes == 0 || has_unnamed_arm(table)))
+        evd_builder_print(builder, "Summary of findings. ");
+    else
+        evd_builder_print(builder, "Summary of findings: %s ",
+                          evd_grade_sentence(table->title, evd_builder_arena(builder)).bytes);
+    if (has_own_title(table)) write_comparison(table, builder);
+    write_context(table, builder);
+}
+
+static void write_cell(const struct evd_grade_table_view *table, const struct evd_grade_cell *cell,
+                       struct evd_builder *builder) {
+    evd_builder_cell(builder);
+    for (size_t i = 0; i < cell->lines.count; i++)
+        evd_builder_print(builder, "%s" EVD_TEXT_FMT, i == 0 ? "" : "\n", EVD_TEXT_ARG(cell->lines.items[i]));
+    for (size_t i = 0; i < cell->marks.count; i++) {
+        size_t at = 0;
+        while (at < table->footnotes.count && !evd_text_equal(table->footnotes.items[at].mark, cell->marks.items[i]))
+            at++;
+        assert(at < table->footnotes.count);
+        evd_builder_footnote(builder, table->footnotes.items[at].text);
+    }
+}
+
+/* Results in words have no absolute effects, and a proportion is its own frequency. */
+static bool shows_column(const struct evd_grade_table_view *table, size_t column) {
+    for (size_t i = 0; i < table->rows.count; i++) {
+        const struct evd_grade_cell *cell = &table->rows.items[i].cells.items[column];
+        if (cell->marks.count > 0 || !evd_text_equal(cell->lines.items[0], EVD_TEXT("–"))) return true;
+    }
+    return column < EVD_GRADE_COLUMN_COMPARATOR || column > EVD_GRADE_COLUMN_DIFFERENCE;
+}
+
+static void write_certainties(const struct evd_grade_table_view *table, const char *noun, struct evd_builder *builder) {
+    write_levels(table, noun, builder);
+    write_reasons(table, false, builder);
+    write_reasons(table, true, builder);
+    write_gaps(table, builder);
+}
+
+/* The columns are those that `shown` needs. */
+static void write_headings(const struct evd_grade_table_view *shown, struct evd_builder *builder) {
+    for (size_t i = 0; i < shown->columns.count; i++) {
+        if (!shows_column(shown, i)) continue;
+        evd_builder_cell(builder);
+        evd_builder_text(builder, shown->columns.items[i]);
+    }
+}
+
+static void begin_row(const struct evd_grade_row_view *row, struct evd_builder *builder) {
+    struct evd_manuscript_row *written = evd_builder_row(builder);
+    if (row->result != NULL) written->analysis = row->analysis;
+}
+
+/* `table` has the row and its footnotes. */
+static void write_cells(const struct evd_grade_table_view *shown, const struct evd_grade_table_view *table,
+                        const struct evd_grade_row_view *row, struct evd_builder *builder) {
+    for (size_t i = 0; i < row->cells.count; i++)
+        if (shows_column(shown, i)) write_cell(table, &row->cells.items[i], builder);
+}
+
+static void write_table(const struct evd_grade_table_view *table, bool is_only, struct evd_builder *builder) {
+    const char *id = evd_builder_id(builder, "findings", table->id);
+    evd_builder_paragraph(builder);
+    if (!is_only) {
+        evd_builder_emphasis(builder, EVD_TEXT_FMT, EVD_TEXT_ARG(evd_name_without_stop(table->title)));
+        evd_builder_print(builder, " (");
+    }
+    evd_builder_refer(builder, id);
+    evd_builder_print(builder, is_only ? " summarises the findings. " : "). ");
+    if (has_unnamed_arm(table))
+        evd_builder_gap(builder, EVD_PLACE_ANALYSES, "%s ",
+                        evd_builder_worded(builder, "Name the {treated} and the {untreated}."));
+    write_certainties(table, "outcome", builder);
+    evd_builder_table(builder, id)->is_wide = true;
+    write_caption(table, builder);
+    evd_builder_head(builder);
+    write_headings(table, builder);
+    for (const struct evd_grade_row_view *row = table->rows.items; row < table->rows.items + table->rows.count; row++) {
+        begin_row(row, builder);
+        write_cells(table, table, row, builder);
+    }
+    evd_builder_table_note(builder);
+    evd_builder_text(builder, table->legend);
+}
+
+/* Comparisons of one row each, as of several risk factors, share a table if they share all of its caption. */
+static bool share_table(const struct evd_grade_summary *summary) {
+    const struct evd_grade_table_view *first = summary->tables.items;
+    for (const struct evd_grade_table_view *each = first; each < first + summary->tables.count; each++)
+        if (each->rows.count != 1 || each->definition->comparator.size_bytes == 0 || has_own_title(each) ||
+            has_unnamed_arm(each) || !evd_text_equal(each->population, first->population) ||
+            !evd_text_equal(evd_text_trim(each->definition->setting), evd_text_trim(first->definition->setting)))
+            return false;
+    return summary->tables.count > 1;
+}
+
+/* All rows, under headings that name no side. */
+static struct evd_grade_table_view shared_view(const struct evd_grade_summary *summary, struct evd_builder *builder) {
+    struct evd_arena *arena = evd_builder_arena(builder);
+    const struct evd_grade_words words = evd_grade_words_of(*evd_builder_scope(builder));
+    struct evd_grade_table_view shared = summary->tables.items[0];
+    shared.columns.items =
+        evd_arena_copy(arena, shared.columns.items, shared.columns.count * sizeof *shared.columns.items);
+    shared.columns.items[EVD_GRADE_COLUMN_COMPARATOR] =
+        evd_text_from(evd_review_capitalised(words.with_untreated, arena));
+    shared.columns.items[EVD_GRADE_COLUMN_INTERVENTION] =
+        evd_text_print(arena, "%s (95%% CI)", evd_review_capitalised(words.with_treated, arena));
+    shared.rows.count = summary->tables.count;
+    shared.rows.items = EVD_NEW_ARRAY(arena, struct evd_grade_row_view, shared.rows.count);
+    for (size_t i = 0; i < shared.rows.count; i++) {
+        const struct evd_grade_table_view *table = &summary->tables.items[i];
+        shared.rows.items[i] = table->rows.items[0];
+        /* For the gaps, which would otherwise all name the same outcome. */
+        shared.rows.items[i].outcome = evd_names_join(table->rows.items[0].outcome, ": ", table->title, arena);
+    }
+    shared.legend = evd_grade_legend(&shared, arena);
+    return shared;
+}
+
+static void write_shared_table(const struct evd_grade_summary *summary, struct evd_builder *builder) {
+    const struct evd_grade_table_view shared = shared_view(summary, builder);
+    const char *id = evd_builder_id(builder, "findings", shared.id);
+    evd_builder_paragraph(builder);
+    evd_builder_refer(builder, id);
+    evd_builder_print(builder, " summarises the findings. ");
+    write_certainties(&shared, "comparison", builder);
+    evd_builder_table(builder, id)->is_wide = true;
+    evd_builder_print(builder, "Summary of findings. ");
+    write_context(&shared, builder);
+    evd_builder_headings(builder, (const char *const[]){"Comparison", NULL});
+    write_headings(&shared, builder);
+    for (const struct evd_grade_table_view *table = summary->tables.items;
+         table < summary->tables.items + summary->tables.count; table++) {
+        begin_row(table->rows.items, builder);
+        evd_builder_cell(builder);
+        evd_builder_text(builder, table->title);
+        write_cells(&shared, table, table->rows.items, builder);
+    }
+    evd_builder_table_note(builder);
+    evd_builder_text(builder, shared.legend);
+}
+
+void evd_grade_write_tables(const struct evd_grade_summary *summary, struct evd_builder *builder) {
+    if (summary->tables.count == 0)
+        evd_builder_gap(builder, EVD_PLACE_FINDINGS, "Make a summary of findings.");
+    else if (share_table(summary))
+        write_shared_table(summary, builder);
+    else
+        for (size_t i = 0; i < summary->tables.count; i++)
+            write_table(&summary->tables.items[i], summary->tables.count == 1, builder);
+    evd_builder_paragraph(builder);
+}
