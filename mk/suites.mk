@@ -67,6 +67,16 @@ check-kappa: $(CLIENT)/compiled $(PROGRAMS)
 check-large: $(CLIENT)/compiled $(PROGRAMS)
 	@$(RUN_NODE) $(CLIENT)/large
 
+.PHONY: check-published
+
+PUBLISHED_TOTALS = $(BUILD)/totals/check-published@$(PROFILE)
+
+# The runner fails if no test passed, but without the authors' files all of these are skipped.
+# check-published: redo the published reviews of docs/methods/validation.md from their authors' files (PROFILE=test)
+check-published: $(CLIENT)/compiled $(PROGRAMS)
+	@rm -f $(PUBLISHED_TOTALS)
+	@$(RUN_NODE) $(CLIENT)/published || grep -q '^0 0 [1-9]' $(PUBLISHED_TOTALS)
+
 # The exports for analysis, in the real R and metafor. The tests are bundled because they use the console's templates.
 
 ANALYSIS = $(BUILD)/analysis
