@@ -113,7 +113,7 @@ story('an update shows what moved the result, and a correction leads to its quot
   assert.equal(steps.length, 3);
   for (const [at, step] of [/Author0 2000.* −1\.67 /, /Author1 2001.* −2\.33 /, /Newman 2026.* −3\.50 /].entries())
     assert.match(steps[at]!, step);
-  assert.match((await rowsOf(page, 'Corrected numbers')).join(), /^Author1 2001 .* 38 36 .*Table 2 differs/);
+  assert.match((await rowsOf(page, 'Corrected or added numbers')).join(), /^Author1 2001 .* 38 36 .*Table 2 differs/);
   await audit(page, 'changes');
   await picture(page, 'changes', 1060, 1366);
 

@@ -70,7 +70,7 @@ test('doses and times of the same participants are rows of one sample, whose mem
   assert.match(result.methods, /cluster-robust confidence interval.*a correlation of 0\.5/);
   const manuscript = (await review.admin.get(`${review.path}/exports/manuscript.md`)).text;
   for (const words of [
-    /28 comparisons from 7 studies \(n = 2,000\)/,
+    /28 effect sizes from 7 studies \(n = 2,000\)/,
     /assumed correlation of 0\.2/,
     /Leave-one-out plot/,
   ])

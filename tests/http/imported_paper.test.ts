@@ -1,7 +1,7 @@
 // The paper of an imported review claims no more than its file shows.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { redefine } from './support/analyses.js';
+import { chooseMethods, redefine } from './support/analyses.js';
 import { Caller } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
 import { manuscriptOf, partsOf, textOf } from './support/manuscript.js';
@@ -27,6 +27,29 @@ test('it does not say that no study omitted an outcome', async () => {
   assert.match(
     textOf(paper, 'items'),
     /Results were collected for one outcome: Death.*\[Name any outcome that was sought/s,
+  );
+});
+
+test('outcomes that the team grouped are listed once, as their group', async () => {
+  const { review, get } = await importFile(daemon, plotsOf(ROWS, 'Drowsiness', 'Rash', 'Sleepiness'));
+  const outcomes = ['Drowsiness', 'Sleepiness'].map((name) => ({ name, sortedAs: 'Sedation' }));
+  const outcomeSorting = { ...(await get('/analyses')).outcomeSorting, outcomes };
+  await body(review.admin.post(`${review.path}/outcome-sorting`, { outcomeSorting }));
+  assert.match(textOf(await manuscriptOf(review), 'items'), /following: ?\nSedation\nRash\b[^\n]*\n\[Name/);
+});
+
+test('the methods say that trim and fill was chosen in vain for correlated results', async () => {
+  const rows = [...'ABCDEFGHIJ'].flatMap((name, at) =>
+    [1, 2].map((each) => `${name}son 2020,Pain,-${(at % 4) + each},${1 + at / 10}`),
+  );
+  const { review } = await importFile(daemon, ['Study,Outcome,Mean difference,SE', ...rows].join('\n'), {
+    direction: 'lower',
+    repeats: 'effects',
+  });
+  await chooseMethods(review, { trimAndFill: 'L0' });
+  assert.match(
+    textOf(await manuscriptOf(review)),
+    /We did not use trim and fill, which does not apply to correlated results\./,
   );
 });
 

@@ -149,12 +149,14 @@ test('the manuscript does not describe a trial by the headings of its analyses',
   assert.match(table, /,Arms,/);
   assert.deepEqual(cells(table, 'Study', 'Arms'), ['Aas 1957|', 'Berg 1992|', 'Cole 2000|']);
   assert.doesNotMatch(textOf(manuscript), /no result for its outcome/);
-  assert.match(textOf(manuscript, 'reporting-bias'), /1\.1: Pain \| 2 \| Not known \| 0$/m);
   assert.match(
     textOf(manuscript, 'amendments'),
     /^\[Say whether the analyses were planned in advance: the imported file/,
   );
-  assert.match(textOf(manuscript, 'reporting-bias'), /Pain \| 2 \| Not known/);
+  assert.match(
+    textOf(manuscript, 'reporting-bias'),
+    /\[Say whether any study measured an outcome without [^\]]*\]\s*$/,
+  );
   assert.doesNotMatch((await review.admin.get(`${review.path}/exports/review.html`)).text, /, Not specified, /);
 });
 

@@ -66,7 +66,7 @@ test('correlated results count each participant once', async () => {
   const correlated = { times: ['4 weeks', '8 weeks'], rowCorrelation: '0.5', threeLevel: true, experimentsApart: true };
   const review = await reviewWith({ name: 'Any time', role: 'sensitivity', ...correlated });
   const text = textOf(await manuscriptOf(review), 'further-sensitivity');
-  assert.match(text, /In 12 comparisons from 6 studies with 240 participants, /);
+  assert.match(text, /In 12 effect sizes from 6 studies with 240 participants, /);
 });
 
 test('a copy of a main analysis is nowhere in the manuscript', async () => {

@@ -232,11 +232,22 @@ test('cohorts beside another design are non-randomised if the rating says so', a
   assert.equal(row!.cells[1]!.lines[1], '(2 non-randomised studies)');
 });
 
+test('an outdated rating leaves a gap, and no claim without its hedge', async () => {
+  const made = await review([counts('Death', 60, 90)]);
+  const id = await confirm(made, DEATH);
+  await rateAll(made, { size: 'moderate' });
+  await redefine(made, id, { measure: 'OR' });
+  const text = textOf(await manuscriptOf(made), 'analysis-');
+  assert.match(text, /\[The rating of its certainty is outdated/);
+  assert.doesNotMatch(text, /associated with|reduces/);
+});
+
 test('a low start does not make a trial non-randomised', async () => {
   const made = await review([counts('Death', 60, 90)]);
   await confirm(made, DEATH);
   const [row] = await rateAll(made, { design: 'nonRandomised' });
   assert.equal(row!.cells[1]!.lines[1], '(1 study)');
+  assert.match(textOf(await manuscriptOf(made), 'certainty'), /The evidence started at low certainty/);
 });
 
 test('comparisons of one row each share a table, in which each keeps its footnotes', async () => {

@@ -80,9 +80,10 @@ const char *evd_meta_levels(double between, double within, struct evd_arena *are
 }
 
 const char *evd_meta_row_noun(const struct evd_meta_result *result, size_t count) {
-    if (evd_meta_measure_info(result->settings.measure)->has_comparator)
-        return count == 1 ? "comparison" : "comparisons";
-    return count == 1 ? "result" : "results";
+    if (!evd_meta_measure_info(result->settings.measure)->has_comparator) return count == 1 ? "result" : "results";
+    /* One comparison of groups may give several correlated rows. */
+    if (evd_meta_model_of(&result->settings)->is_correlated) return count == 1 ? "effect size" : "effect sizes";
+    return count == 1 ? "comparison" : "comparisons";
 }
 
 const char *evd_meta_measure_of_event(const struct evd_meta_report *report, struct evd_arena *arena) {

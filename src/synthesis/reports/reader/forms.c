@@ -104,6 +104,7 @@ struct evd_outcome evd_report_forms_label(struct evd_call *call, struct evd_repo
             : evd_glossary_read(call, evd_plan_forms(plan, forms, scratch), request->stamp, request->arena);
     if (glossary == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     const struct evd_outcome_sorting *sorting = kept(evd_sorting_labelled(plan, glossary, scratch), request->arena);
+    report->methods.outcome_sorting = sorting;
     /* The sorting only matters to a name that an outcome has taken or given up. */
     const evd_uuid labels = glossary->has_later_versions
                                 ? evd_digest_with(glossary->digest, &evd_type_outcome_sorting, sorting, scratch)

@@ -58,7 +58,8 @@ struct evd_methods {
     const struct evd_flow *flow;
     int64_t previous_end_ms; /* the last millisecond of the version that is updated; otherwise 0 */
     const struct evd_protocol *protocol;
-    const struct evd_project_origin *origin; /* NULL unless the review was imported */
+    const struct evd_project_origin *origin;           /* NULL unless the review was imported */
+    const struct evd_outcome_sorting *outcome_sorting; /* labelled; may be NULL */
     struct {
         struct evd_methods_import *items;
         size_t count;

@@ -205,9 +205,19 @@ static void write_copies(const struct evd_review_changes *changes, struct evd_bu
 static void write_corrections(const struct evd_review_changes *changes, struct evd_builder *builder) {
     if (changes->corrections.count == 0) return;
     evd_builder_paragraph(builder);
-    evd_builder_print(builder, "In studies of the previous version, %s (",
-                      evd_prose_count(builder, (int64_t)changes->corrections.count, "extracted number has changed",
-                                      "extracted numbers have changed"));
+    int64_t added = 0; /* as for an outcome that was sought later */
+    for (size_t i = 0; i < changes->corrections.count; i++)
+        added += changes->corrections.items[i].before == NULL;
+    const int64_t changed = (int64_t)changes->corrections.count - added;
+    evd_builder_print(builder, "In studies of the previous version, ");
+    if (changed > 0)
+        evd_builder_print(
+            builder, "%s%s",
+            evd_prose_count(builder, changed, "extracted number has changed", "extracted numbers have changed"),
+            added > 0 ? ", and " : "");
+    if (added > 0)
+        evd_builder_print(builder, "%s", evd_prose_count(builder, added, "number was added", "numbers were added"));
+    evd_builder_print(builder, " (");
     evd_builder_refer(builder, "corrections");
     evd_builder_print(builder, "). ");
     write_copies(changes, builder);

@@ -81,8 +81,10 @@ bool evd_grade_concludes(const struct evd_grade_summary *summary, evd_uuid analy
         const struct evd_grade_table_view *table = &summary->tables.items[i];
         for (size_t at = 0; at < table->rows.count; at++) {
             const struct evd_grade_row_view *row = &table->rows.items[at];
-            if (evd_uuid_equal(row->analysis, analysis) && row->state.value == EVD_GRADE_STATE_CURRENT &&
-                row->statement.size_bytes > 0 && table->definition->rows.items[at].subgroup.size_bytes == 0)
+            if (!evd_uuid_equal(row->analysis, analysis) || table->definition->rows.items[at].subgroup.size_bytes > 0)
+                continue;
+            if (row->state.value == EVD_GRADE_STATE_OUTDATED ||
+                (row->state.value == EVD_GRADE_STATE_CURRENT && row->statement.size_bytes > 0))
                 return true;
         }
     }

@@ -327,9 +327,12 @@ static struct evd_text conclude(struct evd_grade_cells *cells, const struct evd_
 static void show_current_rating(struct evd_grade_cells *cells, const struct evd_evidence *evidence) {
     struct evd_grade_row_view *row = cells->row;
     const struct evd_grade_judgement *judgement = row->rating->judgement;
+    const bool may_be_randomised =
+        evidence != NULL && evidence->observational_count + evidence->other_design_count < evidence->study_count;
     if (judgement->design.value == EVD_GRADE_DESIGN_NON_RANDOMISED)
         evd_grade_footnote(cells, EVD_GRADE_COLUMN_CERTAINTY,
-                           is_of_one_group(row) && evd_meta_measure_named(row->measure)->kind != EVD_META_R
+                           may_be_randomised ||
+                                   (is_of_one_group(row) && evd_meta_measure_named(row->measure)->kind != EVD_META_R)
                                ? "The evidence started at low certainty."
                                : "Non-randomised studies start at low certainty.");
     for (int domain = EVD_GRADE_RISK_OF_BIAS; domain < EVD_END_OF_grade_domain; domain++)

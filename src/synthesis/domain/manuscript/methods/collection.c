@@ -2,6 +2,8 @@
 #include "synthesis/domain/manuscript/methods/parts.h"
 
 #include "evidenced/base/array.h"
+#include "evidenced/base/uuid_map.h"
+#include "evidenced/synthesis/domain/analysis/plan.h"
 #include "evidenced/synthesis/domain/results/characteristics.h"
 #include "evidenced/synthesis/domain/wording/lists.h"
 #include "evidenced/synthesis/domain/wording/outcomes.h"
@@ -210,15 +212,57 @@ static bool lists_analyses(const struct evd_methods *methods, const struct evd_m
     return is_only_imported(form) && methods->origin != NULL && methods->origin->kind.value != EVD_ORIGIN_SHEET;
 }
 
+struct paper_outcomes {
+    struct evd_question_option *items;
+    size_t count;
+};
+
+static struct evd_text group_of(const struct evd_outcome_sorting *sorting, struct evd_text label) {
+    for (size_t i = 0; sorting != NULL && i < sorting->outcomes.count; i++) {
+        const struct evd_name_assignment *each = &sorting->outcomes.items[i];
+        if (evd_uuid_is_nil(each->study) && each->sorted_as.size_bytes > 0 &&
+            evd_text_equal_ignoring_case(evd_text_trim(each->name), evd_text_trim(label)))
+            return each->sorted_as;
+    }
+    return label;
+}
+
+/* An import lists every name that its file reports. The review's outcomes are then the team's groups of those. */
+static struct paper_outcomes paper_outcomes_of(const struct evd_methods_form *form,
+                                               const struct evd_outcome_sorting *sorting, struct evd_arena *arena) {
+    const struct evd_form_version *version = evd_definition_version(form->results->definition);
+    struct paper_outcomes found = {.items = EVD_NEW_ARRAY(arena, struct evd_question_option, count_outcomes(form))};
+    struct evd_uuid_map by_label;
+    evd_uuid_map_init(&by_label, arena, count_outcomes(form) + 1);
+    for (const struct evd_question *question = version->questions.items;
+         question < version->questions.items + version->questions.count; question++)
+        for (size_t at = 0; at < question->options.count; at++) {
+            struct evd_question_option option = question->options.items[at];
+            if (!is_listed_outcome(question, &option)) continue;
+            if (is_only_imported(form)) {
+                option.label = group_of(sorting, option.label);
+                const evd_uuid key = evd_term_of(option.label, arena).key;
+                struct evd_question_option *first = evd_uuid_map_get(&by_label, key);
+                if (first != NULL) {
+                    first->outcome = EVD_NEW(arena, struct evd_listed_outcome); /* its details are of one member */
+                    continue;
+                }
+                evd_uuid_map_put(&by_label, key, &found.items[found.count]);
+            }
+            found.items[found.count++] = option;
+        }
+    return found;
+}
+
 /* A form may also collect results without listing their outcomes. */
-static const char *imported_outcomes_start(const struct evd_methods *methods, const struct evd_methods_form *form) {
+static const char *imported_outcomes_start(const struct evd_methods *methods, const struct evd_methods_form *form,
+                                           size_t count) {
     for (const struct evd_methods_form *other = methods->forms; other < methods->forms + methods->form_count; other++)
         if (other != form && (count_outcomes(other) > 0 || other->results->effects.has_results))
             return "The outcomes included the following";
     if (lists_analyses(methods, form))
-        return count_outcomes(form) == 1 ? "Results were collected for one outcome"
-                                         : "Results were collected for the following";
-    return count_outcomes(form) == 1 ? "The review had one outcome" : "The review had these outcomes";
+        return count == 1 ? "Results were collected for one outcome" : "Results were collected for the following";
+    return count == 1 ? "The review had one outcome" : "The review had these outcomes";
 }
 
 /* "Overall survival (time point: 5 years; primary outcome; event: death)" */
@@ -240,23 +284,21 @@ static void add_paper_outcome(const struct evd_question_option *option, bool is_
 
 static void add_paper_outcomes(const struct evd_methods *methods, const struct evd_methods_form *form,
                                struct evd_builder *builder) {
-    const struct evd_form_version *version = evd_definition_version(form->results->definition);
-    const size_t count = count_outcomes(form);
+    const struct paper_outcomes outcomes =
+        paper_outcomes_of(form, methods->outcome_sorting, evd_builder_arena(builder));
+    const size_t count = outcomes.count;
     if (count == 0) {
         ask_for_outcomes(form->results, builder);
         return;
     }
     evd_builder_print(builder, "%s: ",
-                      is_only_imported(form) ? imported_outcomes_start(methods, form)
+                      is_only_imported(form) ? imported_outcomes_start(methods, form, count)
                       : count == 1           ? "We sought results for one outcome"
                                              : "We sought results for these outcomes");
-    for (const struct evd_question *question = version->questions.items;
-         question < version->questions.items + version->questions.count; question++)
-        for (size_t at = 0; at < question->options.count; at++) {
-            if (!is_listed_outcome(question, &question->options.items[at])) continue;
-            if (count > 1) evd_builder_list_item(builder);
-            add_paper_outcome(&question->options.items[at], form->imported + form->imported_and_extracted > 0, builder);
-        }
+    for (size_t i = 0; i < count; i++) {
+        if (count > 1) evd_builder_list_item(builder);
+        add_paper_outcome(&outcomes.items[i], form->imported + form->imported_and_extracted > 0, builder);
+    }
     if (count == 1) evd_builder_print(builder, ". ");
     if (count > 1) evd_builder_paragraph(builder);
     if (lists_analyses(methods, form))

@@ -213,6 +213,7 @@ static void add_earlier_review(const struct evd_project_origin *origin, struct e
     if (searched.size_bytes > 0)
         evd_builder_print(builder, ", whose search is dated " EVD_TEXT_FMT, EVD_TEXT_ARG(searched));
     evd_builder_print(builder, ". ");
+    if (origin->doi.size_bytes == 0) evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Cite that review. ");
 }
 
 void evd_methods_add_sources(const struct evd_methods *methods, enum evd_methods_style style,

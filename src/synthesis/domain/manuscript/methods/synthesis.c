@@ -216,7 +216,8 @@ static void write_preparation(const struct evd_meta_report *report, struct evd_w
         {EVD_META_MARK_REVERSED, "{Effects} on scales that run the other way were reversed."},
         {EVD_META_MARK_NEGATED, "{Effects} of changes that were given in the opposite direction were reversed."},
         {EVD_META_MARK_CLUSTER, "Cluster {trials} were adjusted by their design effects."},
-        {EVD_META_MARK_REPORTED, "Reported estimates were included by the generic inverse-variance method."},
+        {EVD_META_MARK_REPORTED,
+         "Results in the form of an estimate were included by the generic inverse-variance method."},
         {EVD_META_MARK_OBSERVATIONAL, "Trials and observational studies were in the same analysis."},
     };
     const struct evd_meta_result *result = report->result;
@@ -287,7 +288,7 @@ static void write_zero_cells(const struct evd_meta_report *report, const struct 
 /* Models differ only in τ², so a text for several analyses gives that its own sentence. */
 static void write_heterogeneity(const struct evd_meta_result *result, const struct evd_meta_survey *survey,
                                 bool is_shared, struct evd_work_marks *marks, struct evd_buffer *out) {
-    const char *rows = evd_meta_measure_info(result->settings.measure)->has_comparator ? "Comparisons" : "Results";
+    const char *rows = evd_review_capitalised(evd_meta_row_noun(result, 2), out->arena);
     evd_meta_add_if(survey->has_levels,
                     EVD_META_PRINT(out->arena,
                                    "%s were nested within their studies, and we estimated the variance at both levels.",
@@ -310,10 +311,10 @@ static bool has_prediction(const struct evd_meta_result *result, const struct ev
     return survey->has_total && evd_meta_fit_predicts(&result->overall);
 }
 
-static const char *prediction_by_t(const struct evd_meta_result *result) {
-    return !result->overall.has_levels && result->overall.row_count > result->overall.study_count
-               ? "using the t distribution with one degree of freedom fewer than the number of estimates"
-               : "using the t distribution with one degree of freedom fewer than the number of studies";
+#define BY_T "using the t distribution with one degree of freedom fewer than the number of"
+
+static bool predicts_from_rows(const struct evd_meta_result *result) {
+    return !result->overall.has_levels && result->overall.row_count > result->overall.study_count;
 }
 
 /* The cited paper compares several intervals, so the sentence says which we take. */
@@ -323,10 +324,16 @@ static void write_prediction(const struct evd_meta_result *result, struct evd_wo
     const char *method = evd_meta_model_of(settings)->is_correlated
                              ? "using the normal distribution"
                              : "using the same distribution as for the confidence interval";
+    if (settings->predicts_by_t) method = BY_T " studies";
     evd_meta_add(settings->predicts_by_t ? "Where five or more studies" : "Where three or more estimates", out);
     evd_buffer_print(out, " were pooled in a random-effects model, we calculated a 95%% prediction interval");
     evd_work_marks_add(marks, EVD_WORK_BIT(PREDICTION_INTERVAL), out);
-    evd_buffer_print(out, ", %s.", settings->predicts_by_t ? prediction_by_t(result) : method);
+    evd_buffer_print(out, ", %s.", method);
+    evd_meta_add_if(settings->predicts_by_t && predicts_from_rows(result),
+                    EVD_META_PRINT(out->arena,
+                                   "For the degrees of freedom of the prediction interval, each %s counted as a study.",
+                                   evd_meta_row_noun(result, 1)),
+                    out);
     evd_meta_add_if(result->overall.study_count < EVD_META_PREDICTION_MIN_STUDIES,
                     "With fewer than five studies, a prediction interval is likely to be too narrow.", out);
 }
@@ -364,7 +371,7 @@ static void write_shared_sensitivity(const struct evd_meta_result *result, const
                      : "We assessed the influence of each study in a leave-one-out analysis.",
                  out);
     if (!result->is_too_large_to_leave_out && strcmp(unit, "study") != 0)
-        evd_buffer_print(out, " Where a study gave several %ss, we left them out one at a time.", unit);
+        evd_buffer_print(out, " In the leave-one-out analysis, each %s of a study was omitted separately.", unit);
     evd_correlated_add_other_method(result, out);
 }
 
@@ -561,9 +568,10 @@ void evd_meta_write_methods(const struct evd_meta_report *report, struct evd_buf
     write_zero_cells(report, &survey, false, out);
     write_heterogeneity(report->result, &survey, false, NULL, out);
     if (has_prediction(report->result, &survey))
-        evd_buffer_print(out, " We calculated a 95%% prediction interval%s%s.",
-                         report->result->settings.predicts_by_t ? ", " : "",
-                         report->result->settings.predicts_by_t ? prediction_by_t(report->result) : "");
+        evd_buffer_print(out, " We calculated a 95%% prediction interval%s.",
+                         !report->result->settings.predicts_by_t ? ""
+                         : predicts_from_rows(report->result)    ? ", " BY_T " estimates"
+                                                                 : ", " BY_T " studies");
     write_subgroups(report, &survey, out);
     if (report->result->regression != NULL) evd_meta_add_regression_method(report, out);
     write_sensitivity(report->result, &survey, out);

@@ -13,7 +13,7 @@ static const struct {
     [EVD_META_MARK_REVERSED] = {"‡", "The scale runs the other way, so the sign of the {effect} is reversed."},
     [EVD_META_MARK_CLUSTER] = {"§", "Cluster {trial}, adjusted by its design effect."},
     [EVD_META_MARK_CORRECTED] = {"¶", "A cell is zero, so 0.5 is added to each cell for this study's {effect}."},
-    [EVD_META_MARK_REPORTED] = {"#", "From the estimate that the study reports."},
+    [EVD_META_MARK_REPORTED] = {"#", "From an estimate and its precision, not from counts or means."},
     [EVD_META_MARK_FIGURE] = {"^", "Numbers were read from a figure."},
     [EVD_META_MARK_CHANGE] = {"Δ", "Changes from baseline."},
     [EVD_META_MARK_NEGATED] =

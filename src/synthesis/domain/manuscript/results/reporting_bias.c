@@ -25,22 +25,33 @@ static void add_tested(struct evd_analysis_subset tested, struct evd_builder *bu
     }
 }
 
-static void refer_to_funnels(struct evd_written_analyses analyses, struct evd_builder *builder) {
+static size_t count_funnels(struct evd_written_analyses analyses) {
     size_t count = 0;
     for (size_t i = 0; i < analyses.count; i++)
         count += analyses.items[i].funnel.count > 0;
-    if (count > MOST_STATISTICS) {
-        evd_builder_print(builder, "The funnel plots are in the supplement (see ");
-        evd_builder_refer(builder, "reporting-bias-table");
-        evd_builder_print(builder, "). ");
-        return;
-    }
-    for (size_t i = 0, named = 0; i < analyses.count; i++) {
+    return count;
+}
+
+/* "Figure S1 and Figure S2", or the table that names many. */
+static void refer_to_funnels(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    const size_t count = count_funnels(analyses);
+    if (count > MOST_STATISTICS) evd_builder_refer(builder, "reporting-bias-table");
+    for (size_t i = 0, named = 0; i < analyses.count && count <= MOST_STATISTICS; i++) {
         if (analyses.items[i].funnel.count == 0) continue;
         evd_builder_print(builder, "%s", evd_list_separator(named++, count));
         evd_builder_refer(builder, evd_builder_id(builder, "funnel", analyses.items[i].id));
     }
-    if (count > 0) evd_builder_print(builder, count == 1 ? " shows the funnel plot. " : " show the funnel plots. ");
+}
+
+/* Without a test, only the authors can read them. */
+static void add_untested(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    const size_t count = count_funnels(analyses);
+    if (count == 0) return;
+    evd_builder_print(builder, "The funnel %s in the supplement (%s", count == 1 ? "plot is" : "plots are",
+                      count > MOST_STATISTICS ? "see " : "");
+    refer_to_funnels(analyses, builder);
+    evd_builder_print(builder, "). ");
+    evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Say whether %s asymmetric. ", count == 1 ? "it looks" : "they look");
 }
 
 static void add_asymmetry(struct evd_written_analyses analyses, struct evd_builder *builder) {
@@ -51,7 +62,7 @@ static void add_asymmetry(struct evd_written_analyses analyses, struct evd_build
         evd_analysis_subset_put(&others, i, analyses.items[i].is_tested && !analyses.items[i].is_asymmetric);
     }
     if (asymmetric.count + others.count == 0) {
-        refer_to_funnels(analyses, builder);
+        add_untested(analyses, builder);
         return;
     }
     evd_builder_print(builder, "The regression test %s funnel plot asymmetry at the 5%% level",
@@ -59,24 +70,42 @@ static void add_asymmetry(struct evd_written_analyses analyses, struct evd_build
     add_tested(asymmetric.count > 0 ? asymmetric : others, builder);
     if (asymmetric.count > 0 && others.count > 0)
         evd_builder_print(builder, ", but not in %s", evd_analysis_subset_text(others, builder));
+    evd_builder_print(builder, "; see ");
+    refer_to_funnels(analyses, builder);
     evd_builder_print(builder, ". ");
 }
 
-static void add_missing_outcomes(struct evd_written_analyses analyses, struct evd_builder *builder) {
-    int64_t most = 0;
-    bool has_unsought = false, has_imported = false;
-    const size_t count = evd_analyses_count(analyses, EVD_INDEPENDENT_ANALYSES);
-    for (size_t i = 0; i < analyses.count; i++) {
-        if (analyses.items[i].main != NULL) continue;
-        if (analyses.items[i].without_outcome > most) most = analyses.items[i].without_outcome;
-        has_unsought |= analyses.items[i].has_unsought;
-        has_imported |= analyses.items[i].has_imported_study;
+struct omissions {
+    int64_t most; /* studies without one outcome */
+    bool has_unsought, has_imported, has_left_out;
+};
+
+static struct omissions omissions_of(struct evd_written_analyses analyses) {
+    struct omissions found = {0};
+    for (const struct evd_written_analysis *each = analyses.items; each < analyses.items + analyses.count; each++) {
+        if (each->main != NULL) continue;
+        if (each->without_outcome > found.most) found.most = each->without_outcome;
+        found.has_unsought |= each->has_unsought;
+        found.has_imported |= each->has_imported_study;
+        found.has_left_out |= each->left_out > 0;
     }
-    /* A file holds the results that were found. It does not show whether anybody looked for others. */
-    if (most == 0 && has_imported) {
+    return found;
+}
+
+/* A file holds the results that were found. It does not show whether anybody looked for others. */
+static bool are_unknown(struct omissions omissions) {
+    return omissions.most == 0 && omissions.has_imported;
+}
+
+static void add_missing_outcomes(struct evd_written_analyses analyses, struct omissions omissions,
+                                 struct evd_builder *builder) {
+    const int64_t most = omissions.most;
+    const size_t count = evd_analyses_count(analyses, EVD_INDEPENDENT_ANALYSES);
+    if (are_unknown(omissions)) {
         evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Say whether any study measured an outcome without reporting it. ");
+        if (!omissions.has_left_out) return;
         evd_builder_refer(builder, "reporting-bias-table");
-        evd_builder_print(builder, " summarises what is known about missing results. ");
+        evd_builder_print(builder, " gives the number of studies that were left out of each analysis. ");
         return;
     }
     if (most > 0)
@@ -84,7 +113,7 @@ static void add_missing_outcomes(struct evd_written_analyses analyses, struct ev
                           count > 1 ? "For any one outcome, we found no result in up to %s"
                                     : "We found no result for the outcome in %s",
                           evd_prose_count(builder, most, "included study", "included studies"));
-    else if (has_unsought)
+    else if (omissions.has_unsought)
         evd_builder_print(
             builder,
             "For some studies, we could not establish whether an outcome had been reported, so results may be missing");
@@ -143,18 +172,13 @@ static void add_test(const struct evd_written_analysis *analysis, bool names_tes
     if (has_test) evd_builder_print(builder, ")");
 }
 
-void evd_reporting_bias_write(struct evd_written_analyses analyses, struct evd_builder *builder) {
-    bool names_tests = false, has_tests = false, has_funnels = false;
+static void add_table(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    bool names_tests = false, has_tests = false;
+    const bool has_funnels = count_funnels(analyses) > 0;
     for (size_t i = 0; i < analyses.count; i++) {
         names_tests |= analyses.items[i].other_test != NULL;
         has_tests |= analyses.items[i].is_tested;
-        has_funnels |= analyses.items[i].funnel.count > 0;
     }
-    evd_prose_section(builder, 2, "reporting-bias", "Reporting bias");
-    add_missing_outcomes(analyses, builder);
-    add_asymmetry(analyses, builder);
-    evd_topic_write(analyses, EVD_META_ASYMMETRY_CAUTIONS, EVD_INDEPENDENT_ANALYSES, builder);
-    evd_builder_begin_supplement(builder);
     evd_builder_table(builder, "reporting-bias-table");
     evd_builder_print(builder, "%s",
                       has_funnels ? evd_builder_worded(builder, "Missing results and {asymmetry}") : "Missing results");
@@ -173,6 +197,19 @@ void evd_reporting_bias_write(struct evd_written_analyses analyses, struct evd_b
         if (has_funnels) add_test(analysis, names_tests, builder);
     }
     add_uncounted(analyses, builder);
+}
+
+void evd_reporting_bias_write(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    const struct omissions omissions = omissions_of(analyses);
+    evd_prose_section(builder, 2, "reporting-bias", "Reporting bias");
+    add_missing_outcomes(analyses, omissions, builder);
+    add_asymmetry(analyses, builder);
+    evd_topic_write(analyses, EVD_META_ASYMMETRY_CAUTIONS, EVD_INDEPENDENT_ANALYSES, builder);
+    evd_small_studies_write_summary(analyses, builder);
+    evd_builder_begin_supplement(builder);
+    /* Otherwise it has nothing that the text does not say. */
+    if (!are_unknown(omissions) || omissions.has_left_out || count_funnels(analyses) > MOST_STATISTICS)
+        add_table(analyses, builder);
     evd_small_studies_write_table(analyses, builder);
     for (size_t i = 0; i < analyses.count; i++)
         evd_analysis_write_plot(&analyses.items[i], EVD_FIGURE_FUNNEL, builder);

@@ -125,8 +125,12 @@ void evd_small_studies_write_methods(const struct evd_meta_report *report, struc
                                      struct evd_buffer *out) {
     const struct evd_meta_result *result = report->result;
     const struct evd_small_studies *tests = report->small_studies;
-    if (tests == NULL) return;
     const struct evd_asymmetry_methods chosen = result->settings.asymmetry;
+    evd_meta_add_if(chosen.forgoes_begg, "We did not use Begg's test, which does not apply to correlated results.",
+                    out);
+    evd_meta_add_if(chosen.forgoes_trim_fill,
+                    "We did not use trim and fill, which does not apply to correlated results.", out);
+    if (tests == NULL) return;
     const bool is_filled = chosen.has_trim_fill && tests->trim_fill.status == EVD_TRIM_FILL_DONE;
     evd_meta_cite_if(chosen.has_begg && tests->begg.is_defined,
                      chosen.omits_regression ? "We tested for asymmetry with Begg's rank correlation test."
@@ -163,7 +167,8 @@ struct evd_small_studies_cells evd_small_studies_cells_of(const struct evd_meta_
     cells.filled = evd_text_from(fit->status == EVD_TRIM_FILL_DONE ? "None" : obstacles[fit->status]);
     cells.observed = evd_text_from(effect_of(result, result->overall.shown, arena));
     cells.adjusted = EVD_TEXT("–");
-    if (fit->filled_count == 0) return cells;
+    cells.imputes = fit->filled_count > 0;
+    if (!cells.imputes) return cells;
     cells.filled = evd_text_print(arena, "%zu on the %s", fit->filled_count, side_of(fit));
     cells.adjusted = evd_text_from(effect_of(result, fit->shown, arena));
     return cells;

@@ -19,21 +19,39 @@ static void add_row(const struct evd_written_analysis *analysis, struct columns 
     }
 }
 
-void evd_small_studies_write_table(struct evd_written_analyses analyses, struct evd_builder *builder) {
-    const char *headings[] = {"Analysis", "Begg's test", "Main estimate", "Imputed results", "With the imputed results",
-                              NULL};
+static struct columns columns_of(struct evd_written_analyses analyses) {
     struct columns columns = {0};
     for (size_t i = 0; i < analyses.count; i++) {
         columns.has_begg |= analyses.items[i].further_tests.begg.size_bytes > 0;
         columns.has_trim_fill |= analyses.items[i].further_tests.suits_trim_fill;
     }
-    if (!columns.has_begg && !columns.has_trim_fill) return;
-    evd_builder_end_supplement(builder); /* the methods name them, so the paper points to their results */
+    return columns;
+}
+
+void evd_small_studies_write_summary(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    const struct columns columns = columns_of(analyses);
+    struct evd_analysis_subset filled = evd_analysis_subset_new(analyses, builder);
+    for (size_t i = 0; i < analyses.count; i++)
+        evd_analysis_subset_put(&filled, i, analyses.items[i].further_tests.imputes);
+    if (columns.has_begg) {
+        evd_builder_refer(builder, "trim-and-fill-table");
+        evd_builder_print(builder, " gives the results of Begg's test. ");
+    }
+    if (!columns.has_trim_fill) return;
+    evd_builder_print(builder, "Trim and fill imputed %sresults", filled.count == 0 ? "no " : "");
+    if (filled.count > 0 && filled.total > 1)
+        evd_builder_print(builder, " in %s", evd_analysis_subset_text(filled, builder));
+    evd_builder_print(builder, " (");
     evd_builder_refer(builder, "trim-and-fill-table");
-    evd_builder_print(builder, " gives the results of %s%s%s. ", columns.has_begg ? "Begg's test" : "",
-                      columns.has_begg && columns.has_trim_fill ? ", and of " : "",
-                      columns.has_trim_fill ? "trim and fill" : "");
-    evd_builder_begin_supplement(builder);
+    evd_builder_print(builder, "). ");
+}
+
+void evd_small_studies_write_table(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    const char *headings[] = {"Analysis", "Begg's test", "Main estimate", "Imputed results", "With the imputed results",
+                              NULL};
+    const struct columns columns = columns_of(analyses);
+    if (!columns.has_begg && !columns.has_trim_fill) return;
+    evd_builder_paragraph(builder);
     if (columns.has_trim_fill)
         evd_builder_print(
             builder,

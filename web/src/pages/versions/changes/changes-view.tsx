@@ -14,7 +14,7 @@ const totalsOf = ({ to, studiesBefore, studiesAfter, added, dropped, corrections
   'No longer included': dropped.length,
   Added: added.length,
   [to ? 'Studies after' : 'Studies now']: studiesAfter,
-  'Corrected numbers': corrections.length,
+  'Corrected or added numbers': corrections.length,
 });
 
 export function ChangesView({ version }: { version: string }) {

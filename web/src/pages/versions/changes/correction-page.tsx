@@ -17,7 +17,7 @@ export function CorrectionPage({ id, study }: { id: string; study: string }) {
     <Workspace
       kind="numbers"
       study={record.value}
-      title="Corrected numbers"
+      title="Corrected or added numbers"
       actions={
         <a class="button" href={link('versions', id, to ? `changes?to=${to}` : 'changes')}>
           Back to the changes

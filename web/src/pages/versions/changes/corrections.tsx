@@ -4,7 +4,7 @@ import { answerKey, numberName, useCorrectionLink, type Changes } from './use-ch
 export function Corrections({ changes }: { changes: Changes }) {
   const correctionLink = useCorrectionLink(changes);
   return (
-    <Card title="Corrected numbers">
+    <Card title="Corrected or added numbers">
       <Table
         columns={['Study', 'Number', 'Before', 'After', 'Reason', 'Source']}
         rows={changes.corrections.map((correction) => {

@@ -16,7 +16,7 @@ void evd_grade_write_tables(const struct evd_grade_summary *summary, struct evd_
 void evd_grade_write_certainty(const struct evd_grade_summary *summary, evd_uuid analysis, struct evd_text heading,
                                struct evd_text sides, struct evd_builder *builder);
 
-/** Does a current rating of the analysis's total draw a conclusion? */
+/** Is the conclusion on the analysis's total left to a rating? It waits for one that is outdated. */
 bool evd_grade_concludes(const struct evd_grade_summary *summary, evd_uuid analysis);
 
 #endif

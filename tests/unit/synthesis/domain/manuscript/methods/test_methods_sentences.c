@@ -360,7 +360,7 @@ START_TEST(the_paper_asks_how_imported_data_arose_and_names_no_file) {
     review.origin.kind.value = EVD_ORIGIN_REVMAN_5;
     review.origin.title = EVD_TEXT("Honey");
     review.origin.searched_on = EVD_TEXT("2018-02");
-    adds("We began with the studies of the review “Honey”, whose search is dated February 2018.");
+    adds("We began with the studies of the review “Honey”, whose search is dated February 2018. [Cite that review.]");
     import_review();
     review.origin.kind.value = EVD_ORIGIN_REVMAN_5;
     review.origin.title = EVD_TEXT("Honey [Data only. When citing this record quote \"CDSR 2018, Issue 4\".]");
