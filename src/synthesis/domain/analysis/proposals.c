@@ -12,7 +12,6 @@
 
 #include <assert.h>
 #include <math.h>
-#include <stdlib.h>
 
 enum { FIRST_MEASURE = EVD_NONE_OF_effect_measure + 1 };
 
@@ -252,22 +251,6 @@ static bool adds_study(struct evd_uuid_map *studies, const struct evd_name_count
     return adds;
 }
 
-static double length_or_infinity(struct evd_term time) {
-    const double length = evd_follow_up_of(time.name).length;
-    return length > 0 ? length : INFINITY;
-}
-
-/* The most frequent first, then the first study's, then the earliest, then by name. Within a study the order of arrival
- * follows ids, which differ between two imports of one file. */
-static int compare_choices(const void *left, const void *right) {
-    const struct evd_name_count *a = *(struct evd_name_count *const *)left, *b = *(struct evd_name_count *const *)right;
-    if (a->study_count != b->study_count) return a->study_count > b->study_count ? -1 : 1;
-    if (a->first_study != b->first_study) return a->order < b->order ? -1 : 1;
-    const double first = length_or_infinity(a->term), second = length_or_infinity(b->term);
-    if (first != second) return first < second ? -1 : 1;
-    return evd_text_compare(a->term.name, b->term.name);
-}
-
 /* The most frequent. A name that is neither readable nor sorted may be a baseline, so it comes last. */
 static size_t main_time(const struct evd_name_tally *sorted, size_t count, const struct evd_name_index *sorting) {
     for (size_t i = 0; i < count; i++) {
@@ -332,8 +315,6 @@ static struct evd_analysis_proposal proposal_of(struct evd_name_count *compariso
     struct group *group = comparison->extra;
     struct evd_reported_name *time = evd_name_tally_show(&group->times, arena),
                              *unit = evd_name_tally_show(&group->units, arena);
-    qsort((void *)group->times.items, group->times.count, sizeof(void *), compare_choices);
-    qsort((void *)group->units.items, group->units.count, sizeof(void *), compare_choices);
     const bool *is_better = group->units.items[0]->is_better;
     bool has_scales = group->units.count > 1 || (is_better[EVD_BENEFIT_LOWER] && is_better[EVD_BENEFIT_HIGHER]);
     const struct evd_meta_measure_info *measure = proposed_measure(group, has_scales);

@@ -1,5 +1,8 @@
 #include "synthesis/domain/analysis/tally.h"
 
+#include "evidenced/synthesis/domain/analysis/follow_up.h"
+
+#include <math.h>
 #include <stdlib.h>
 
 static void grow(struct evd_name_tally *tally, struct evd_arena *arena) {
@@ -40,9 +43,22 @@ void evd_name_tally_sort(struct evd_name_tally *tally) {
     if (tally->count > 1) qsort(tally->items, tally->count, sizeof(void *), compare_counts);
 }
 
+static double length_or_infinity(struct evd_text name) {
+    const double length = evd_follow_up_of(name).length;
+    return length > 0 ? length : INFINITY;
+}
+
+static int compare_shown(const void *left, const void *right) {
+    const struct evd_name_count *a = *(struct evd_name_count *const *)left, *b = *(struct evd_name_count *const *)right;
+    if (a->study_count != b->study_count || a->first_study != b->first_study) return compare_counts(left, right);
+    const double first = length_or_infinity(a->term.name), second = length_or_infinity(b->term.name);
+    if (first != second) return first < second ? -1 : 1;
+    return evd_text_compare(a->term.name, b->term.name);
+}
+
 struct evd_reported_name *evd_name_tally_show(struct evd_name_tally *tally, struct evd_arena *arena) {
     struct evd_reported_name *names = EVD_NEW_ARRAY(arena, struct evd_reported_name, tally->count);
-    evd_name_tally_sort(tally);
+    if (tally->count > 1) qsort(tally->items, tally->count, sizeof(void *), compare_shown);
     for (size_t i = 0; i < tally->count; i++) {
         const struct evd_name_count *each = tally->items[i];
         names[i] = (struct evd_reported_name){.name = each->term.name, .study_count = (int64_t)each->study_count};

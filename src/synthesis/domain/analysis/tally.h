@@ -33,7 +33,10 @@ struct evd_name_count *evd_name_tally_add(struct evd_name_tally *tally, struct e
 /** The most frequent first, then in the order of arrival. */
 void evd_name_tally_sort(struct evd_name_tally *tally);
 
-/** Sorts the tally, and returns its `count` names. */
+/**
+ * Sorts the tally likewise, and returns its `count` names. But of one study's names the shortest follow-up comes first,
+ * and then the lowest name. They arrive in the order of their ids, which differ between two imports of one file.
+ */
 struct evd_reported_name *evd_name_tally_show(struct evd_name_tally *tally, struct evd_arena *arena);
 
 /** The `study_count` studies that use it, in the order of their arrival. */
