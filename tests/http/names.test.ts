@@ -179,6 +179,7 @@ test('a control mark that contradicts the sorting is a finding, until the study 
   assert.deepEqual(await estimates(made, id), [0.25, 4]);
   assert.deepEqual(await unclearStudies(made), [1]);
   assert.deepEqual(await unclearIn(made, id), [1]);
+  assert.match((await pooled(made.review, id)).forestSvg!, /Caution: .*whose control/s);
 
   const { sorting }: Schemas['AnalysisList'] = await made.get('analyses');
   const studyId = made.review.studies[1];
@@ -189,6 +190,7 @@ test('a control mark that contradicts the sorting is a finding, until the study 
   await made.post('interventions', { sorting });
   assert.deepEqual(await estimates(made, id), [0.25, 0.25]);
   assert.deepEqual([await unclearStudies(made), await unclearIn(made, id)], [[], []]);
+  assert.doesNotMatch((await pooled(made.review, id)).forestSvg!, /whose control/);
 });
 
 test('“Total” beside other subgroups is a finding, and a subgroup once the analysis lists it', async () => {

@@ -475,7 +475,7 @@ static struct evd_pooling *pool(const struct evd_analysis *analysis, const struc
     if (!omits_leave_one_out) evd_conversions_offer(&run.rows, pooling->view.studies.items);
     take_doubts(&run, plan);
     take_rows(&run);
-    evd_unclear_names_find(&run.rules, data, &run.exclusions, &pooling->view);
+    evd_unclear_names_find(&run.rules, data, &run.exclusions, pooling);
     struct evd_meta_settings settings = settings_of(&run, plan);
     evd_unclear_subgroups_find(&run.rows, settings.totals == EVD_META_ALL_TOTALS, &pooling->view);
     settings.omits_leave_one_out = omits_leave_one_out;

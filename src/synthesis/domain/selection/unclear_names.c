@@ -59,10 +59,12 @@ static enum evd_side unusual_side(const struct search *search) {
     return counts[EVD_SIDE_INTERVENTION] > counts[EVD_SIDE_COMPARATOR] ? EVD_SIDE_COMPARATOR : EVD_SIDE_INTERVENTION;
 }
 
-static void check_control(const struct search *search, const struct evd_study_data *study, enum evd_side unusual) {
+static void check_control(const struct search *search, const struct evd_study_data *study, enum evd_side unusual,
+                          struct evd_name_list *opposed) {
     const struct evd_study_arm *control = unusual == EVD_SIDE_NEITHER ? NULL : control_on(search, study, unusual);
     if (control == NULL || !evd_uuid_is_nil(evd_study_arm_assignment(&search->rules->arms, study->id, control)->study))
         return;
+    evd_name_list_add(opposed, study->label, search->arena);
     add(search, study->id,
         evd_text_print(search->arena,
                        "Its control, " QUOTED ", is grouped opposite the controls of the other studies. If that is "
@@ -300,7 +302,8 @@ static void check_plan(const struct search *search, struct evd_doubtful_names do
 }
 
 void evd_unclear_names_find(const struct evd_analysis_rules *rules, const struct evd_review_data *data,
-                            const struct evd_uuid_map *exclusions, struct evd_analysis_result *view) {
+                            const struct evd_uuid_map *exclusions, struct evd_pooling *pooling) {
+    struct evd_analysis_result *view = &pooling->view;
     const struct search search = {.rules = rules, .view = view, .arena = rules->arena};
     const struct evd_form_data *bias_form = evd_review_data_form(data, rules->definition->bias_form);
     const enum evd_side unusual = unusual_side(&search);
@@ -319,7 +322,7 @@ void evd_unclear_names_find(const struct evd_analysis_rules *rules, const struct
             check_judgements(&search, bias_form, study);
         check_everybody(&search, study);
         if (has_rows)
-            check_control(&search, study, unusual);
+            check_control(&search, study, unusual, &pooling->opposed_controls);
         else
             check_baseline(&search, study);
     }

@@ -47,6 +47,10 @@ static void draw_cautions(struct notes *notes, const struct evd_meta_report *rep
     struct evd_buffer text;
     evd_buffer_init(&text, notes->out->arena, 256);
     evd_meta_write_cautions(report, &text);
+    /* The console and the checks say this beside the plot, but a file travels alone. */
+    if (report->opposed_controls.count > 0)
+        evd_buffer_print(&text, "%sStudies whose control is grouped opposite those of the others: %s.",
+                         text.size_bytes > 0 ? " " : "", evd_name_list_text(&report->opposed_controls, text.arena));
     if (text.size_bytes == 0) return;
     draw_note(notes, EVD_PLOT_BOLD,
               EVD_META_PRINT(text.arena, "Caution: " EVD_TEXT_FMT, EVD_TEXT_ARG(evd_buffer_text(&text))));

@@ -84,6 +84,7 @@ static struct evd_meta_report forest_report(const struct evd_pooling *pooling, s
                                      .event = pooling->event,
                                      .scope = pooling->scope,
                                      .restricted_to = pooling->restricted_to,
+                                     .opposed_controls = pooling->opposed_controls,
                                      .omits_high_risk = definition->without_high_risk,
                                      .bias_columns = pooling->bias_columns,
                                      .bias_column_count = pooling->bias_column_count,

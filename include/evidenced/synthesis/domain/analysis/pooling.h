@@ -4,6 +4,7 @@
 
 #include "evidenced/synthesis/domain/analysis/form_data.h"
 #include "evidenced/synthesis/domain/analysis/meta.h"
+#include "evidenced/synthesis/domain/wording/name_list.h"
 
 /* In a pooled study's explanation, before each of its results that has no row. */
 #define EVD_RESULT_NOT_USED "Not used:"
@@ -53,6 +54,7 @@ struct evd_pooling {
     size_t excess_row_count;               /* how many rows there would be, if that is more than the limit */
     const struct evd_text *bias_columns;   /* none unless a row is judged */
     size_t bias_column_count;
+    struct evd_name_list opposed_controls; /* the studies whose control is on the other side than the rest */
 };
 
 /** In the arena. Borrows its arguments. `data` must hold the analysis's forms and outcomes. */

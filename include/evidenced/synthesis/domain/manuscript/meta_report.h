@@ -6,6 +6,7 @@
 #include "evidenced/synthesis/domain/analysis/meta.h"
 #include "evidenced/synthesis/domain/analysis/time_words.h"
 #include "evidenced/synthesis/domain/small_studies/small_studies.h"
+#include "evidenced/synthesis/domain/wording/name_list.h"
 #include "evidenced/synthesis/domain/wording/review_words.h"
 
 enum evd_meta_direction { EVD_META_DIRECTION_UNKNOWN, EVD_META_LOWER_IS_BETTER, EVD_META_HIGHER_IS_BETTER };
@@ -62,8 +63,9 @@ struct evd_meta_report {
     struct evd_review_scope scope;
     bool omits_cautions; /* in its plots, because the text around them has those */
     bool omits_high_risk, omits_by_choice, omits_other_subgroups;
-    size_t other_score_count;      /* studies with final scores where changes are pooled, or the reverse */
-    struct evd_text restricted_to; /* as in evd_pooling */
+    size_t other_score_count;              /* studies with final scores where changes are pooled, or the reverse */
+    struct evd_text restricted_to;         /* as in evd_pooling */
+    struct evd_name_list opposed_controls; /* likewise */
     const struct evd_analysis_conversions *conversions; /* the definition's; may be NULL if no row is converted */
     const struct evd_text *bias_columns;                /* the names of the rows' judgements, such as "Overall" */
     size_t bias_column_count;
