@@ -227,7 +227,7 @@ test('the GLMM is no amendment of REML, and a proportion takes any name of its e
   await redefine(review, (await results())[0]!.analysis.id, { glmm: true, event });
   assert.deepEqual((await body(review.admin.get(`${review.path}/protocol`))).amendments, []);
   const text = textOf(await manuscriptOf(review));
-  assert.match(text, /the pooled proportion that had infection with HIV was/);
+  assert.match(text, /the pooled frequency of infection with HIV was/);
   assert.match(text, /\[No judgements are recorded\. Say how the risk of bias was assessed/);
 });
 

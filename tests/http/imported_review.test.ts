@@ -140,7 +140,7 @@ test('a study that an analysis of the file omits is not said to have left the ou
   const [{ id }] = (await get('/analyses')).items;
   const { studies, forestSvg } = await get(`/analyses/${id}/result`);
   assert.equal(studies.find(({ label }: any) => label === 'B').reason, 'notSought');
-  assert.match(forestSvg, /This outcome was not extracted for 1 study\./);
+  assert.match(forestSvg, /It is not recorded whether 1 study reported this outcome\./);
   assert.doesNotMatch(forestSvg, /were imported/);
 });
 

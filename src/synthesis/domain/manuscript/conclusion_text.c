@@ -294,7 +294,7 @@ static const char *favoured(const struct sentence *sentence) {
                  sentence->words.treated);
 }
 
-/* "the proportion" or "the proportion with loss of smell" */
+/* "the proportion" or "the frequency of loss of smell" */
 static const char *the_measure(const struct sentence *sentence, const struct evd_conclusion_numbers *numbers) {
     const char *own = phrase(sentence, sentence->subject->phrases.outcome);
     if (own[0] == '\0' || sentence->subject->is_event_free) return PRINT(sentence, "the %s", numbers->measure);
@@ -302,11 +302,8 @@ static const char *the_measure(const struct sentence *sentence, const struct evd
         sentence->subject->comparator.size_bytes == 0 && sentence->conclusion->quantity <= EVD_QUANTITY_ODDS;
     /* A phrase may name both variables. */
     const bool is_partner = sentence->conclusion->is_correlation && strstr(own, " and ") == NULL;
-    return PRINT(sentence, "the %s %s %s", numbers->measure,
-                 is_share     ? evd_share_link(own)
-                 : is_partner ? "with"
-                              : "for",
-                 own);
+    if (is_share) return PRINT(sentence, "the frequency of %s", own);
+    return PRINT(sentence, "the %s %s %s", numbers->measure, is_partner ? "with" : "for", own);
 }
 
 /* What follows `the_measure`, whose phrase may already be the event. */

@@ -239,8 +239,9 @@ static void add_fragility(const struct evd_meta_format *format, const struct evd
 }
 
 /* A paper concludes by GRADE, so it does not call significance a conclusion. */
-static void add_fragility_in_paper(const struct evd_meta_format *format, const struct evd_meta_fit *fit,
-                                   struct evd_buffer *out) {
+void evd_meta_add_total_fragility(const struct evd_meta_report *report, struct evd_buffer *out) {
+    const struct evd_meta_format shown = evd_meta_format_of(report->result, out->arena), *format = &shown;
+    const struct evd_meta_fit *fit = &report->result->overall;
     const struct evd_meta_fragility *fragility = &fit->fragility;
     if (!evd_meta_fit_pools(fit)) return;
     if (fragility->models_disagree)
@@ -333,9 +334,8 @@ static void add_subgroup_cautions(const struct evd_meta_report *report, struct e
 
 void evd_meta_add_total_cautions(const struct evd_meta_report *report, struct evd_buffer *out) {
     const struct evd_meta_result *result = report->result;
-    const struct evd_meta_format format = evd_meta_format_of(result, out->arena);
     evd_meta_add_unconverted_result(report, out);
-    add_fragility_in_paper(&format, &result->overall, out);
+    evd_meta_add_total_fragility(report, out);
     add_large_tau2(result, &result->overall, NULL, out);
     evd_meta_add_method_cautions(result, result->subgroup_count, NULL, out);
 }

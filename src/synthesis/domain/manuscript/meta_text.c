@@ -90,9 +90,9 @@ const char *evd_meta_measure_of_event(const struct evd_meta_report *report, stru
     const struct evd_meta_measure_info *info = evd_meta_measure_info(report->result->settings.measure);
     if (!needs_event(report, arena)) return info->name;
     const char *event = evd_meta_name(evd_name_without_stop(report->event), "", arena);
-    const char *link = info->has_comparator ? "for" : info->kind == EVD_META_EVENTS ? evd_share_link(event) : "of";
     if (!evd_name_fits_sentence(report->event)) return EVD_META_PRINT(arena, "%s (event: %s)", info->name, event);
-    return EVD_META_PRINT(arena, "%s %s %s", info->name, link, event);
+    if (info->has_comparator) return EVD_META_PRINT(arena, "%s for %s", info->name, event);
+    return EVD_META_PRINT(arena, "%s of %s", info->kind == EVD_META_EVENTS ? "frequency" : info->name, event);
 }
 
 const char *evd_meta_grouping(const struct evd_meta_report *report, struct evd_arena *arena) {

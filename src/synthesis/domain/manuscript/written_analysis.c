@@ -81,11 +81,14 @@ static void keep_results(struct keeping keeping, const struct evd_meta_report *r
     if (report->result->overall.status == EVD_META_FITTED) keep_total(keeping, report, out);
     evd_result_write_remarks(report, out);
     written->results = keep_written(keeping, out);
+    evd_meta_add_total_fragility(report, out);
+    written->fragility = keep_written(keeping, out);
     evd_result_write_limitation(report, out);
     written->limitation = keep_written(keeping, out);
     evd_result_write_details(report, view, out);
     written->details = keep_written(keeping, out);
     keep_subgroups(keeping, evd_subgroup_results_of(report, view->analysis->definition, keeping.scratch));
+    written->factor = keep(keeping, evd_subgroup_factor(report, keeping.scratch));
     written->variables = keep(keeping, evd_analysis_variables(report, keeping.scratch));
     if (report->result->regression == NULL) return;
     evd_meta_write_regression_result(report, out);

@@ -57,10 +57,6 @@ bool evd_name_is_absence_of(struct evd_text comparator, struct evd_text interven
                intervention);
 }
 
-const char *evd_share_link(const char *event) {
-    return strstr(event, " with ") == NULL ? "with" : "that had";
-}
-
 struct evd_text evd_comparison_name(struct evd_text intervention, struct evd_text comparator, struct evd_arena *arena) {
     const char *first = evd_meta_name(intervention, "", arena), *second = evd_meta_name(comparator, "", arena);
     if (evd_comparison_is_unnamed(intervention, comparator)) return EVD_TEXT("");

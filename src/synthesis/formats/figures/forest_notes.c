@@ -153,7 +153,8 @@ static void draw_list(struct notes *notes, const char *heading, const struct evd
         labels.size_bytes = 0;
     }
     draw_if(notes, unsought > 0,
-            EVD_META_PRINT(arena, "This outcome was not extracted for %s.", evd_count_studies(unsought, arena)));
+            EVD_META_PRINT(arena, "It is not recorded whether %s reported this outcome.",
+                           evd_count_studies(unsought, arena)));
 }
 
 static void draw_not_estimable(struct notes *notes, const struct evd_meta_report *report) {

@@ -102,7 +102,7 @@ struct evd_manuscript_reference evd_reference_of_study(const struct evd_study *s
     struct evd_buffer out;
     evd_buffer_init(&out, arena, 256);
     /* An import gives a study without a title its label, which has the author. */
-    const bool is_label = study->journal.size_bytes == 0 && evd_text_equal(study->title, label);
+    const bool is_label = study->journal.size_bytes == 0 && label.size_bytes > 0 && evd_text_equal(study->title, label);
     if (!is_label) add_authors(study->authors, &out);
     end_part(&out);
     add_part("", study->title, "", &out);

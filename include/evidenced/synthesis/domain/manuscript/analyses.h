@@ -27,6 +27,8 @@ struct evd_written_analysis {
     bool has_nothing_to_pool; /* fewer than two estimates */
     bool has_counts, predicts_by_t, is_inconclusive;
     struct evd_text measure_name; /* without an estimator */
+    struct evd_text factor;       /* that defines its subgroups; may be empty */
+    struct evd_text fragility;    /* a part of `results`, for an analysis without a section */
     struct evd_text variables;    /* of its subgroups and its meta-regression */
     struct evd_text estimate, effect, direction, spread, results, limitation, details; /* see analysis_text.h */
     struct evd_text regression, regression_details; /* a line for each paragraph or list item */

@@ -42,6 +42,9 @@ void evd_meta_write_cautions(const struct evd_meta_report *report, struct evd_bu
 
 /** Its parts in the words of a paper. Those about the model have no numbers, so it says them once for all analyses. */
 void evd_meta_add_total_cautions(const struct evd_meta_report *report, struct evd_buffer *out);
+
+/** Of those, only what another model or interval gave. */
+void evd_meta_add_total_fragility(const struct evd_meta_report *report, struct evd_buffer *out);
 void evd_meta_add_model_cautions(const struct evd_meta_report *report, struct evd_buffer *out);
 
 /** For a paper: the GLMM beside Freeman-Tukey, and an unreliable robust interval. The index after the last subgroup

@@ -30,9 +30,6 @@ bool evd_comparison_is_unnamed(struct evd_text intervention, struct evd_text com
 /** "No diabetes" for "Diabetes", which a sentence about diabetes need not name. */
 bool evd_name_is_absence_of(struct evd_text comparator, struct evd_text intervention);
 
-/** What joins "the proportion" to its event: "with", or "that had" before "infection with HIV". */
-const char *evd_share_link(const char *event);
-
 /** "Aspirin versus Warfarin", or the name of a single group. Empty for the placeholders. Constant, or in the arena. */
 struct evd_text evd_comparison_name(struct evd_text intervention, struct evd_text comparator, struct evd_arena *arena);
 

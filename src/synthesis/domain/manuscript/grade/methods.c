@@ -19,6 +19,7 @@ struct survey {
     bool has_high_single_group, has_low_single_group; /* to which randomisation does not apply */
     bool has_median_risk, has_stated_risk, has_overall_risk, has_replaced_median, has_converted_smd, has_size,
         has_number_needed;
+    bool has_comparison;
     bool has_statement;     /* that the authors did not write */
     const char *thresholds; /* "; 5 mm (Pain); 30 per 1,000 (Death)" */
 };
@@ -59,6 +60,7 @@ static void add_row(struct survey *survey, const struct evd_grade_row *stored, c
     }
     if (row->rating == NULL) return; /* an outdated one was made in the same way */
     survey->rated_count++;
+    survey->has_comparison |= measure == NULL || measure->has_comparator || measure->kind == EVD_META_R;
     survey->has_statement |=
         row->conclusion != NULL && row->statement.size_bytes > 0 && !row->conclusion->is_by_authors;
     survey->has_size |= row->rating->judgement->size.value != 0;
@@ -103,13 +105,15 @@ static struct survey survey_of(const struct evd_grade_summary *summary, struct e
 }
 
 void evd_grade_show_methods(struct evd_grade_summary *summary, const struct evd_grade_words *words,
-                            struct evd_arena *arena) {
+                            bool has_unknown_design, struct evd_arena *arena) {
     const struct survey survey = survey_of(summary, arena);
     size_t rated_count = survey.rated_count;
     const char *rated = rated_count == survey.row_count
                             ? "each outcome"
                             : EVD_META_PRINT(arena, "%zu of the %zu outcomes", rated_count, survey.row_count);
     bool may_raise = survey.has_design[EVD_GRADE_DESIGN_NON_RANDOMISED] || survey.has_design[EVD_GRADE_DESIGN_ROBINS_I];
+    const bool is_only_start = has_unknown_design && !survey.has_design[EVD_GRADE_DESIGN_ROBINS_I] &&
+                               !survey.has_high_single_group && !survey.has_low_single_group;
     const struct {
         bool is_true;
         const char *text;
@@ -128,22 +132,28 @@ void evd_grade_show_methods(struct evd_grade_summary *summary, const struct evd_
          "Evidence from non-randomised studies that were judged with ROBINS-I started at high certainty, and could be "
          "rated down by up to three levels for risk of bias."},
         {survey.has_design[EVD_GRADE_DESIGN_NON_RANDOMISED],
-         survey.has_design[EVD_GRADE_DESIGN_ROBINS_I]
-             ? "Evidence from other non-randomised studies started at low certainty."
-             : "Evidence from non-randomised studies started at low certainty."},
+         EVD_META_PRINT(arena, "Evidence from %s%s started at low certainty.",
+                        survey.has_design[EVD_GRADE_DESIGN_ROBINS_I] ? "other " : "",
+                        has_unknown_design ? "studies that were not known to be randomised"
+                                           : "non-randomised studies")},
         {survey.has_high_single_group != survey.has_low_single_group,
          survey.has_low_single_group ? "Evidence from studies of a single group started at low certainty."
                                      : "Evidence from studies of a single group started at high certainty."},
         {survey.has_high_single_group && survey.has_low_single_group,
          "Evidence from studies of a single group started at high certainty, or at low certainty where a footnote says "
          "so."},
-        {may_raise, "Non-randomised evidence could be rated up for a large effect, a dose-response gradient, or "
-                    "confounding that would have weakened the result."},
+        {may_raise, EVD_META_PRINT(arena,
+                                   "%s evidence could be rated up for a large effect, a dose-response gradient, or "
+                                   "confounding that would have weakened the result.",
+                                   is_only_start ? "Such" : "Non-randomised")},
         {rated_count > 0, confirmation(survey.confirmed_count, rated_count, arena)},
         {survey.has_size, "We judged the size of effects as trivial, small, moderate or large."},
         {survey.has_statement,
-         USED_STATEMENTS ": “probably” means moderate certainty, “may” low certainty, and “very uncertain” very low "
-                         "certainty, whatever the statistical significance."},
+         EVD_META_PRINT(arena,
+                        USED_STATEMENTS
+                        ": “probably” means moderate certainty, “may” low certainty, and “very uncertain” very low "
+                        "certainty%s.",
+                        survey.has_comparison ? ", whatever the statistical significance" : "")},
         {survey.has_median_risk || survey.has_overall_risk || survey.has_stated_risk,
          assumed_risks(&survey, words->control, arena)},
         {survey.has_replaced_median,

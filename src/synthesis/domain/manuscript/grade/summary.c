@@ -22,6 +22,7 @@ struct run {
     struct evd_grade_sources sources;
     struct evd_arena *arena;
     struct evd_grade_words words;
+    bool has_unknown_design;                          /* in a rating that starts low */
     struct evd_pooling *poolings[EVD_LIMIT_ANALYSES]; /* by the plan's order, once they are needed */
 };
 
@@ -324,17 +325,24 @@ static struct evd_text conclude(struct evd_grade_cells *cells, const struct evd_
     return evd_evidence_statement(evidence, certainty, size, cells->arena);
 }
 
+/* A rating that starts low does not record the studies' designs. Nobody is randomised to an exposure. */
+static bool may_be_randomised(const struct evd_grade_row_view *row, const struct evd_evidence *evidence) {
+    return evidence != NULL && !is_of_one_group(row) && !evd_review_words_of(evidence->pooling->scope).is_association &&
+           evidence->observational_count + evidence->other_design_count < evidence->study_count;
+}
+
+static const char *low_start_note(const struct evd_grade_row_view *row, const struct evd_evidence *evidence) {
+    if (may_be_randomised(row, evidence)) return "Studies that are not known to be randomised start at low certainty.";
+    return is_of_one_group(row) && evd_meta_measure_named(row->measure)->kind != EVD_META_R
+               ? "Studies of a single group start at low certainty."
+               : "Non-randomised studies start at low certainty.";
+}
+
 static void show_current_rating(struct evd_grade_cells *cells, const struct evd_evidence *evidence) {
     struct evd_grade_row_view *row = cells->row;
     const struct evd_grade_judgement *judgement = row->rating->judgement;
-    const bool may_be_randomised =
-        evidence != NULL && evidence->observational_count + evidence->other_design_count < evidence->study_count;
     if (judgement->design.value == EVD_GRADE_DESIGN_NON_RANDOMISED)
-        evd_grade_footnote(cells, EVD_GRADE_COLUMN_CERTAINTY,
-                           may_be_randomised ||
-                                   (is_of_one_group(row) && evd_meta_measure_named(row->measure)->kind != EVD_META_R)
-                               ? "The evidence started at low certainty."
-                               : "Non-randomised studies start at low certainty.");
+        evd_grade_footnote(cells, EVD_GRADE_COLUMN_CERTAINTY, low_start_note(row, evidence));
     for (int domain = EVD_GRADE_RISK_OF_BIAS; domain < EVD_END_OF_grade_domain; domain++)
         for (size_t i = 0; i < judgement->steps.count; i++) {
             const struct evd_grade_step *step = &judgement->steps.items[i];
@@ -416,6 +424,8 @@ static void show_row(struct run *run, const struct evd_grade_table *table, struc
         evd_grade_line(&cells, EVD_GRADE_COLUMN_STATEMENT, evidence.problem);
     }
     show_rating(&cells, evidence.pooling == NULL ? NULL : &evidence);
+    run->has_unknown_design |= rating != NULL && rating->judgement->design.value == EVD_GRADE_DESIGN_NON_RANDOMISED &&
+                               evidence.pooling != NULL && may_be_randomised(row, &evidence);
     row->conclusion = evd_row_conclusion(row, stored, evidence.pooling == NULL ? NULL : &evidence, arena);
     for (int column = 0; column < EVD_GRADE_COLUMNS; column++)
         if (row->cells.items[column].lines.count == 0) evd_grade_line(&cells, (enum evd_grade_column)column, "–");
@@ -532,7 +542,7 @@ struct evd_grade_summary evd_grade_summary_of(struct evd_grade_sources sources, 
         summary.tables.items[i] = show_table(&run, &sources.set->tables.items[i]);
         count_ratings(&summary, &summary.tables.items[i]);
     }
-    evd_grade_show_methods(&summary, &run.words, arena);
+    evd_grade_show_methods(&summary, &run.words, run.has_unknown_design, arena);
     if (sources.protocol != NULL) add_proposals(&run, &summary);
     return summary;
 }

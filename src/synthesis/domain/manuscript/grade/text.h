@@ -92,6 +92,6 @@ void evd_grade_show_facts(struct evd_grade_row_view *row, const struct evd_grade
 
 /** Sets the summary's `methods` from its tables. */
 void evd_grade_show_methods(struct evd_grade_summary *summary, const struct evd_grade_words *words,
-                            struct evd_arena *arena);
+                            bool has_unknown_design, struct evd_arena *arena);
 
 #endif

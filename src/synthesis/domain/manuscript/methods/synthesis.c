@@ -217,7 +217,7 @@ static void write_preparation(const struct evd_meta_report *report, struct evd_w
         {EVD_META_MARK_NEGATED, "{Effects} of changes that were given in the opposite direction were reversed."},
         {EVD_META_MARK_CLUSTER, "Cluster {trials} were adjusted by their design effects."},
         {EVD_META_MARK_REPORTED,
-         "Results in the form of an estimate were included by the generic inverse-variance method."},
+         "Estimates and their standard errors were entered with the generic inverse-variance method."},
         {EVD_META_MARK_OBSERVATIONAL, "Trials and observational studies were in the same analysis."},
     };
     const struct evd_meta_result *result = report->result;

@@ -72,6 +72,25 @@ void evd_further_write_counts(struct evd_written_analyses analyses, struct evd_b
         evd_builder_print(builder, "%s%s", evd_list_separator(i, total), counts[i]);
 }
 
+void evd_further_write_factors(struct evd_written_analyses analyses, struct evd_builder *builder) {
+    struct evd_text factors[MOST_LISTED];
+    size_t count = 0;
+    for (const struct evd_written_analysis *each = analyses.items; each < analyses.items + analyses.count; each++) {
+        if (each->role != EVD_ANALYSIS_SUBGROUP || each->is_regression) continue;
+        size_t at = 0;
+        while (at < count && !evd_text_equal(factors[at], each->factor))
+            at++;
+        /* A part of the list would read as all of it. */
+        if (each->factor.size_bytes == 0 || at == MOST_LISTED) return;
+        if (at == count) factors[count++] = each->factor;
+    }
+    if (count == 0) return;
+    evd_builder_print(builder, "Subgroups were defined by %s: ", count == 1 ? "one factor" : "these factors");
+    for (size_t i = 0; i < count; i++)
+        evd_builder_print(builder, EVD_TEXT_FMT "%s ", EVD_TEXT_ARG(evd_name_without_stop(factors[i])),
+                          i + 1 < count ? ";" : ".");
+}
+
 static void add_main_result(const struct evd_written_analysis *analysis, struct evd_builder *builder) {
     const struct evd_written_analysis *original = analysis->main;
     if (original == NULL || !original->has_total) return;
@@ -103,6 +122,7 @@ static void add_subtotals(const struct evd_written_analysis *analysis, struct ev
 static void add_result(struct evd_written_analyses analyses, const struct evd_written_analysis *analysis,
                        struct evd_builder *builder) {
     evd_analysis_write_estimate(analysis, builder);
+    if (analysis->role == EVD_ANALYSIS_OTHER) evd_prose_sentence(builder, analysis->fragility);
     evd_prose_sentence(builder, analysis->limitation);
     add_subtotals(analysis, builder);
     if (analysis->is_inconclusive) evd_builder_print(builder, "The studies are too few for a reliable interval. ");

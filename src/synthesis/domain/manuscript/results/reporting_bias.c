@@ -77,7 +77,7 @@ static void add_asymmetry(struct evd_written_analyses analyses, struct evd_build
 
 struct omissions {
     int64_t most; /* studies without one outcome */
-    bool has_unsought, has_imported, has_left_out;
+    bool has_unsought, has_imported;
 };
 
 static struct omissions omissions_of(struct evd_written_analyses analyses) {
@@ -87,7 +87,6 @@ static struct omissions omissions_of(struct evd_written_analyses analyses) {
         if (each->without_outcome > found.most) found.most = each->without_outcome;
         found.has_unsought |= each->has_unsought;
         found.has_imported |= each->has_imported_study;
-        found.has_left_out |= each->left_out > 0;
     }
     return found;
 }
@@ -103,9 +102,6 @@ static void add_missing_outcomes(struct evd_written_analyses analyses, struct om
     const size_t count = evd_analyses_count(analyses, EVD_INDEPENDENT_ANALYSES);
     if (are_unknown(omissions)) {
         evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Say whether any study measured an outcome without reporting it. ");
-        if (!omissions.has_left_out) return;
-        evd_builder_refer(builder, "reporting-bias-table");
-        evd_builder_print(builder, " gives the number of studies that were left out of each analysis. ");
         return;
     }
     if (most > 0)
@@ -208,8 +204,7 @@ void evd_reporting_bias_write(struct evd_written_analyses analyses, struct evd_b
     evd_small_studies_write_summary(analyses, builder);
     evd_builder_begin_supplement(builder);
     /* Otherwise it has nothing that the text does not say. */
-    if (!are_unknown(omissions) || omissions.has_left_out || count_funnels(analyses) > MOST_STATISTICS)
-        add_table(analyses, builder);
+    if (!are_unknown(omissions) || count_funnels(analyses) > MOST_STATISTICS) add_table(analyses, builder);
     evd_small_studies_write_table(analyses, builder);
     for (size_t i = 0; i < analyses.count; i++)
         evd_analysis_write_plot(&analyses.items[i], EVD_FIGURE_FUNNEL, builder);

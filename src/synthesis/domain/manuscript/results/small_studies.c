@@ -101,7 +101,7 @@ static struct evd_text cautions_of(const struct evd_meta_result *result, bool ex
     if (!chosen.omits_regression) add_regression_cautions(result, explains_test, &out);
     evd_meta_add_if(result->overall.row_count > result->overall.study_count &&
                         !evd_meta_model_of(&result->settings)->is_correlated &&
-                        (!chosen.omits_regression || chosen.has_begg),
+                        ((!chosen.omits_regression && explains_test) || chosen.has_begg),
                     "The tests of asymmetry treat several results from the same study as independent.", &out);
     return evd_text_trim(evd_buffer_text(&out));
 }

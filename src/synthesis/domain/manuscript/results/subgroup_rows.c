@@ -167,10 +167,14 @@ static void add_test(const struct evd_meta_report *report, struct evd_subgroup_r
                                      evd_meta_test("Q", test, arena), reservation);
 }
 
-static struct evd_text heading_of(const struct evd_meta_report *report, struct evd_arena *arena) {
+struct evd_text evd_subgroup_factor(const struct evd_meta_report *report, struct evd_arena *arena) {
     if (report->result->subgroup_count == 0 || evd_meta_grouping(report, arena)[0] == '\0') return EVD_TEXT("");
-    return evd_text_print(arena, "Subgroups: %s",
-                          evd_meta_name(evd_label_in_paper(report->subgroup_by, arena), "", arena));
+    return evd_text_from(evd_meta_name(evd_label_in_paper(report->subgroup_by, arena), "", arena));
+}
+
+static struct evd_text heading_of(const struct evd_meta_report *report, struct evd_arena *arena) {
+    const struct evd_text factor = evd_subgroup_factor(report, arena);
+    return factor.size_bytes == 0 ? factor : evd_text_print(arena, "Subgroups: %s", factor.bytes);
 }
 
 /* "Risk ratio for death", or the axis's title. */

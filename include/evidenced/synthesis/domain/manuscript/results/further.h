@@ -10,4 +10,7 @@ void evd_further_write_counts(struct evd_written_analyses analyses, struct evd_b
 /** A section for each role but the main one, with the result of each analysis. */
 void evd_further_write_results(struct evd_written_analyses analyses, struct evd_builder *builder);
 
+/** A sentence that names what defines the subgroups of the subgroup analyses. Nothing unless it can name all. */
+void evd_further_write_factors(struct evd_written_analyses analyses, struct evd_builder *builder);
+
 #endif

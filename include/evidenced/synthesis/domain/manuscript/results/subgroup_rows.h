@@ -43,4 +43,7 @@ struct evd_subgroup_results evd_subgroup_results_of(const struct evd_meta_report
 /** "Subgroups: Country" and "Moderators: Age; Year", a line each. Empty without either. In the arena. */
 struct evd_text evd_analysis_variables(const struct evd_meta_report *report, struct evd_arena *arena);
 
+/** What defines the subgroups. May be empty. */
+struct evd_text evd_subgroup_factor(const struct evd_meta_report *report, struct evd_arena *arena);
+
 #endif

@@ -183,7 +183,7 @@ static const char *methods_of(const char *letters, struct evd_grade_effect *effe
         summary.current_count += found != NULL;
     }
     const struct evd_grade_words words = evd_grade_words_of((struct evd_review_scope){0});
-    evd_grade_show_methods(&summary, &words, test_arena());
+    evd_grade_show_methods(&summary, &words, false, test_arena());
     const char *text = "";
     for (size_t i = 0; i < summary.methods.count; i++)
         text = EVD_META_PRINT(test_arena(), "%s%s ", text, summary.methods.items[i].bytes);
