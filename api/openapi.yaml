@@ -24810,7 +24810,7 @@ paths:
         - Protocol
       summary: Replace the protocol's statements
       description: |-
-        A member that is left out or blank is cleared, but `kind` and `subjects` are kept. So is an omitted `subjectsName`, which an
+        A member that is left out or blank is cleared, but `kind` and `subjects` are kept. So is an omitted `subjectsName` or `proportionName`, which an
         empty text clears. Exports as of an earlier time keep the earlier statements.
 
         Needs the role `admin`. The body has at most 1 MiB.
@@ -54936,6 +54936,11 @@ components:
         noAmendments:
           type: boolean
           description: The plan was not amended, here or elsewhere. The manuscript says so only while `amendments` is empty.
+        proportionName:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: What sentences call a proportion if `kind` is `singleGroup`, such as "prevalence" or "five-year incidence".
     ProtocolStatementsInput:
       type: object
       description: What only the authors can state.
@@ -55045,6 +55050,13 @@ components:
             - boolean
             - "null"
           description: The plan was not amended, here or elsewhere. The manuscript says so only while `amendments` is empty.
+        proportionName:
+          type:
+            - string
+            - "null"
+          maxLength: 40
+          x-max-bytes: 40
+          description: What sentences call a proportion if `kind` is `singleGroup`, such as "prevalence" or "five-year incidence".
       additionalProperties: false
     PublicationInProgress:
       type: object

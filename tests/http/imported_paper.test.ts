@@ -4,6 +4,7 @@ import { after, before, test } from 'node:test';
 import { chooseMethods, redefine } from './support/analyses.js';
 import { Caller } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
+import { rateAll } from './support/grade.js';
 import { manuscriptOf, partsOf, textOf } from './support/manuscript.js';
 import { QUESTIONS } from './support/outcome-form.js';
 import { Review } from './support/review.js';
@@ -266,7 +267,7 @@ test('the first choice of a correlation that the import assumed is no amendment,
   assert.match(textOf(await manuscriptOf(review), 'amendments'), /: 0\.6 \(previously 0\.8\)/);
 });
 
-test('renaming an outcome that the import named is no amendment, but renaming it again is', async () => {
+test('renaming an outcome that the import named is no amendment', async () => {
   const sheet =
     'Study,Authors,Year,Outcome,Mean difference,SE\nLee 2020,Lee J,2020,pain_vas,-2,1\nKim 2021,Kim S,2021,pain_vas,-3,1';
   const { review, get } = await importFile(daemon, sheet, { direction: 'lower' });
@@ -279,12 +280,44 @@ test('renaming an outcome that the import named is no amendment, but renaming it
     return (await get('/protocol')).amendments.map(({ summary }: { summary: string }) => summary);
   };
   assert.deepEqual(await rename('pain_vas', 'Pain'), []);
-  assert.deepEqual(await rename('Pain', 'Stiffness'), ['The outcome “Pain” was renamed “Stiffness”.']);
+  assert.deepEqual(await rename('Pain', 'Knee pain'), []);
+  assert.doesNotMatch(textOf(await manuscriptOf(review)), /tried and undone/);
   const cited = (await manuscriptOf(review)).references.filter(({ studyId }) => studyId !== undefined);
   assert.deepEqual(
     cited.map(({ text }) => text),
     ['Kim 2021.', 'Lee 2020.'],
   );
+});
+
+test('a version makes the imported name of an outcome the plan, and a reference keeps its authors', async () => {
+  const sheet = 'Study,Authors,Year,Outcome,Mean difference,SE\nLee 2020,"Lee J; Roy A",2020,Pain,-2,1';
+  const { review, get } = await importFile(daemon, sheet, { direction: 'lower' });
+  await body(review.admin.post(`${review.path}/versions`, { name: 'First' }));
+  const { questions } = await get(
+    `/forms/${review.form}/versions/${(await get(`/forms/${review.form}`)).publishedVersionId}`,
+  );
+  await republish(review, JSON.parse(JSON.stringify(questions).replace('"label":"Pain"', '"label":"Rest pain"')), {
+    policy: { completed: 'keepCounted' },
+  });
+  assert.equal((await get('/protocol')).amendments[0].summary, 'The outcome “Pain” was renamed “Rest pain”.');
+  assert.equal(
+    (await manuscriptOf(review)).references.find(({ studyId }) => studyId !== undefined)!.text,
+    'Lee J, Roy A. Lee 2020.',
+  );
+});
+
+test('a review of single groups calls its proportions what its protocol calls them', async () => {
+  const sheet = 'Study,Outcome,Cases,Participants\nLee 2020,HIV,3,40\nKim 2021,HIV,5,60';
+  const { review, get } = await importFile(daemon, sheet, { direction: 'lower' });
+  const state = async (statements: object) =>
+    body(review.admin.post(`${review.path}/protocol`, { baseVersion: (await get('/protocol')).version, statements }));
+  await state({ kind: 'singleGroup', proportionName: 'prevalence' });
+  await state({ funding: 'None' });
+  const [row] = await rateAll(review, {}, { outcomePhrase: 'infection with HIV' });
+  assert.match(row!.statement!, /the prevalence of infection with HIV .*is about/);
+  assert.match(textOf(await manuscriptOf(review)), /the pooled prevalence /);
+  await state({ proportionName: '' });
+  assert.match(textOf(await manuscriptOf(review)), /frequency of infection with HIV .*is about/);
 });
 
 test('estimates of one study’s experiments are not said to be counts', async () => {

@@ -201,6 +201,7 @@ test('what the last release cannot read waits for the activation', async (contex
     ['analyses', { definition: { ...definition, subgroupQuestionId: '$year' } }],
     ['protocol', { baseVersion: 0, statements: { noAmendments: true } }],
     ['protocol', { baseVersion: 1, statements: { subjects: 'other', subjectsName: 'eyes' } }],
+    ['protocol', { baseVersion: 2, statements: { kind: 'singleGroup', proportionName: 'prevalence' } }],
     ['protocol/methods', { methods: { ...methods, beggTest: true } }],
   ];
   for (const [path, request] of attempts) {

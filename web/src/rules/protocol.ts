@@ -57,12 +57,21 @@ const SUBJECTS_NAME: TextField = {
   hint: 'A plural, as in “12 studies with 840 aneurysms”.',
 };
 
+const PROPORTION_NAME: TextField = {
+  kind: 'line',
+  maxBytes: 40,
+  name: 'proportionName',
+  label: 'What the proportions are',
+  hint: 'As in “the pooled prevalence was 8%”.',
+};
+
 export function questionFields(stored: Values): TextField[] {
   const [first, second] = ELEMENTS[String(stored.kind)] ?? ['Intervention or exposure', 'Comparator'];
   return [
     choice(stored, 'kind', 'Kind of question', QUESTION_KINDS),
     choice(stored, 'subjects', 'Who was studied', SUBJECTS),
     ...(stored.subjects === 'other' ? [SUBJECTS_NAME] : []),
+    ...(stored.kind === 'singleGroup' ? [PROPORTION_NAME] : []),
     { ...STATEMENT, name: 'question', label: 'Review question' },
     { ...STATEMENT, name: 'population', label: 'Population' },
     { ...STATEMENT, name: 'intervention', label: first },

@@ -25,7 +25,7 @@ operations:
     summary: Replace the protocol's statements
     audit: Changed the protocol
     description: |
-      A member that is left out or blank is cleared, but `kind` and `subjects` are kept. So is an omitted `subjectsName`, which an
+      A member that is left out or blank is cleared, but `kind` and `subjects` are kept. So is an omitted `subjectsName` or `proportionName`, which an
       empty text clears. Exports as of an earlier time keep the earlier statements.
     request: {baseVersion: 0, statements: *statements}
     response: &stored {commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d, stamp: "117203451199488002", id: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f, version: 1}
@@ -63,6 +63,7 @@ types:
       kind: The kind of question. It selects the words of plots and sentences.
       subjects: Who was studied.
       subjectsName: What the numbers count if `subjects` is `other`, as a plural within a sentence, such as "aneurysms".
+      proportionName: What sentences call a proportion if `kind` is `singleGroup`, such as "prevalence" or "five-year incidence".
       question: The review's question or objective.
       population: Whom it is about.
       intervention: The intervention or exposure. It is the condition of a prevalence, and the concept of a scoping review.

@@ -51,7 +51,8 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
     struct evd_errors *errors = EVD_NEW(evd_call_arena(call), struct evd_errors);
     if (edit->refusal.code != EVD_OK) return edit->refusal;
     if (edit->base_version != version) return evd_stale_number(call, edit->base, edit->base_version, version);
-    if (stated != NULL && (stated->subjects_name.size_bytes > 0 || stated->has_no_amendments) &&
+    if (stated != NULL &&
+        (stated->subjects_name.size_bytes + stated->proportion_name.size_bytes > 0 || stated->has_no_amendments) &&
         evd_call_level(call) < EVD_LEVEL_METHODS)
         return evd_call_require_level(call, EVD_LEVEL_METHODS);
     const struct evd_outcome size = refuse_size(call, edit);
@@ -117,7 +118,9 @@ static void set_protocol_read(struct evd_call *call) {
     base = evd_protocol_entry_read_scope(call, base);
     if (statements->kind.value == 0) statements->kind = base->statements->kind;
     if (statements->subjects.value == 0) statements->subjects = base->statements->subjects;
-    /* Those of 0.7.0 do not know this one. A blank name clears it. */
+    /* Those of 0.7.0 do not know these. A blank name clears its member. */
+    if (request->statements->proportion_name.bytes == NULL)
+        statements->proportion_name = base->statements->proportion_name;
     if (request->statements->subjects_name.bytes == NULL) statements->subjects_name = base->statements->subjects_name;
 }
 

@@ -201,8 +201,10 @@ void evd_imported_labels_add(struct evd_uuid_map *labels, const struct evd_form_
     }
 }
 
-static void add_renamings(struct evd_change_text *wording, const struct evd_form_version *before,
-                          const struct evd_form_version *after, const struct evd_uuid_map *imported_labels) {
+/* Returns whether one of them replaces an imported label. */
+static bool add_renamings(struct evd_change_text *wording, const struct evd_form_version *before,
+                          const struct evd_form_version *after, struct evd_imported_labels imported) {
+    bool replaces_imported = false;
     for (size_t i = 0; i < before->questions.count; i++) {
         const struct evd_question *question = &before->questions.items[i];
         for (size_t at = 0; question->measures.value == EVD_MEASURE_LISTED_OUTCOME && at < question->options.count;
@@ -210,16 +212,20 @@ static void add_renamings(struct evd_change_text *wording, const struct evd_form
             const struct evd_question_option *option = &question->options.items[at],
                                              *became = option_in(after, question->id, option->id);
             if (became == NULL) continue;
-            if (imported_labels != NULL && evd_uuid_map_get(imported_labels, label_key(question, option)) != NULL)
-                continue;
+
             const struct evd_text was = evd_text_trim(option->label), is = evd_text_trim(became->label);
             if (evd_text_equal(was, is)) continue;
+            const bool is_imported =
+                imported.keys != NULL && evd_uuid_map_get(imported.keys, label_key(question, option)) != NULL;
+            replaces_imported |= is_imported;
+            if (is_imported && !imported.are_planned) continue;
             wording->settings |= 1;
             evd_lines_separate(&wording->summary, " ");
             evd_buffer_print(&wording->summary, "The outcome “" EVD_TEXT_FMT "” was renamed “" EVD_TEXT_FMT "”.",
                              EVD_TEXT_ARG(was), EVD_TEXT_ARG(is));
         }
     }
+    return replaces_imported;
 }
 
 static const struct evd_appraisal_tool *tool_in(const struct evd_form_version *version, struct evd_text id) {
@@ -255,7 +261,7 @@ static struct evd_text cut_off_lines(const struct evd_form_version *version, con
 
 struct evd_protocol_change evd_outcomes_change(const struct evd_form_version *before,
                                                const struct evd_form_version *after, struct evd_text name,
-                                               const struct evd_uuid_map *imported_labels, struct evd_arena *arena) {
+                                               struct evd_imported_labels imported, struct evd_arena *arena) {
     struct evd_change_text wording = evd_change_text_new(arena);
     const struct evd_text found = outcome_lines(before, NULL, NULL, arena),
                           left = outcome_lines(after, before, NULL, arena);
@@ -266,7 +272,7 @@ struct evd_protocol_change evd_outcomes_change(const struct evd_form_version *be
                                                            : "changed in";
         evd_buffer_print(&wording.summary, "Outcomes were %s the form “" EVD_TEXT_FMT "”.", verb, EVD_TEXT_ARG(name));
     }
-    add_renamings(&wording, before, after, imported_labels);
+    const bool replaces_imported = add_renamings(&wording, before, after, imported);
     const struct evd_text cut_offs = cut_off_lines(after, before, after, arena);
     if (evd_change_text_compare(&wording, cut_off_lines(before, after, after, arena), cut_offs)) {
         wording.settings |= 2;
@@ -277,6 +283,8 @@ struct evd_protocol_change evd_outcomes_change(const struct evd_form_version *be
     }
     struct evd_protocol_change change = evd_change_of(EVD_AMENDED_OUTCOMES, &after->base, after->form, &wording);
     const struct evd_text finds[] = {found, cut_off_lines(before, before, before, arena)}, leaves[] = {left, cut_offs};
+    change.leaves_default = replaces_imported;
+    change.first_choices = replaces_imported && !imported.are_planned ? 1 : 0;
     change.finds = evd_uuid_derive("outcomes", finds, 2);
     change.leaves = evd_uuid_derive("outcomes", leaves, 2);
     return change;

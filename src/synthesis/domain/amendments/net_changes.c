@@ -28,9 +28,11 @@ bool evd_edits_leave_plan(const struct evd_plan_edit *first, const struct evd_pl
 static struct evd_protocol_change difference(const struct run *run, const struct evd_plan_edit *first,
                                              const struct evd_plan_edit *last) {
     assert(first <= last);
-    const bool may_be_first_choice = !evd_edits_leave_plan(first, last) &&
-                                     first->change.amendment.kind.value == EVD_AMENDED_ANALYSIS &&
-                                     !first->change.adds_analysis && !first->change.removes_analysis;
+    const bool edits_analysis = first->change.amendment.kind.value == EVD_AMENDED_ANALYSIS &&
+                                !first->change.adds_analysis && !first->change.removes_analysis;
+    const bool renames_import =
+        first->change.amendment.kind.value == EVD_AMENDED_OUTCOMES && first->change.leaves_default;
+    const bool may_be_first_choice = !evd_edits_leave_plan(first, last) && (edits_analysis || renames_import);
     return first == last && !may_be_first_choice ? first->change : run->history.compare(run->history.self, first, last);
 }
 

@@ -166,6 +166,8 @@ const struct evd_data_digests *evd_data_digests_of(const struct evd_review_data 
     evd_sha256_add(&digests->shared, &labels, sizeof labels);
     add_array(&digests->shared, scope, sizeof scope);
     if (data->scope.subjects_name != NULL) add_text(&digests->shared, evd_text_from(data->scope.subjects_name));
+    if (data->scope.proportion_name != NULL)
+        add_text(&digests->shared, evd_text_print(arena, "proportion: %s", data->scope.proportion_name));
     add_array(&digests->shared, data->moved.items, data->moved.count * sizeof *data->moved.items);
     for (const struct evd_form_data *form = data->forms; form != NULL; form = form->next) {
         evd_sha256_add(&digests->shared, &form->id, sizeof form->id);

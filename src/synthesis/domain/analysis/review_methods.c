@@ -103,6 +103,7 @@ struct evd_asymmetry_methods evd_asymmetry_methods_of(const struct evd_analysis_
         .omits_regression = !methods->regression_test || test == EVD_ASYMMETRY_UNTESTED,
         .has_begg = methods->begg_test && test != EVD_ASYMMETRY_UNTESTED && !is_correlated,
         .has_trim_fill = estimator != 0 && !is_correlated,
+        .forgoes_regression = plan->methods != NULL && methods->regression_test && test == EVD_ASYMMETRY_UNTESTED,
         .forgoes_begg = methods->begg_test && test != EVD_ASYMMETRY_UNTESTED && is_correlated,
         .forgoes_trim_fill = estimator != 0 && is_correlated,
         .trims_by_r0 = estimator == EVD_ESTIMATOR_R0,

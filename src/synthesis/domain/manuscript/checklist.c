@@ -5,7 +5,7 @@
 #include "evidenced/synthesis/domain/manuscript/prose.h"
 #include "evidenced/synthesis/domain/manuscript/works.h"
 
-enum { MOST_SECTIONS = 5 };
+enum { MOST_SECTIONS = 7 };
 
 struct item {
     const char *topic, *sections[MOST_SECTIONS];
@@ -60,7 +60,7 @@ static const struct part {
     {13, EVD_TESTED_SENSITIVITY, {"Which sensitivity analyses were run", {"synthesis"}}},
     {16, 0, {"How many records were found, screened and included", {"flow"}}},
     {16, 0, {"Which near misses were excluded, and why", {"excluded"}}},
-    {20, 0, {"The studies behind each synthesis, and their risk of bias", {SYNTHESES}}},
+    {20, 0, {"The studies behind each synthesis, and their risk of bias", {"bias-methods", "bias", SYNTHESES}}},
     {20, 0, {"Each combined result, with its precision and heterogeneity", {SYNTHESES}}},
     {20, EVD_EXPLORED_HETEROGENEITY, {"What explained heterogeneity", {"analyses", "further-subgroup"}}},
     {20, EVD_TESTED_SENSITIVITY, {"The results of sensitivity analyses", {"analyses", "further-sensitivity"}}},

@@ -296,13 +296,15 @@ static const char *favoured(const struct sentence *sentence) {
 
 /* "the proportion" or "the frequency of loss of smell" */
 static const char *the_measure(const struct sentence *sentence, const struct evd_conclusion_numbers *numbers) {
-    const char *own = phrase(sentence, sentence->subject->phrases.outcome);
-    if (own[0] == '\0' || sentence->subject->is_event_free) return PRINT(sentence, "the %s", numbers->measure);
+    if (sentence->subject->is_event_free) return PRINT(sentence, "the %s", numbers->measure);
     const bool is_share =
         sentence->subject->comparator.size_bytes == 0 && sentence->conclusion->quantity <= EVD_QUANTITY_ODDS;
+    const char *own = phrase(sentence, sentence->subject->phrases.outcome),
+               *share = is_share ? sentence->subject->scope.proportion_name : NULL;
+    if (own[0] == '\0') return PRINT(sentence, "the %s", share != NULL ? share : numbers->measure);
     /* A phrase may name both variables. */
     const bool is_partner = sentence->conclusion->is_correlation && strstr(own, " and ") == NULL;
-    if (is_share) return PRINT(sentence, "the frequency of %s", own);
+    if (is_share) return PRINT(sentence, "the %s of %s", share != NULL ? share : "frequency", own);
     return PRINT(sentence, "the %s %s %s", numbers->measure, is_partner ? "with" : "for", own);
 }
 
@@ -328,13 +330,15 @@ static const char *of_estimate(const struct sentence *sentence, const struct evd
 
 static const char *of_very_low_certainty(const struct sentence *sentence,
                                          const struct evd_conclusion_numbers *numbers) {
-    const char *topic = PRINT(sentence, "the association of %s with %s", agent(sentence), the_topic(sentence));
-    if (sentence->words.is_causal)
-        topic = PRINT(sentence, "the effect of %s on %s", agent(sentence), the_topic(sentence));
+    const char *subject = agent(sentence);
+    if (names_comparator(sentence))
+        subject =
+            PRINT(sentence, "%s, compared with %s,", subject, phrase(sentence, sentence->subject->phrases.comparator));
+    const char *topic =
+        PRINT(sentence, sentence->words.is_causal ? "the effect of %s on %s" : "the association of %s with %s", subject,
+              the_topic(sentence));
     if (sentence->subject->comparator.size_bytes == 0)
         topic = PRINT(sentence, "%s%s", the_measure(sentence, numbers), measured_event_note(sentence));
-    else if (names_comparator(sentence))
-        topic = PRINT(sentence, "%s, compared with %s", topic, phrase(sentence, sentence->subject->phrases.comparator));
     return PRINT(sentence, "the evidence is very uncertain about %s", topic);
 }
 

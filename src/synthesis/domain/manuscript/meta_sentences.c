@@ -245,7 +245,7 @@ void evd_meta_add_total_fragility(const struct evd_meta_report *report, struct e
     const struct evd_meta_fragility *fragility = &fit->fragility;
     if (!evd_meta_fit_pools(fit)) return;
     if (fragility->models_disagree)
-        evd_meta_add(EVD_META_PRINT(out->arena, "The result was sensitive to the model: a %s gave %s.",
+        evd_meta_add(EVD_META_PRINT(out->arena, "Statistical significance depended on the model: a %s gave %s.",
                                     evd_meta_model_name(fragility->other_model, format->measure),
                                     evd_effect_text(format, fragility->other, "", "")),
                      out);

@@ -88,11 +88,13 @@ const char *evd_meta_row_noun(const struct evd_meta_result *result, size_t count
 
 const char *evd_meta_measure_of_event(const struct evd_meta_report *report, struct evd_arena *arena) {
     const struct evd_meta_measure_info *info = evd_meta_measure_info(report->result->settings.measure);
-    if (!needs_event(report, arena)) return info->name;
+    const bool is_share = !info->has_comparator && info->kind == EVD_META_EVENTS;
+    const char *own = is_share ? report->scope.proportion_name : NULL, *name = own != NULL ? own : info->name;
+    if (!needs_event(report, arena)) return name;
     const char *event = evd_meta_name(evd_name_without_stop(report->event), "", arena);
-    if (!evd_name_fits_sentence(report->event)) return EVD_META_PRINT(arena, "%s (event: %s)", info->name, event);
+    if (!evd_name_fits_sentence(report->event)) return EVD_META_PRINT(arena, "%s (event: %s)", name, event);
     if (info->has_comparator) return EVD_META_PRINT(arena, "%s for %s", info->name, event);
-    return EVD_META_PRINT(arena, "%s of %s", info->kind == EVD_META_EVENTS ? "frequency" : info->name, event);
+    return EVD_META_PRINT(arena, "%s of %s", is_share && own == NULL ? "frequency" : name, event);
 }
 
 const char *evd_meta_grouping(const struct evd_meta_report *report, struct evd_arena *arena) {

@@ -194,6 +194,7 @@ static void keep_subject(struct keeping keeping, const struct evd_meta_report *r
 
 static struct evd_small_studies_cells keep_cells(struct keeping keeping, struct evd_small_studies_cells cells) {
     return (struct evd_small_studies_cells){.suits_trim_fill = cells.suits_trim_fill,
+                                            .is_trim_fill_done = cells.is_trim_fill_done,
                                             .imputes = cells.imputes,
                                             .begg = keep(keeping, cells.begg),
                                             .filled = keep(keeping, cells.filled),

@@ -93,7 +93,7 @@ const char *evd_review_sentence(struct evd_review_scope scope, const char *sente
     return sentence;
 }
 
-const char *evd_review_subjects_name(const char *name, struct evd_arena *arena) {
+const char *evd_review_own_noun(const char *name, struct evd_arena *arena) {
     const int size_bytes = (int)strlen(name);
     if (size_bytes == 0) return NULL;
     if (name[size_bytes - 1] == '.') name = evd_text_print(arena, "%.*s", size_bytes - 1, name).bytes;

@@ -72,6 +72,13 @@ static void add_authors(struct evd_text list, struct evd_buffer *out) {
         add_part(separator, names[i], "", out);
 }
 
+static bool has_coauthors(struct evd_text list) {
+    struct evd_authors authors;
+    evd_authors_init(&authors, list);
+    (void)evd_authors_next(&authors);
+    return evd_authors_next(&authors).size_bytes > 0;
+}
+
 /* A study that has only a name, such as "Berg 2019", needs its year only once. */
 static bool is_name_with_year(const struct evd_study *study, struct evd_text cited, struct evd_arena *arena) {
     return study->journal.size_bytes == 0 && study->volume.size_bytes == 0 &&
@@ -101,9 +108,9 @@ struct evd_manuscript_reference evd_reference_of_study(const struct evd_study *s
                                                        struct evd_arena *arena) {
     struct evd_buffer out;
     evd_buffer_init(&out, arena, 256);
-    /* An import gives a study without a title its label, which has the author. */
+    /* An import gives a study without a title its label, which has the first author. */
     const bool is_label = study->journal.size_bytes == 0 && label.size_bytes > 0 && evd_text_equal(study->title, label);
-    if (!is_label) add_authors(study->authors, &out);
+    if (!is_label || has_coauthors(study->authors)) add_authors(study->authors, &out);
     end_part(&out);
     add_part("", study->title, "", &out);
     if (out.size_bytes == 0) add_part("", label, "", &out);

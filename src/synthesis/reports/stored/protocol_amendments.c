@@ -76,10 +76,11 @@ static bool is_whole(evd_collection in, const void *version) {
 
 /* Of a question, criteria or outcomes. */
 static struct evd_protocol_change compare(const struct history *history, const void *before, const void *after,
-                                          unsigned *stated, struct evd_arena *arena) {
+                                          unsigned *stated, bool are_defaults_planned, struct evd_arena *arena) {
     if (history->in == EVD_IN_PROTOCOL_ENTRY) return evd_question_change(before, after, stated, arena);
     if (history->in == EVD_IN_PROFILE_VERSION) return evd_criteria_change(before, after, history->name, arena);
-    return evd_outcomes_change(before, after, history->name, history->imported_labels, arena);
+    return evd_outcomes_change(before, after, history->name,
+                               (struct evd_imported_labels){history->imported_labels, are_defaults_planned}, arena);
 }
 
 static const void *scoped(const struct source *source, const void *version, struct evd_arena *arena) {
@@ -158,7 +159,7 @@ static void add_edits(struct changes *changes, const struct history *history, in
         add_plan_edits(changes, &source, before == NULL ? &no_plan : before, after);
     else if (before != NULL)
         add_edit(changes, &source,
-                 compare(history, before, after, &changes->stated, evd_call_arena(changes->reading->call)));
+                 compare(history, before, after, &changes->stated, true, evd_call_arena(changes->reading->call)));
 }
 
 /* Compares the versions after `first` with their predecessors. Returns false at the cut. */
@@ -223,7 +224,7 @@ static struct evd_protocol_change compare_ends(void *self, const struct evd_plan
                               first->change.amendment.subject, evd_call_arena(call));
     else
         net = compare(history, scoped(start, before, evd_call_arena(call)), scoped(end, after, evd_call_arena(call)),
-                      &stated, evd_call_arena(call));
+                      &stated, evd_edits_leave_plan(first, last), evd_call_arena(call));
     net = kept(changes, net);
     evd_reader_scope_end(call, &scope);
     return net;

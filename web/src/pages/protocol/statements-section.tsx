@@ -18,8 +18,10 @@ export function StatementsSection({ id, title, fields, protocol: { version, stat
   const { api } = useProject();
   const isEmpty = !fields.some(({ name }) => name in statements);
   const hasText = fields.some(({ name, kind }) => kind !== 'choice' && name in statements);
-  // The daemon keeps this one if it is omitted.
-  const cleared = statements.subjectsName === undefined ? {} : { subjectsName: '' };
+  // The daemon keeps these if they are omitted.
+  const cleared = Object.fromEntries(
+    ['subjectsName', 'proportionName'].filter((name) => name in statements).map((name) => [name, '']),
+  );
   return (
     <Section id={id} title={title}>
       {children}

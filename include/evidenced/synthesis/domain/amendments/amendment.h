@@ -47,14 +47,20 @@ struct evd_protocol_change evd_criteria_change(const struct evd_profile_version 
                                                const struct evd_profile_version *after, struct evd_text name,
                                                struct evd_arena *arena);
 
-/** Notes the outcomes' labels in a version that an import made. A file's label is no plan, so changing it is no change.
+/* The labels that an import gave its outcomes. Like a default, they are a plan only where evd_edits_leave_plan says so.
  */
+struct evd_imported_labels {
+    const struct evd_uuid_map *keys; /* may be NULL */
+    bool are_planned;
+};
+
+/** Adds the keys of a version that an import made. */
 void evd_imported_labels_add(struct evd_uuid_map *labels, const struct evd_form_version *version);
 
-/** `name` is the form's. `imported_labels` may be NULL. */
+/** `name` is the form's. */
 struct evd_protocol_change evd_outcomes_change(const struct evd_form_version *before,
                                                const struct evd_form_version *after, struct evd_text name,
-                                               const struct evd_uuid_map *imported_labels, struct evd_arena *arena);
+                                               struct evd_imported_labels imported, struct evd_arena *arena);
 
 struct evd_plan_ends {
     const struct evd_analysis_plan *before, *after;

@@ -32,6 +32,7 @@ enum evd_meta_totals {
 /* Every test is calculated, because the API returns them all. Plots and sentences have only those that were chosen. */
 struct evd_asymmetry_methods {
     bool omits_regression, has_begg, has_trim_fill;
+    bool forgoes_regression;              /* the review chose it, but the analysis has no test */
     bool forgoes_begg, forgoes_trim_fill; /* they were chosen, but do not apply to correlated rows */
     bool trims_by_r0;                     /* the estimator of trim and fill, instead of L0 */
     bool prefers_peters;                  /* to Egger's test, if the measure allows it */

@@ -7,8 +7,9 @@
 #include <stdbool.h>
 
 struct evd_review_scope {
-    int kind, subjects;        /* a question_type and a review_subjects; 0: not stated */
-    const char *subjects_name; /* of other subjects, as the authors write it; may be NULL */
+    int kind, subjects;          /* a question_type and a review_subjects; 0: not stated */
+    const char *subjects_name;   /* of other subjects, as the authors write it; may be NULL */
+    const char *proportion_name; /* likewise, such as "prevalence" */
 };
 
 /* In lower case. Static, apart from the scope's name of its subjects. */
@@ -40,7 +41,7 @@ struct evd_review_words evd_review_words_of(struct evd_review_scope scope);
 const char *evd_review_sentence(struct evd_review_scope scope, const char *sentence, struct evd_arena *arena);
 
 /** For a scope; NULL if it is empty. The space in "E. coli isolates" becomes one that ends no sentence. */
-const char *evd_review_subjects_name(const char *name, struct evd_arena *arena);
+const char *evd_review_own_noun(const char *name, struct evd_arena *arena);
 
 /** "All animals", as the name of a subgroup. Rows of findings store it, so it ignores the name of the subjects. */
 const char *evd_review_everybody(struct evd_review_scope scope, struct evd_arena *arena);

@@ -205,18 +205,22 @@ static void write_copies(const struct evd_review_changes *changes, struct evd_bu
 static void write_corrections(const struct evd_review_changes *changes, struct evd_builder *builder) {
     if (changes->corrections.count == 0) return;
     evd_builder_paragraph(builder);
-    int64_t added = 0; /* as for an outcome that was sought later */
-    for (size_t i = 0; i < changes->corrections.count; i++)
-        added += changes->corrections.items[i].before == NULL;
-    const int64_t changed = (int64_t)changes->corrections.count - added;
-    evd_builder_print(builder, "In studies of the previous version, ");
+    int64_t added = 0, removed = 0;
+    for (size_t i = 0; i < changes->corrections.count; i++) {
+        added += changes->corrections.items[i].before == NULL; /* as for an outcome that was sought later */
+        removed += changes->corrections.items[i].after == NULL;
+    }
+    const int64_t changed = (int64_t)changes->corrections.count - added - removed;
+    const char *clauses[3];
+    size_t count = 0;
     if (changed > 0)
-        evd_builder_print(
-            builder, "%s%s",
-            evd_prose_count(builder, changed, "extracted number has changed", "extracted numbers have changed"),
-            added > 0 ? ", and " : "");
-    if (added > 0)
-        evd_builder_print(builder, "%s", evd_prose_count(builder, added, "number was added", "numbers were added"));
+        clauses[count++] =
+            evd_prose_count(builder, changed, "extracted number has changed", "extracted numbers have changed");
+    if (added > 0) clauses[count++] = evd_prose_count(builder, added, "number was added", "numbers were added");
+    if (removed > 0) clauses[count++] = evd_prose_count(builder, removed, "number was removed", "numbers were removed");
+    evd_builder_print(builder, "In studies of the previous version, ");
+    for (size_t i = 0; i < count; i++)
+        evd_builder_print(builder, "%s%s", evd_list_separator(i, count), clauses[i]);
     evd_builder_print(builder, " (");
     evd_builder_refer(builder, "corrections");
     evd_builder_print(builder, "). ");

@@ -334,7 +334,7 @@ static bool may_be_randomised(const struct evd_grade_row_view *row, const struct
 static const char *low_start_note(const struct evd_grade_row_view *row, const struct evd_evidence *evidence) {
     if (may_be_randomised(row, evidence)) return "Studies that are not known to be randomised start at low certainty.";
     return is_of_one_group(row) && evd_meta_measure_named(row->measure)->kind != EVD_META_R
-               ? "Studies of a single group start at low certainty."
+               ? "We started at low certainty, as for other non-randomised evidence."
                : "Non-randomised studies start at low certainty.";
 }
 

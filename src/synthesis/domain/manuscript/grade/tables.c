@@ -238,6 +238,9 @@ static bool share_table(const struct evd_grade_summary *summary) {
             has_unnamed_arm(each) || !evd_text_equal(each->population, first->population) ||
             !evd_text_equal(evd_text_trim(each->definition->setting), evd_text_trim(first->definition->setting)))
             return false;
+    for (size_t i = 0; i < summary->tables.count; i++)
+        for (size_t earlier = 0; earlier < i; earlier++)
+            if (evd_text_equal(first[i].title, first[earlier].title)) return false;
     return summary->tables.count > 1;
 }
 
@@ -249,7 +252,7 @@ static struct evd_grade_table_view shared_view(const struct evd_grade_summary *s
     shared.columns.items =
         evd_arena_copy(arena, shared.columns.items, shared.columns.count * sizeof *shared.columns.items);
     shared.columns.items[EVD_GRADE_COLUMN_COMPARATOR] =
-        evd_text_from(evd_review_capitalised(words.with_untreated, arena));
+        evd_text_from(words.review.is_association ? "In the reference group" : "With the comparator");
     shared.columns.items[EVD_GRADE_COLUMN_INTERVENTION] =
         evd_text_print(arena, "%s (95%% CI)", evd_review_capitalised(words.with_treated, arena));
     shared.rows.count = summary->tables.count;

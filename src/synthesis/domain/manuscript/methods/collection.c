@@ -227,6 +227,15 @@ static struct evd_text group_of(const struct evd_outcome_sorting *sorting, struc
     return label;
 }
 
+/* What the paper says of an imported outcome: its rank and its event. */
+static struct evd_listed_outcome *in_common(const struct evd_listed_outcome *a, const struct evd_listed_outcome *b,
+                                            struct evd_arena *arena) {
+    struct evd_listed_outcome *both = EVD_NEW(arena, struct evd_listed_outcome);
+    if (a->rank.value == b->rank.value) both->rank = a->rank;
+    if (a->event != NULL && b->event != NULL && evd_text_equal(a->event->name, b->event->name)) both->event = a->event;
+    return both;
+}
+
 /* An import lists every name that its file reports. The review's outcomes are then the team's groups of those. */
 static struct paper_outcomes paper_outcomes_of(const struct evd_methods_form *form,
                                                const struct evd_outcome_sorting *sorting, struct evd_arena *arena) {
@@ -244,7 +253,7 @@ static struct paper_outcomes paper_outcomes_of(const struct evd_methods_form *fo
                 const evd_uuid key = evd_term_of(option.label, arena).key;
                 struct evd_question_option *first = evd_uuid_map_get(&by_label, key);
                 if (first != NULL) {
-                    first->outcome = EVD_NEW(arena, struct evd_listed_outcome); /* its details are of one member */
+                    first->outcome = in_common(first->outcome, option.outcome, arena);
                     continue;
                 }
                 evd_uuid_map_put(&by_label, key, &found.items[found.count]);

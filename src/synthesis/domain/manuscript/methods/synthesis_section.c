@@ -50,12 +50,11 @@ static const char *those_without_funnel(struct evd_written_analyses analyses) {
 static void add_reporting_bias_methods(struct evd_written_analyses analyses, struct evd_builder *builder) {
     const size_t count = evd_analyses_count(analyses, EVD_INDEPENDENT_ANALYSES);
     size_t funnels = 0;
-    bool has_exception = false, has_missing = false;
+    bool has_missing = false;
     for (const struct evd_written_analysis *each = analyses.items; each < analyses.items + analyses.count; each++) {
         if (each->main != NULL) continue;
         funnels += each->funnel.count > 0;
         has_missing |= each->without_outcome > 0;
-        has_exception |= each->funnel.count > 0 && each->with_rows < EVD_META_FUNNEL_MIN_STUDIES;
     }
     evd_prose_section(builder, 2, "reporting-bias-methods", "Assessment of reporting bias");
     if (has_missing)
@@ -68,10 +67,9 @@ static void add_reporting_bias_methods(struct evd_written_analyses analyses, str
                                  "We tested for funnel plot asymmetry with", builder);
     evd_topic_write(analyses, EVD_META_SMALL_STUDIES, EVD_INDEPENDENT_ANALYSES, builder);
     if (funnels < count)
-        evd_builder_print(
-            builder, "We drew no funnel plot%s, because we %srequired an overall estimate from at least %d studies. ",
-            funnels == 0 ? "" : those_without_funnel(analyses), has_exception ? "otherwise " : "",
-            EVD_META_FUNNEL_MIN_STUDIES);
+        evd_builder_print(builder,
+                          "We drew no funnel plot%s, for lack of an overall estimate from at least %d studies. ",
+                          funnels == 0 ? "" : those_without_funnel(analyses), EVD_META_FUNNEL_MIN_STUDIES);
 }
 
 static void ask_for_groupings(struct evd_written_analyses analyses, struct evd_builder *builder) {

@@ -126,6 +126,7 @@ void evd_small_studies_write_methods(const struct evd_meta_report *report, struc
     const struct evd_meta_result *result = report->result;
     const struct evd_small_studies *tests = report->small_studies;
     const struct evd_asymmetry_methods chosen = result->settings.asymmetry;
+    evd_meta_add_if(chosen.forgoes_regression, "We did not test for funnel plot asymmetry.", out);
     evd_meta_add_if(chosen.forgoes_begg, "We did not use Begg's test, which does not apply to correlated results.",
                     out);
     evd_meta_add_if(chosen.forgoes_trim_fill,
@@ -167,6 +168,7 @@ struct evd_small_studies_cells evd_small_studies_cells_of(const struct evd_meta_
     cells.filled = evd_text_from(fit->status == EVD_TRIM_FILL_DONE ? "None" : obstacles[fit->status]);
     cells.observed = evd_text_from(effect_of(result, result->overall.shown, arena));
     cells.adjusted = EVD_TEXT("–");
+    cells.is_trim_fill_done = fit->status == EVD_TRIM_FILL_DONE;
     cells.imputes = fit->filled_count > 0;
     if (!cells.imputes) return cells;
     cells.filled = evd_text_print(arena, "%zu on the %s", fit->filled_count, side_of(fit));

@@ -156,7 +156,11 @@ void evd_subgroup_table_write_further(struct evd_written_analyses analyses, stru
     if (set.count == 0) return;
     const char *subject = set.count == 1 ? "Results of the subgroup analysis" : "Results of the subgroup analyses";
     evd_builder_refer(builder, FURTHER_TABLE);
-    evd_builder_print(builder, " gives the results of the subgroup %s. ", set.count == 1 ? "analysis" : "analyses");
+    evd_builder_print(builder, " gives the results of the subgroup %s", set.count == 1 ? "analysis" : "analyses");
+    for (size_t i = 0; i < analyses.count; i++) /* its test would otherwise read as one of the whole review */
+        if (set.has[i] && set.count == 1 && evd_analyses_count(analyses, EVD_MAIN_ANALYSES) > 1)
+            evd_builder_print(builder, " “%s”", evd_analysis_label(&analyses.items[i], true, builder));
+    evd_builder_print(builder, ". ");
     add_tests(analyses, set, builder);
     add_table(set, FURTHER_TABLE, subject, builder);
 }

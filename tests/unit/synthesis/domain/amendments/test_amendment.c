@@ -54,7 +54,8 @@ static struct evd_amendment meaning_change(struct evd_listed_outcome was, struct
     struct evd_question before = {.measures = evd_name_of(EVD_MEASURE_LISTED_OUTCOME), .options = {&options[0], 1}};
     struct evd_question after = {.measures = before.measures, .options = {&options[1], 1}};
     return evd_outcomes_change(&(struct evd_form_version){.questions = {&before, 1}},
-                               &(struct evd_form_version){.questions = {&after, 1}}, EVD_TEXT("Data"), NULL, arena())
+                               &(struct evd_form_version){.questions = {&after, 1}}, EVD_TEXT("Data"),
+                               (struct evd_imported_labels){0}, arena())
         .amendment;
 }
 
@@ -124,8 +125,8 @@ static const char *outcomes_change(size_t was, size_t is, enum evd_measure measu
     struct evd_question before = {.measures = evd_name_of(measure), .options = {options, was}};
     struct evd_question after = {.measures = evd_name_of(measure), .options = {options, is}};
     return string(evd_outcomes_change(&(struct evd_form_version){.questions = {&before, 1}},
-                                      &(struct evd_form_version){.questions = {&after, 1}}, EVD_TEXT("Data"), NULL,
-                                      arena())
+                                      &(struct evd_form_version){.questions = {&after, 1}}, EVD_TEXT("Data"),
+                                      (struct evd_imported_labels){0}, arena())
                       .amendment.summary);
 }
 
@@ -144,14 +145,15 @@ START_TEST(a_renamed_outcome_is_neither_removed_nor_added) {
     struct evd_question after = {.measures = before.measures, .options = {is, 2}};
     const struct evd_form_version versions[] = {{.questions = {&before, 1}}, {.questions = {&after, 1}}};
     struct evd_protocol_change change =
-        evd_outcomes_change(&versions[0], &versions[1], EVD_TEXT("Data"), NULL, arena());
+        evd_outcomes_change(&versions[0], &versions[1], EVD_TEXT("Data"), (struct evd_imported_labels){0}, arena());
     ck_assert_str_eq(string(change.amendment.summary),
                      "Outcomes were added to the form “Data”. The outcome “Pain” was renamed “Knee pain”.");
     ck_assert_str_eq(string(change.amendment.before), "");
     ck_assert_str_eq(string(change.amendment.after), "Death");
 
     after.options.count = 1;
-    change = evd_outcomes_change(&versions[0], &versions[1], EVD_TEXT("Data"), NULL, arena());
+    change =
+        evd_outcomes_change(&versions[0], &versions[1], EVD_TEXT("Data"), (struct evd_imported_labels){0}, arena());
     ck_assert_str_eq(string(change.amendment.summary), "The outcome “Pain” was renamed “Knee pain”.");
     ck_assert_uint_eq(change.settings, 1);
     ck_assert(!evd_uuid_equal(change.finds, change.leaves));
@@ -159,9 +161,11 @@ START_TEST(a_renamed_outcome_is_neither_removed_nor_added) {
     struct evd_uuid_map imported;
     evd_uuid_map_init(&imported, arena(), 1);
     evd_imported_labels_add(&imported, &versions[0]);
-    change = evd_outcomes_change(&versions[0], &versions[1], EVD_TEXT("Data"), &imported, arena());
+    change = evd_outcomes_change(&versions[0], &versions[1], EVD_TEXT("Data"),
+                                 (struct evd_imported_labels){.keys = &imported}, arena());
     ck_assert_str_eq(string(change.amendment.summary), "");
-    change = evd_outcomes_change(&versions[1], &versions[0], EVD_TEXT("Data"), &imported, arena());
+    change = evd_outcomes_change(&versions[1], &versions[0], EVD_TEXT("Data"),
+                                 (struct evd_imported_labels){.keys = &imported}, arena());
     ck_assert_str_eq(string(change.amendment.summary), "The outcome “Knee pain” was renamed “Pain”.");
 }
 END_TEST
@@ -174,7 +178,7 @@ START_TEST(a_removal_is_reported_although_another_outcome_takes_the_label) {
     struct evd_question after = {.measures = before.measures, .options = {is, 1}};
     const struct evd_form_version versions[] = {{.questions = {&before, 1}}, {.questions = {&after, 1}}};
     const struct evd_protocol_change change =
-        evd_outcomes_change(&versions[0], &versions[1], EVD_TEXT("Data"), NULL, arena());
+        evd_outcomes_change(&versions[0], &versions[1], EVD_TEXT("Data"), (struct evd_imported_labels){0}, arena());
     ck_assert_str_eq(string(change.amendment.summary),
                      "Outcomes were removed from the form “Data”. The outcome “Knee pain” was renamed “Pain”.");
     ck_assert_str_eq(string(change.amendment.before), "Pain (removed)");

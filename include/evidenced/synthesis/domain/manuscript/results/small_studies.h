@@ -33,7 +33,7 @@ void evd_small_studies_write_methods(const struct evd_meta_report *report, struc
 struct evd_small_studies_cells {
     struct evd_text begg, filled, observed, adjusted;
     bool suits_trim_fill; /* it was chosen, and applies to the model */
-    bool imputes;
+    bool is_trim_fill_done, imputes;
 };
 
 struct evd_small_studies_cells evd_small_studies_cells_of(const struct evd_meta_report *report,
