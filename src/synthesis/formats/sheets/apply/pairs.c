@@ -64,6 +64,7 @@ void evd_sheet_note_score(struct evd_sheet_reader *reader, const struct evd_shee
 static void drop_strays(struct evd_sheet_reader *reader, struct evd_imported_study *study) {
     const struct evd_imported_outcome *outcomes = reader->review.outcomes;
     size_t kept = 0;
+    if (study->result_count == 0) return;
     for (const struct evd_imported_result *each = study->results; each < study->results + study->result_count; each++)
         if (outcomes[each->outcome].pools_changes && !evd_time_is_baseline(each->time))
             *score_in_row(reader, outcomes[each->outcome].name, each, study) = 0;
