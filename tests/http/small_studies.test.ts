@@ -52,7 +52,7 @@ test('the methods do not claim a minimum of ten studies that one analysis waives
   await post(review, 'analyses', { definition });
   assert.match(
     textOf(await manuscriptOf(review)),
-    /for the other analysis, for lack of an overall estimate from at least 10 studies/,
+    /for the other analysis, because fewer than 10 studies contributed to the overall estimate/,
   );
 });
 

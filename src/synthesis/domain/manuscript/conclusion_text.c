@@ -332,8 +332,8 @@ static const char *of_very_low_certainty(const struct sentence *sentence,
                                          const struct evd_conclusion_numbers *numbers) {
     const char *subject = agent(sentence);
     if (names_comparator(sentence))
-        subject =
-            PRINT(sentence, "%s, compared with %s,", subject, phrase(sentence, sentence->subject->phrases.comparator));
+        subject = PRINT(sentence, sentence->words.is_causal ? "%s, compared with %s," : "%s (versus %s)", subject,
+                        phrase(sentence, sentence->subject->phrases.comparator));
     const char *topic =
         PRINT(sentence, sentence->words.is_causal ? "the effect of %s on %s" : "the association of %s with %s", subject,
               the_topic(sentence));

@@ -63,7 +63,7 @@ static void add_row(struct survey *survey, const struct evd_grade_row *stored, c
     survey->has_comparison |= measure == NULL || measure->has_comparator || measure->kind == EVD_META_R;
     survey->has_statement |=
         row->conclusion != NULL && row->statement.size_bytes > 0 && !row->conclusion->is_by_authors;
-    survey->has_size |= row->rating->judgement->size.value != 0;
+    survey->has_size |= row->rating->judgement->size.value != 0 && row->certainty.value != EVD_CERTAINTY_VERY_LOW;
     const int design = row->rating->judgement->design.value;
     if (measure == NULL || measure->has_comparator ||
         (measure->kind == EVD_META_R && design == EVD_GRADE_DESIGN_NON_RANDOMISED))

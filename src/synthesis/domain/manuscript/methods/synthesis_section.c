@@ -67,9 +67,10 @@ static void add_reporting_bias_methods(struct evd_written_analyses analyses, str
                                  "We tested for funnel plot asymmetry with", builder);
     evd_topic_write(analyses, EVD_META_SMALL_STUDIES, EVD_INDEPENDENT_ANALYSES, builder);
     if (funnels < count)
-        evd_builder_print(builder,
-                          "We drew no funnel plot%s, for lack of an overall estimate from at least %d studies. ",
-                          funnels == 0 ? "" : those_without_funnel(analyses), EVD_META_FUNNEL_MIN_STUDIES);
+        evd_builder_print(
+            builder, "We drew no funnel plot%s, because fewer than %d studies contributed to %s overall estimate. ",
+            funnels == 0 ? "" : those_without_funnel(analyses), EVD_META_FUNNEL_MIN_STUDIES,
+            count - funnels == 1 ? "the" : "each");
 }
 
 static void ask_for_groupings(struct evd_written_analyses analyses, struct evd_builder *builder) {
