@@ -320,6 +320,19 @@ test('a review of single groups calls its proportions what its protocol calls th
   assert.match(textOf(await manuscriptOf(review)), /frequency of infection with HIV .*is about/);
 });
 
+test('a chosen test that proportions were proposed without is a gap, not the authors’ decision', async () => {
+  const rows = [...'ABCDEFGHIJ'].map((name, at) => `${name}son 2020,HIV,${3 + at},${40 + 7 * (at % 4)}`);
+  const { review, results } = await importFile(daemon, ['Study,Outcome,Cases,Participants', ...rows].join('\n'), {
+    direction: 'lower',
+  });
+  const methods = async () => textOf(await manuscriptOf(review), 'reporting-bias-methods');
+  assert.doesNotMatch(await methods(), /test/);
+  await chooseMethods(review, { regressionTest: true });
+  assert.match(await methods(), /funnel plot\. \[The review's methods include a test of asymmetry, but/);
+  await redefine(review, (await results())[0]!.analysis.id, { asymmetryTest: 'peters' });
+  assert.match(await methods(), /asymmetry with Peters' [^[]*\[\d+\]\.\s*$/);
+});
+
 test('estimates of one study’s experiments are not said to be counts', async () => {
   const rows = ['Lee 2020,A,Falls,0.5,0.3,0.9', 'Lee 2020,B,Falls,0.7,0.4,1.2', 'Kim 2021,A,Falls,0.6,0.3,1.2'];
   const sheet = ['Study,Experiment,Outcome,OR,Lower,Upper', ...rows].join('\n');

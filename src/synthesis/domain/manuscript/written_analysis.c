@@ -215,6 +215,7 @@ static void keep_plots(struct keeping keeping, const struct evd_meta_report *rep
     written->funnel = keep_pages(keeping, plots.funnel);
     if (!result->has_funnel) return;
     written->further_tests = keep_cells(keeping, evd_small_studies_cells_of(report, scratch));
+    written->forgoes_regression = result->settings.asymmetry.forgoes_regression;
     if (result->settings.asymmetry.omits_regression) return;
     written->is_tested = egger->df > 0 && !evd_asymmetry_test_is_inconclusive(egger);
     if (egger->is_corrected || egger->is_peters) written->other_test = evd_asymmetry_test_name(egger);

@@ -44,6 +44,7 @@ struct evd_written_analysis {
     bool has_other_comparison;                    /* some study makes only that */
     bool has_imported_study;
     bool has_unnamed_grouping;
+    bool forgoes_regression;     /* its funnel plot lacks the test that the review chose */
     bool is_restricted;          /* by answers; the studies outside are not counted either */
     bool omits_usable;           /* it leaves out studies with usable data by a rule or by choice */
     bool lacks_unit;             /* its measure has one, and nobody has named it */

@@ -50,10 +50,11 @@ static const char *those_without_funnel(struct evd_written_analyses analyses) {
 static void add_reporting_bias_methods(struct evd_written_analyses analyses, struct evd_builder *builder) {
     const size_t count = evd_analyses_count(analyses, EVD_INDEPENDENT_ANALYSES);
     size_t funnels = 0;
-    bool has_missing = false;
+    bool has_missing = false, forgoes_test = false;
     for (const struct evd_written_analysis *each = analyses.items; each < analyses.items + analyses.count; each++) {
         if (each->main != NULL) continue;
         funnels += each->funnel.count > 0;
+        forgoes_test |= each->forgoes_regression;
         has_missing |= each->without_outcome > 0;
     }
     evd_prose_section(builder, 2, "reporting-bias-methods", "Assessment of reporting bias");
@@ -66,6 +67,11 @@ static void add_reporting_bias_methods(struct evd_written_analyses analyses, str
     evd_topic_write_alternatives(analyses, EVD_META_ASYMMETRY_TEST, EVD_INDEPENDENT_ANALYSES,
                                  "We tested for funnel plot asymmetry with", builder);
     evd_topic_write(analyses, EVD_META_SMALL_STUDIES, EVD_INDEPENDENT_ANALYSES, builder);
+    /* Proportions are proposed without a test, which is not yet the authors' decision. */
+    if (forgoes_test)
+        evd_builder_gap(builder, EVD_PLACE_ANALYSES,
+                        "The review's methods include a test of asymmetry, but an analysis has none. Choose its test, "
+                        "or say why. ");
     if (funnels < count)
         evd_builder_print(
             builder, "We drew no funnel plot%s, because fewer than %d studies contributed to %s overall estimate. ",

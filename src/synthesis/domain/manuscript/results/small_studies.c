@@ -126,11 +126,6 @@ void evd_small_studies_write_methods(const struct evd_meta_report *report, struc
     const struct evd_meta_result *result = report->result;
     const struct evd_small_studies *tests = report->small_studies;
     const struct evd_asymmetry_methods chosen = result->settings.asymmetry;
-    evd_meta_add_if(chosen.forgoes_regression,
-                    evd_meta_measure_is_proportion(evd_meta_measure_info(result->settings.measure))
-                        ? "We did not test for funnel plot asymmetry, because such tests can mislead for proportions."
-                        : "We did not test for funnel plot asymmetry.",
-                    out);
     evd_meta_add_if(chosen.forgoes_begg, "We did not use Begg's test, which does not apply to correlated results.",
                     out);
     evd_meta_add_if(chosen.forgoes_trim_fill,
