@@ -32,6 +32,7 @@ static void rewind_operation(struct evd_flow_walk *walk, struct evd_operation *o
     evd_reader_fetch(walk->call);
     if (undo == NULL || had_happened(walk, undo->requested_at)) return;
     operation->undone_by = evd_uuid_nil();
+    operation->report = NULL; /* its matched rows are then counted from its total */
     EVD_LIST_PUT(walk->arena, walk->undone_since, NULL, &operation->base.id);
 }
 
@@ -39,7 +40,7 @@ static void visit_operation(struct evd_flow_walk *walk, const void *record) {
     struct evd_operation operation = *(const struct evd_operation *)record;
     if (!had_happened(walk, operation.requested_at)) return;
     if (walk->time.searches != NOW) rewind_operation(walk, &operation);
-    evd_flow_add_operation(walk->tally, &operation, evd_uuids_contain(walk->undone_since, operation.base.id));
+    evd_flow_add_operation(walk->tally, &operation);
 }
 
 void evd_flow_walk_add_study(struct evd_flow_walk *walk, const struct evd_study *study,

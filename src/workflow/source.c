@@ -45,8 +45,8 @@ static struct evd_earlier_import *describe(const struct evd_operation *import, b
         .requested_at = import->requested_at,
         .sentence = evd_text_print(arena, "The same file was already imported on %.*s.%s", DATE_BYTES, time,
                                    is_update ? ""
-                                             : " The PRISMA flow counts its records twice, unless both imports have "
-                                               "the same source and skip as many rows.")};
+                                             : " With both imports, the PRISMA flow counts its records twice. Keep one "
+                                               "of them, or give one the source type \"update\".")};
     return evd_arena_copy(arena, &earlier, sizeof earlier);
 }
 

@@ -55,7 +55,6 @@ struct evd_source_imports *evd_source_imports_read_into(struct evd_call *call, i
     imports->items = (struct evd_source_import *)items.bytes;
     imports->count = items.size_bytes / sizeof none;
     imports->end_ms = end_ms;
-    evd_source_imports_mark_repeats(imports->items, imports->count, kept);
     evd_uuid_map_init(&imports->by_id, kept, imports->count);
     for (size_t i = 1; i < imports->count; i++)
         evd_uuid_map_put(&imports->by_id, imports->items[i].id, &imports->items[i]);

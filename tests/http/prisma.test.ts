@@ -204,41 +204,7 @@ test('skipped rows count; dry runs, refused or undone imports and updates do not
   await expectFlow(review, { database_results: 1, 'register_results/ICTRP': 1, duplicates: 0, excluded_other: 0 });
 });
 
-test('a file that is imported twice from one source is one search, whichever import is undone', async () => {
-  const review = await Review.create(daemon),
-    { admin, path } = review;
-  const get = (route: string) => body(admin.get(`${path}/${route}`));
-  const importAgain = () => importCsv(review, search(1, 2, 2), '?source=Embase');
-  const undo = (id: string) => body(admin.finish(`${path}/imports/${id}/undo`));
-  const expectSearch = async (...listed: string[]) => {
-    const { warnings } = await expectFlow(review, { database_results: 3, duplicates: 1 });
-    const { searches }: Schemas['Protocol'] = await get('protocol');
-    const records = parseRecords((await admin.get(`${path}/exports/study-sources.csv`)).text);
-    assert.equal(warnings, undefined);
-    assert.deepEqual(
-      searches.flatMap((each) => each.importIds),
-      listed,
-    );
-    assert.equal(records.filter((record) => record['counted'] === 'true').length, 3);
-  };
-  const [first, second, third] = [await importAgain(), await importAgain(), await importAgain()];
-  await expectSearch(first.id);
-  assert.equal((await get(`imports/${first.id}/undo-preview`)).stillCounted, 0);
-  await setTimeout(2);
-  const asOf = new Date().toISOString();
-  const flowThen = async () => (await get(`prisma?asOf=${asOf}`)).counts;
-  const shown = await flowThen();
-  await undo(third.id);
-  await body(
-    admin.post(`${path}/protocol/searches`, { searchId: second.id, baseVersion: 0, details: { platform: 'Ovid' } }),
-  );
-  await expectSearch(first.id, second.id);
-  await undo(first.id);
-  await expectSearch(second.id);
-  assert.deepEqual(await flowThen(), shown);
-});
-
-test('a file that is imported under two sources gets a warning, also in a dry run and in the flow', async () => {
+test('a file that is imported twice gets a warning, also in a dry run and in the flow', async () => {
   const review = await Review.create(daemon),
     { admin, path } = review,
     file = search(1, 2);
@@ -251,11 +217,11 @@ test('a file that is imported under two sources gets a warning, also in a dry ru
     [first.report!.repeats, await repeats('?dryRun=true'), await repeats('?dryRun=true', search(1, 3))],
     [undefined, first.id, undefined],
   );
-  const second = await importCsv(review, file, '?source=MEDLINE');
+  const second = await importCsv(review, file, '?source=Embase');
   assert.match(second.report!.repeats!.sentence, /already imported/);
   assert.match(
     (await expectFlow(review, { database_results: 4 })).warnings!.join(),
-    new RegExp(`${second.id} .MEDLINE. repeats`),
+    new RegExp(`${second.id} .Embase. repeats`),
   );
   await undo(second.id);
   assert.deepEqual(

@@ -60,8 +60,7 @@ static void preview_read(struct evd_call *call) {
     evd_reader_begin_long(call);
     struct evd_source_imports *imports = evd_source_imports_read(call, INT64_MAX);
     struct evd_source_import *own = evd_source_imports_get(imports, call->ids.operation);
-    own->is_search = own->is_repeat = false; /* as after the undo */
-    evd_source_imports_mark_repeats(imports->items, imports->count, evd_call_arena(call));
+    own->is_search = false; /* as after the undo */
     state->view.source = own->name;
     const struct evd_undo_survey *survey =
         request.import->row_count > MOST_SCANNED_ROWS ? survey_read(call, imports) : NULL;

@@ -46,7 +46,6 @@ struct evd_flow_tally *evd_flow_tally_new(struct evd_arena *arena) {
     tally->arena = arena;
     evd_buffer_init(&tally->entries, arena, EVD_KIB);
     evd_uuid_map_init(&tally->sources, arena, EXPECTED_SOURCES);
-    evd_uuid_map_init(&tally->searches, arena, EXPECTED_SOURCES);
     evd_uuid_map_init(&tally->files, arena, EXPECTED_SOURCES);
     evd_uuid_map_init(&tally->studies_by_id, arena, EXPECTED_STUDIES);
     for (size_t i = 0; i < EVD_FLOW_NONE; i++) {
@@ -174,10 +173,8 @@ static struct source *source_of(struct evd_flow_tally *tally, evd_uuid import) {
 
 void evd_flow_add_source(struct evd_flow_tally *tally, const struct evd_import_source *source) {
     struct source *counted = source_of(tally, source->base.id);
-    *counted = (struct source){.key = key_of_source(source->type),
-                               .name = evd_text_copy(tally->arena, source->name),
-                               .type = source->type,
-                               .is_ignored = !evd_flow_counts_source(source)};
+    *counted = (struct source){key_of_source(source->type), evd_text_copy(tally->arena, source->name),
+                               !evd_flow_counts_source(source)};
     if (!is_previous(tally, source->at)) add_unlisted(tally, counted, unusable, source->skipped);
 }
 
@@ -189,15 +186,6 @@ bool evd_flow_counts_source(const struct evd_import_source *source) {
     return source == NULL || source->type.value != EVD_FROM_UPDATE;
 }
 
-evd_uuid evd_flow_search_key(const struct evd_operation *import, struct evd_text source, struct evd_name type) {
-    if (import->report == NULL || evd_uuid_is_nil(import->report->file_digest) || import->is_partly_undone)
-        return evd_uuid_nil();
-    const int64_t numbers[] = {key_of_source(type), import->refused};
-    const struct evd_text parts[] = {
-        evd_uuid_part(&import->report->file_digest), evd_flow_label(source), {(const char *)numbers, sizeof numbers}};
-    return evd_uuid_derive("search", parts, EVD_COUNT_OF(parts));
-}
-
 bool evd_flow_is_other_method(const struct evd_import_source *source) {
     return source != NULL && column_of(&(struct source){.key = key_of_source(source->type)}) == OTHER_METHODS;
 }
@@ -207,14 +195,6 @@ void evd_tally_warn(struct evd_flow_tally *tally, struct evd_text sentence) {
     tally->warnings[tally->warning_count++] = sentence;
 }
 
-static void add_search(struct evd_flow_tally *tally, struct source *source, const struct evd_operation *import) {
-    const evd_uuid key = evd_flow_search_key(import, source->name, source->type);
-    if (source->is_ignored || evd_uuid_is_nil(key)) return;
-    source->is_ignored = evd_uuid_map_get(&tally->searches, key) != NULL;
-    evd_uuid_map_put(&tally->searches, key, source);
-}
-
-/* One file in two searches, such as under two sources. Only a person knows which of them is right. */
 static void add_file(struct evd_flow_tally *tally, struct source *source, const struct evd_operation *import) {
     if (source->is_ignored || import->report == NULL || evd_uuid_is_nil(import->report->file_digest)) return;
     if (evd_uuid_map_get(&tally->files, import->report->file_digest) == NULL) {
@@ -231,18 +211,17 @@ static void add_file(struct evd_flow_tally *tally, struct source *source, const 
     }
 }
 
-void evd_flow_add_operation(struct evd_flow_tally *tally, const struct evd_operation *operation, bool lacks_citations) {
+void evd_flow_add_operation(struct evd_flow_tally *tally, const struct evd_operation *operation) {
     if (operation->kind.value != EVD_OPERATION_IMPORT || operation->dry_run) return;
     struct source *source = source_of(tally, operation->base.id);
     if (source->name.size_bytes == 0) source->name = evd_text_copy(tally->arena, operation->source);
     source->is_ignored |= !evd_flow_counts_import(operation);
     tally->is_importing |= operation->status.value == EVD_OPERATION_RUNNING;
-    add_search(tally, source, operation);
     if (is_previous(tally, operation->requested_at)) return;
     add_file(tally, source, operation);
     if (operation->skip_refused) add_unlisted(tally, source, unusable, operation->refused);
     /* The first release stored no citations for matched rows. */
-    if (lacks_citations || operation->report == NULL) add_unlisted(tally, source, duplicate, operation->matched);
+    if (operation->report == NULL) add_unlisted(tally, source, duplicate, operation->matched);
 }
 
 void evd_tally_add_record(struct evd_flow_tally *tally, struct counted_study *study, const struct source *source) {

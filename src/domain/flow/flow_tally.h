@@ -14,8 +14,7 @@ enum column { DATABASES, OTHER_METHODS, COLUMNS };
 struct source {
     enum evd_flow_key key;
     struct evd_text name;
-    struct evd_name type;
-    bool is_ignored; /* an update, a repeat or an undone import: counts only for studies without another record */
+    bool is_ignored; /* an update or an undone import: counts only for studies without another record */
 };
 
 /* What the previous version of the review made of a study. */
@@ -54,7 +53,7 @@ struct evd_flow_tally {
     struct evd_arena *arena;
     struct evd_flow_count counts[EVD_FLOW_NONE];
     struct evd_buffer entries;
-    struct evd_uuid_map sources, searches, files, studies_by_id;
+    struct evd_uuid_map sources, files, studies_by_id;
     struct evd_text warnings[MAX_WARNINGS];
     size_t warning_count;
     struct counted_study *studies;

@@ -1,6 +1,5 @@
 #include "evidenced/domain/flow/sources.h"
 
-#include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/flow/flow.h"
 #include "evidenced/domain/identity/glossary.h"
 
@@ -16,30 +15,16 @@ struct evd_source_import evd_source_import_of(const struct evd_operation *import
     const bool has_kept =
         is_undone && remover != NULL && (remover->stayed > 0 || remover->status.value == EVD_OPERATION_RUNNING);
     const struct evd_text name = source != NULL && source->name.size_bytes > 0 ? source->name : past.source;
-    const struct evd_name type =
-        source == NULL || source->type.value == 0 ? evd_name_of(EVD_FROM_DATABASE) : source->type;
     return (struct evd_source_import){.id = past.base.id,
                                       .name = evd_flow_label(name),
-                                      .type = type,
+                                      .type = source == NULL || source->type.value == 0 ? evd_name_of(EVD_FROM_DATABASE)
+                                                                                        : source->type,
                                       .requested_at = past.requested_at,
-                                      .search = evd_flow_search_key(&past, name, type),
                                       .is_named = evd_text_trim(name).size_bytes > 0,
                                       .is_search = !is_undone && evd_flow_counts_source(source),
                                       .is_undone = is_undone,
                                       .has_lost_records = is_undone || past.is_partly_undone,
                                       .kept_by = has_kept ? remover : NULL};
-}
-
-void evd_source_imports_mark_repeats(struct evd_source_import *imports, size_t count, struct evd_arena *scratch) {
-    struct evd_uuid_map searches;
-    evd_uuid_map_init(&searches, scratch, count + 1);
-    for (size_t i = 0; i < count; i++) {
-        struct evd_source_import *import = &imports[i];
-        if (!(import->is_search || import->is_repeat) || evd_uuid_is_nil(import->search)) continue;
-        import->is_repeat = evd_uuid_map_get(&searches, import->search) != NULL;
-        import->is_search = !import->is_repeat;
-        evd_uuid_map_put(&searches, import->search, import);
-    }
 }
 
 bool evd_source_import_may_count(const struct evd_source_import *import) {

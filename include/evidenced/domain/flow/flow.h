@@ -69,11 +69,6 @@ struct evd_text evd_flow_drop_reason(struct evd_flow_result result);
 bool evd_flow_counts_import(const struct evd_operation *import);
 /** False for a file that only updates records. An import without a source (NULL) is a database search. */
 bool evd_flow_counts_source(const struct evd_import_source *source);
-/**
- * Equal for imports that are one search, of which only the first counts: the same file under the same source's name
- * and type, with as many refused rows. Nil if the file is unknown, or an undo was stopped after it deleted records.
- */
-evd_uuid evd_flow_search_key(const struct evd_operation *import, struct evd_text source, struct evd_name type);
 /** Is it a website, an organisation or citation searching? source: may be NULL. */
 bool evd_flow_is_other_method(const struct evd_import_source *source);
 
@@ -89,8 +84,7 @@ void evd_flow_set_previous(struct evd_flow_tally *tally, const struct evd_flow_r
 /** If that report is itself an update: the entries of each version before it, newest first. */
 void evd_flow_add_earlier(struct evd_flow_tally *tally, struct evd_text entries);
 void evd_flow_add_source(struct evd_flow_tally *tally, const struct evd_import_source *source);
-/** Oldest first. lacks_citations: a later undo has deleted those of its matched rows. */
-void evd_flow_add_operation(struct evd_flow_tally *tally, const struct evd_operation *operation, bool lacks_citations);
+void evd_flow_add_operation(struct evd_flow_tally *tally, const struct evd_operation *operation);
 void evd_flow_add_study(struct evd_flow_tally *tally, const struct evd_study *study, struct evd_flow_result result);
 void evd_flow_add_citation(struct evd_flow_tally *tally, const struct evd_citation *citation);
 /** For a record that was split off, where its import's matches are counted from their total. */

@@ -1,8 +1,8 @@
 /*
  * The sources that found a study. Pure.
  *
- * This is the PRISMA flow's rule for one study: every record of a search counts. A record of an update, of an undone
- * import or of a repeat does not, unless it added the study and no search found that. A record that came with an
+ * This is the PRISMA flow's rule for one study: every record of a search counts. A record of an update or of an undone
+ * import does not, unless it added the study and no search found that. A record that came with an
  * imported review never counts.
  */
 #ifndef EVIDENCED_DOMAIN_FLOW_SOURCES_H
@@ -16,9 +16,7 @@ struct evd_source_import {
     struct evd_text name; /* as the flow prints it */
     struct evd_name type; /* a source_type */
     int64_t requested_at;
-    evd_uuid search; /* from evd_flow_search_key */
     bool is_named, is_search;
-    bool is_repeat;        /* it would be a search, but an earlier import is the same one */
     bool is_undone;        /* or rolled back */
     bool has_lost_records; /* an undo has deleted at least some */
     /* The undo or rollback whose rows list the studies that it kept. NULL if it kept none. */
@@ -35,9 +33,6 @@ struct evd_source_import {
 struct evd_source_import evd_source_import_of(const struct evd_operation *import,
                                               const struct evd_import_source *source, const struct evd_operation *undo,
                                               int64_t end_ms);
-
-/** Of the imports that are one search, leaves `is_search` only in the first. imports: oldest first. */
-void evd_source_imports_mark_repeats(struct evd_source_import *imports, size_t count, struct evd_arena *scratch);
 
 /** False for an import whose undo has ended and kept nothing. */
 bool evd_source_import_may_count(const struct evd_source_import *import);

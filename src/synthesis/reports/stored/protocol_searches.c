@@ -9,20 +9,15 @@
 
 enum { EXPECTED_STEPS = 16 };
 
-static struct evd_search_details *details_of(const struct evd_protocol_reading *reading, evd_uuid id) {
-    const struct evd_protocol_entry *entry = evd_uuid_map_get(&reading->entries, id);
-    return entry == NULL ? NULL : entry->search;
-}
-
 static struct evd_protocol_search item_of(const struct evd_protocol_reading *reading, evd_uuid id,
                                           enum evd_search_origin origin, int64_t recorded_at) {
     const struct evd_protocol_entry *entry = evd_uuid_map_get(&reading->entries, id);
-    struct evd_search_details *details = details_of(reading, id);
+    bool is_described = entry != NULL && entry->search != NULL;
     return (struct evd_protocol_search){.id = id,
                                         .version = entry == NULL ? 0 : entry->seq,
                                         .origin = evd_name_of(origin),
-                                        .details = details != NULL ? details
-                                                                   : EVD_NEW(reading->kept, struct evd_search_details),
+                                        .details = is_described ? entry->search
+                                                                : EVD_NEW(reading->kept, struct evd_search_details),
                                         .recorded_at = recorded_at};
 }
 
@@ -51,8 +46,6 @@ static bool is_imported_again(const struct evd_source_imports *imports, const st
 static bool is_listed(const struct evd_protocol_reading *reading, struct evd_source_imports *imports,
                       const struct evd_source_import *import) {
     if (import->is_search) return true;
-    /* What somebody wrote about a repeat must not vanish. */
-    if (import->is_repeat) return details_of(reading, import->id) != NULL;
     if (import->kept_by == NULL || import->type.value == EVD_FROM_UPDATE || is_imported_again(imports, import))
         return false;
     return evd_undone_import_counts(reading->call, imports, import, reading->kept);

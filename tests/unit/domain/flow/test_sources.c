@@ -1,6 +1,5 @@
 #include "../../../support/test.h"
 
-#include "evidenced/base/arena.h"
 #include "evidenced/base/array.h"
 #include "evidenced/domain/flow/sources.h"
 
@@ -23,42 +22,6 @@ START_TEST(a_rolled_back_import_lists_what_it_kept_itself) {
     const struct evd_source_import source = evd_source_import_of(&import, NULL, NULL, INT64_MAX);
     ck_assert(!source.is_search && !source.is_named);
     ck_assert_ptr_eq(source.kept_by, &import);
-}
-END_TEST
-
-START_TEST(a_second_import_of_a_file_is_no_search_unless_it_differs_from_the_first) {
-    static struct evd_import_report file = {.file_digest = {{1}}}, other_file = {.file_digest = {{2}}};
-    static const struct evd_import_source in_register = {.type.value = EVD_FROM_REGISTER},
-                                          in_database = {.type.value = EVD_FROM_DATABASE},
-                                          as_update = {.type.value = EVD_FROM_UPDATE};
-    static const struct {
-        struct evd_operation first;
-        const struct evd_import_source *source;
-        bool is_repeat;
-    } rows[] = {
-        {{.report = &file}, NULL, true},
-        {{.report = &file}, &in_database, true},
-        {{.report = &file}, &in_register, false},
-        {{.report = &file}, &as_update, false},
-        {{.report = &other_file}, NULL, false},
-        {{.report = NULL}, NULL, false},
-        {{.report = &file, .source = EVD_TEXT_INIT("MEDLINE")}, NULL, false},
-        {{.report = &file, .refused = 1}, NULL, false},
-        {{.report = &file, .undone_by = {{3}}}, NULL, false},
-        {{.report = &file, .is_partly_undone = true}, NULL, false},
-    };
-    struct evd_arena arena;
-    evd_arena_init(&arena, EVD_MIB);
-    for (size_t i = 0; i < EVD_COUNT_OF(rows); i++) {
-        struct evd_source_import imports[] = {
-            evd_source_import_of(&rows[i].first, rows[i].source, NULL, INT64_MAX),
-            evd_source_import_of(&(struct evd_operation){.report = &file}, NULL, NULL, INT64_MAX)};
-        evd_source_imports_mark_repeats(imports, EVD_COUNT_OF(imports), &arena);
-        ck_assert_msg(!imports[0].is_repeat, "row %zu", i);
-        ck_assert_msg(imports[1].is_repeat == rows[i].is_repeat, "row %zu", i);
-        ck_assert_msg(imports[1].is_search != rows[i].is_repeat, "row %zu", i);
-    }
-    evd_arena_done(&arena);
 }
 END_TEST
 
@@ -88,5 +51,4 @@ END_TEST
 
 EVD_TEST_MAIN("domain: sources of a study", an_import_is_a_search_until_its_undo_begins,
               a_rolled_back_import_lists_what_it_kept_itself,
-              a_second_import_of_a_file_is_no_search_unless_it_differs_from_the_first,
               the_record_that_added_a_study_counts_if_no_search_found_it)
