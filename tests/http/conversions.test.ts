@@ -268,7 +268,7 @@ test('counts join an SMD once somebody has said which way they run, and never di
   const result = await edited(review, waiting, { conversions: { otherMeasures: true, signs } });
   assert.equal(fixed(result.rows[2]!.estimate), '-0.5175');
   assert.equal(result.studies[2]!.explanation, 'Converted from its odds ratio of 0.391.');
-  assert.doesNotMatch(result.forestSvg, /estimate that the study reports/);
+  assert.doesNotMatch(result.forestSvg, /From an estimate and its precision/);
   assert.deepEqual(result.withoutConverted, listed.pooled);
 });
 

@@ -331,6 +331,8 @@ test('a chosen test that proportions were proposed without is a gap, not the aut
   assert.match(await methods(), /funnel plot\. \[The review's methods include a test of asymmetry, but/);
   await redefine(review, (await results())[0]!.analysis.id, { asymmetryTest: 'peters' });
   assert.match(await methods(), /asymmetry with Peters' [^[]*\[\d+\]\.\s*$/);
+  await redefine(review, (await results())[0]!.analysis.id, { totals: 'none' });
+  assert.match(await methods(), /no funnel plot, because that needs an overall estimate/);
 });
 
 test('estimates of one study’s experiments are not said to be counts', async () => {

@@ -247,7 +247,10 @@ test('a low start does not make a trial non-randomised', async () => {
   await confirm(made, DEATH);
   const [row] = await rateAll(made, { design: 'nonRandomised' });
   assert.equal(row!.cells[1]!.lines[1], '(1 study)');
-  assert.match(textOf(await manuscriptOf(made), 'certainty'), /were not known to be randomised started at low certainty.*are not known to be randomised start/s);
+  assert.match(
+    textOf(await manuscriptOf(made), 'certainty'),
+    /were not known to be randomised started at low certainty.*are not known to be randomised start/s,
+  );
 });
 
 test('comparisons of one row each share a table, in which each keeps its footnotes', async () => {

@@ -50,10 +50,11 @@ static const char *those_without_funnel(struct evd_written_analyses analyses) {
 static void add_reporting_bias_methods(struct evd_written_analyses analyses, struct evd_builder *builder) {
     const size_t count = evd_analyses_count(analyses, EVD_INDEPENDENT_ANALYSES);
     size_t funnels = 0;
-    bool has_missing = false, forgoes_test = false;
+    bool has_missing = false, forgoes_test = false, are_small = true;
     for (const struct evd_written_analysis *each = analyses.items; each < analyses.items + analyses.count; each++) {
         if (each->main != NULL) continue;
         funnels += each->funnel.count > 0;
+        are_small &= each->funnel.count > 0 || (each->has_total && each->with_rows < EVD_META_FUNNEL_MIN_STUDIES);
         forgoes_test |= each->forgoes_regression;
         has_missing |= each->without_outcome > 0;
     }
@@ -72,11 +73,15 @@ static void add_reporting_bias_methods(struct evd_written_analyses analyses, str
         evd_builder_gap(builder, EVD_PLACE_ANALYSES,
                         "The review's methods include a test of asymmetry, but an analysis has none. Choose its test, "
                         "or say why. ");
-    if (funnels < count)
-        evd_builder_print(
-            builder, "We drew no funnel plot%s, because fewer than %d studies contributed to %s overall estimate. ",
-            funnels == 0 ? "" : those_without_funnel(analyses), EVD_META_FUNNEL_MIN_STUDIES,
-            count - funnels == 1 ? "the" : "each");
+    if (funnels == count) return;
+    evd_builder_print(builder, "We drew no funnel plot%s, because ",
+                      funnels == 0 ? "" : those_without_funnel(analyses));
+    if (are_small)
+        evd_builder_print(builder, "fewer than %d studies contributed to %s overall estimate. ",
+                          EVD_META_FUNNEL_MIN_STUDIES, count - funnels == 1 ? "the" : "each");
+    else
+        evd_builder_print(builder, "that needs an overall estimate from at least %d studies. ",
+                          EVD_META_FUNNEL_MIN_STUDIES);
 }
 
 static void ask_for_groupings(struct evd_written_analyses analyses, struct evd_builder *builder) {

@@ -85,7 +85,12 @@ void evd_further_write_factors(struct evd_written_analyses analyses, struct evd_
         if (at == count) factors[count++] = each->factor;
     }
     if (count == 0) return;
-    evd_builder_print(builder, "Subgroups were defined by %s: ", count == 1 ? "one factor" : "these factors");
+    evd_builder_print(builder, "The subgroup %s used %s: ",
+                      count_of(analyses, EVD_ANALYSIS_SUBGROUP) - count_regressions(analyses, EVD_ANALYSIS_SUBGROUP) ==
+                              1
+                          ? "analysis"
+                          : "analyses",
+                      count == 1 ? "one factor" : "these factors");
     for (size_t i = 0; i < count; i++)
         evd_builder_print(builder, EVD_TEXT_FMT "%s ", EVD_TEXT_ARG(evd_name_without_stop(factors[i])),
                           i + 1 < count ? ";" : ".");
