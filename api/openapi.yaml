@@ -37161,6 +37161,9 @@ components:
           type: boolean
           description: Pool proportions by the double arcsine, to continue a published review. An update that omits it needs
             `resetsOmitted`.
+        neitherBetter:
+          type: boolean
+          description: No side is better, so the result does not have `lacksDirection`. A stated direction or event wins.
     AnalysisDefinitionInput:
       type: object
       description: What one meta-analysis pools, and how.
@@ -37473,6 +37476,11 @@ components:
             - "null"
           description: Pool proportions by the double arcsine, to continue a published review. An update that omits it needs
             `resetsOmitted`.
+        neitherBetter:
+          type:
+            - boolean
+            - "null"
+          description: No side is better, so the result does not have `lacksDirection`. A stated direction or event wins.
       additionalProperties: false
     AnalysisExclusion:
       type: object
@@ -37842,7 +37850,7 @@ components:
           description: The rows that it uses.
         lacking:
           type: array
-          maxItems: 1000
+          maxItems: 5000
           items:
             type: string
             maxLength: 2000
@@ -37850,7 +37858,7 @@ components:
           description: The labels of the rows that it leaves out, because they lack a value.
         coefficients:
           type: array
-          maxItems: 1000
+          maxItems: 5000
           items:
             $ref: "#/components/schemas/AnalysisCoefficient"
           description: The intercept, then the moderators' terms. Empty if it cannot be fitted.
@@ -37991,7 +37999,7 @@ components:
           description: Every included study of the form. Each has either rows or a reason.
         rows:
           type: array
-          maxItems: 1000
+          maxItems: 5000
           items:
             $ref: "#/components/schemas/AnalysisRow"
           description: The rows, numbered from 0 by the plots' `data-row`.
@@ -38003,7 +38011,7 @@ components:
           description: The total without the rows that have `conversions`. Absent if there are none, or no others.
         subgroups:
           type: array
-          maxItems: 1000
+          maxItems: 5000
           items:
             $ref: "#/components/schemas/AnalysisSubgroup"
           description: The subgroups in the order of the plot, if the definition asks for them.
@@ -38105,7 +38113,7 @@ components:
           description: The open doubts of the project's import that concern its outcomes.
         unclearNames:
           type: array
-          maxItems: 1000
+          maxItems: 5000
           items:
             $ref: "#/components/schemas/UnclearName"
           description: Words that it rests on, and that may mean something else. The checks list them too.
@@ -38129,7 +38137,7 @@ components:
       properties:
         studyIds:
           type: array
-          maxItems: 1000
+          maxItems: 5000
           items:
             type: string
             format: uuid
@@ -38389,7 +38397,7 @@ components:
           description: Nobody chose to leave the study or a part of it out, so the checks list it.
         options:
           type: array
-          maxItems: 1000
+          maxItems: 5000
           items:
             type: string
             maxLength: 2000
@@ -38412,14 +38420,14 @@ components:
           description: Members of the definition's `conversions`. Each would give numbers to this study, which has no row.
         optionKeys:
           type: array
-          maxItems: 1000
+          maxItems: 5000
           items:
             type: string
             format: uuid
           description: One for each of `options`.
         excludedReportIds:
           type: array
-          maxItems: 1000
+          maxItems: 5000
           items:
             type: string
             format: uuid
@@ -45865,6 +45873,11 @@ components:
           maxLength: 2000
           x-max-bytes: 2000
           description: The name of its outcome, as `differences` and `questions` have it.
+        reviewer:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: In a load with a column of reviewers, whose rows it pools. Each has plots of their own, up to 200 in all.
         sentence:
           type: string
           maxLength: 1048576
@@ -45880,7 +45893,7 @@ components:
           description: As in the analysis's definition.
         combinedRows:
           type: array
-          maxItems: 1000
+          maxItems: 5000
           items:
             type: string
             maxLength: 2000
@@ -45898,7 +45911,7 @@ components:
           type: string
           maxLength: 67108864
           x-max-bytes: 67108864
-          description: Its forest plot. A preview draws up to 30 plots with 1,000 rows in all, and leaves out the others.
+          description: Its forest plot. A preview draws up to 30 plots with 5,000 rows in all, and leaves out the others.
         sketchSvg:
           type: string
           maxLength: 67108864
@@ -53855,7 +53868,7 @@ components:
           description: The total. Absent if there is none.
         subgroups:
           type: array
-          maxItems: 1000
+          maxItems: 5000
           items:
             $ref: "#/components/schemas/AnalysisSubgroup"
           description: The subtotals.
@@ -56322,8 +56335,8 @@ components:
           type: object
           additionalProperties:
             type: string
-          description: Returned with each recipe. The heading of each letter and the study of each skipped row, so that a changed
-            file raises the question `changed`.
+          description: Returned with each recipe. The heading of each letter, as `Mean (2 of 3)` if it repeats, and the study of
+            each skipped row, so that a changed file raises the question `changed`.
     RecipeColumn:
       type: object
       description: A column. Proposed recipes set the marks; keep them on a part that you do not change.

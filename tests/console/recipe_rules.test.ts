@@ -18,7 +18,13 @@ import {
 import * as edit from '../../web/src/components/recipes/edits.js';
 import { recipeProblem } from '../../web/src/components/recipes/problem.js';
 import { recipeName } from '../../web/src/components/recipes/recipe-name.js';
-import { columnIndex, columnLetter, hasOnlyFirstArm, lacksControl } from '../../web/src/components/recipes/recipe.js';
+import {
+  openControls,
+  columnIndex,
+  columnLetter,
+  hasOnlyFirstArm,
+  lacksControl,
+} from '../../web/src/components/recipes/recipe.js';
 import type { Plot, Question, RecipeResult, Report, Table } from '../../web/src/components/recipes/report.js';
 import { resultsOf, type Result } from '../../web/src/components/recipes/results.js';
 import { shownCell } from '../../web/src/components/recipes/sheet.js';
@@ -366,6 +372,22 @@ test('a skipped row that was corrected is named', () => {
   ];
   assert.deepEqual(lostSkips({ ...NO_CHOICES, recipes: [KEPT] }, before, after), ['row 3 (Berg)']);
   assert.deepEqual(lostSkips({ ...NO_CHOICES, recipes: [KEPT] }, before, before), []);
+});
+
+test('choices are not carried over to a file with a further block of the same headings', () => {
+  const recipes = [{ slots: { study: 'A', estimate: 'B', se: 'C' } }];
+  const before = tablesOf('Study,g,SE,g,SE', 'Lund,1,2,3,4');
+  assert.ok(carriedOver({ ...NO_CHOICES, recipes }, before, before));
+  const after = tablesOf('Study,g,SE,g,SE,g,SE', 'Lund,5,6,1,2,3,4');
+  assert.equal(carriedOver({ ...NO_CHOICES, recipes }, before, after), undefined);
+});
+
+test('a recipe and its baseline are asked for their control together', () => {
+  const isControl = { text: 'unknown' };
+  const arms = ['B', 'C'].map((mean) => ({ mean, participants: 'D', isControl }));
+  const recipe = { slots: { study: 'A', outcome: { text: 'Pain' } }, arms };
+  const other = { ...recipe, slots: { study: 'A', outcome: { text: 'Sleep' } } };
+  assert.deepEqual(openControls([recipe, other, edit.baselineOf(recipe)]), [[0, 2], [1]]);
 });
 
 test('a kept recipe follows its headings and its skipped study where they are unique, and is to be confirmed', () => {

@@ -82,11 +82,15 @@ test('the preview reads each reviewer’s rows apart, and counts them all', asyn
   const { preview } = await setUp();
   const rows = ['Ada', 'Bo'].flatMap((name) => [`Lund 2020,${name},Pain,1,20`, `Berg 2019,${name},Pain,2,20`]);
   const file = ['Study,Reviewer,Outcome,Cases,N', ...rows].join('\n');
-  const { ready, recipeResults, analyses } = await preview(
+  const { ready, recipeResults, analyses, plots } = await preview(
     { answers: [...DESIGN, ...answerList({ direction: 'lower' })] },
     file,
   );
-  assert.deepEqual([ready, recipeResults![0]!.taken, analyses![0]!.studyCount], [true, 4, 2]);
+  assert.deepEqual([ready, recipeResults![0]!.taken, analyses![1]!.studyCount], [true, 4, 2]);
+  assert.deepEqual(
+    plots!.map(({ reviewer }) => reviewer),
+    ['Ada', 'Bo'],
+  );
 });
 
 test('recipes load a table, and the project keeps those of its latest loads', async () => {

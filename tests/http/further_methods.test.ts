@@ -88,14 +88,14 @@ test('doses and times of the same participants are rows of one sample, whose mem
   assert.match(await refusal(review, id, { rowCorrelation: undefined }), /drop the stored rowCorrelation/);
 });
 
-test('a study with more than 200 correlated rows is refused, and the others are pooled', async () => {
+test('a study with more than 500 correlated rows is refused, and the others are pooled', async () => {
   const arms = [...Array.from({ length: 20 }, (_, at) => `Drug ${at + 1} mg`), 'Placebo'];
-  const times = Array.from({ length: 11 }, (_, at) => [`${at + 1} weeks`, arms.map((_, dose) => 30 + dose)]);
+  const times = Array.from({ length: 26 }, (_, at) => [`${at + 1} weeks`, arms.map((_, dose) => 30 + dose)]);
   const small = trialWith({ '1 weeks': [30, 38] }, { outcome });
   const review = await extracted([trialWith(Object.fromEntries(times), { arms, outcome }), small]);
   const { studies, rows } = await pooled(review, await confirm(review, CORRELATED));
   assert.deepEqual([studies[0]!.reason, rows.length], ['tooMany', 1]);
-  assert.match(studies[0]!.explanation!, /200 results that could be correlated rows, counting alternatives/);
+  assert.match(studies[0]!.explanation!, /500 results that could be correlated rows, counting alternatives/);
 });
 
 test('a proposal has Peters’ test and predicts by t, and a definition without them keeps its numbers', async () => {

@@ -76,6 +76,31 @@ test('loading the file that made the project refuses only the number that was co
   );
 });
 
+test('a load meets the importer’s arms and results by name, in any order, and adds to them', async () => {
+  const admin = creator();
+  const answers = answerList({ direction: 'lower' });
+  const first = `${TIDY.replace('50,7,4', '50,7,')}Berg 2019,Sleep,50,1,2,50,3,2\n`;
+  const review = Review.of(daemon, admin, (await body(admin.ask('POST', IMPORT, withLine({ answers }, first)))).id);
+  const stages: Schemas['StageView'][] = (await body(admin.get(`${review.path}/stages`))).items;
+  const form = stages.find(({ formId }) => formId)!.formId!;
+  const external = await External.ofForm(review, form);
+  const reordered = [
+    'Study,Outcome,n.c,mean.c,sd.c,n.e,mean.e,sd.e',
+    'Berg 2019,Sleep,50,3,2,50,1,2',
+    'Berg 2019,Pain,50,9,4,50,7,4',
+  ];
+  const { items } = await body(admin.get(`${review.path}/studies`));
+  const berg = items.find(({ title }: Schemas['StudyView']) => title === 'Berg 2019');
+  const session = `${review.path}/studies/${berg.id}/forms/${form}/session`;
+  const countAnswers = async () => (await body(admin.get(session))).answers.length;
+  const imported = await countAnswers();
+  const { changed, refusals } = await external.load(reordered, `reviewer=${admin.id}`, 'answer=direction=lower');
+  assert.deepEqual([changed, refusals ?? []], [1, []]);
+  await external.adopt();
+  assert.equal(await countAnswers(), imported + 1);
+  await verified(review);
+});
+
 test('in any other form the creator’s arms get the ids that earlier releases gave every load', async () => {
   const admin = creator();
   const answers = answerList({ direction: 'lower' });

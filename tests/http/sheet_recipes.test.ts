@@ -1,9 +1,11 @@
 // What a recipe plans for its analysis. The totals are metafor's and clubSandwich's, and the studies are invented.
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { Caller } from './support/caller.js';
 import { Daemon } from './support/daemon.js';
-import { answerList } from './support/recipes.js';
+import { answerList, withLine } from './support/recipes.js';
 import { importFile } from './support/revman.js';
+import { body } from './support/screening.js';
 import { contentOf, previewOf } from './support/sheet_files.js';
 
 let daemon: Daemon;
@@ -54,10 +56,14 @@ test('effects are pooled in three levels, and their participants count once', as
   assert.doesNotMatch(JSON.stringify(await imported.get('/exports/manuscript.json')), /(?<!\d{4}, )Effect \d/);
 });
 
-test('a study can have 200 effects', async () => {
-  const rows = Array.from({ length: 197 }, (_, at) => `Lund 2020,${10 + (at % 7)},3,10,15,${3 + at / 100},10\n`);
+test('an analysis can have over 1,000 rows, and a study over 200', async () => {
+  const rows = Array.from(
+    { length: 1000 },
+    (_, at) => `${at < 210 ? 'Lund 2020' : `Holm ${1900 + (at % 79)}`},${10 + (at % 7)},3,10,15,${3 + at / 100},10\n`,
+  );
   const { report } = await preview({ pool: 'SMD', repeats: 'effects' }, FILE + rows.join(''));
-  assert.deepEqual([report.recipeResults![0]!.taken, report.analyses[0]!.studyCount], [207, 6]);
+  assert.deepEqual([report.recipeResults![0]!.taken, report.analyses[0]!.studyCount], [1010, 85]);
+  assert.match(report.plots![0]!.sentence, /1,?010 comparisons/);
 });
 
 test('means are pooled as their ratio, also where the sheet has its logarithm', async () => {
@@ -129,7 +135,7 @@ test('counts join the SMD of their outcome, each by its own direction', async ()
   assert.match(JSON.stringify(empty.report.notTaken), /but not pooled: 1. One is of Moe 2021. Not used/);
 });
 
-test('changes are calculated once a person says so, and never from the baseline of another effect', async () => {
+test('changes are calculated once a person says so, and never from the baseline of another row', async () => {
   const before = [
     { mean: 'I', sd: 'J', participants: 'D' },
     { mean: 'K', sd: 'L', participants: 'G' },
@@ -159,10 +165,80 @@ test('changes are calculated once a person says so, and never from the baseline 
   }
   const reported = [{ ...asSmd[0], slots: ofPain({ score: { text: 'change' } }) }, asSmd[1]!];
   assert.equal((await totalsOf(file, reported, answers)).totals[0]![1], 2);
-  for (const baseline of ['30,3,30,3', ',,,']) {
-    const unclear = await totalsOf(`${file}\nBerg 2019,24,3,50,27,3,50,,${baseline}`, asSmd, answers);
-    assert.deepEqual(unclear.totals, [['SMD', 1, -1.488]]);
-    assert.match(unclear.report.notTaken.at(-1)!.reason, /^Berg 2019 is imported, but not pooled.*tells them apart/);
+});
+
+test('each of a study’s effects takes the baseline of its own row', async () => {
+  const before = [
+    { mean: 'I', sd: 'J', participants: 'D' },
+    { mean: 'K', sd: 'L', participants: 'G' },
+  ];
+  const settings = { pool: 'MD', repeats: 'effects' };
+  const final = { slots: ofPain(), arms, ...settings };
+  const baseline = { slots: ofPain({ score: { text: 'baseline' } }), arms: before, ...settings };
+  const answers = { direction: 'lower', baselines: 'change' };
+  const file = rowsOf('Lund 2020,4,2,50,5,2,50,,9,2,7,2', 'Lund 2020,24,3,50,27,3,50,,30,3,30,3');
+  assert.deepEqual((await totalsOf(file, [baseline, final], answers)).totals, [['MD', 1, -3]]);
+
+  const asSmd = [final, baseline].map((recipe) => ({ ...recipe, pool: 'SMD' }));
+  const gap = rowsOf('Lund 2020,24,3,50,27,3,50', 'Lund 2020,4,2,50,5,2,50,,9,2,7,2');
+  const { totals, report } = await totalsOf(gap, asSmd, answers);
+  assert.deepEqual(totals, [['SMD', 1, -1.488]]);
+  assert.match(report.notTaken.at(-1)!.reason, /not pooled: 1\. One is of Lund 2020.*Effect 1/);
+
+  const twoFinals = [...asSmd, { ...asSmd[0], arms: arms.map((arm) => ({ ...arm, mean: arm.sd })) }];
+  assert.equal((await totalsOf(file, twoFinals, answers)).totals[0]![1], 0);
+});
+
+test('each treatment is compared with each control once a person says so', async () => {
+  const file = rowsOf(
+    'Lund 2020,Yoga,4,2,50',
+    'Lund 2020,Walk,3,2,50',
+    'Lund 2020,Control,5,2,50',
+    'Lund 2020,Control diary,7,2,50',
+  );
+  const recipes = [
+    { slots: ofPain(), arms: [{ arm: 'B', mean: 'C', sd: 'D', participants: 'E' }], pool: 'MD', repeats: 'effects' },
+  ];
+  const answers = { direction: 'lower', arms: 'together', 'arm:Control diary': 'Control' };
+  const combined = await totalsOf(file, recipes, answers);
+  assert.ok(combined.report.questions.find(({ id }) => id === 'controls:Pain')!.open);
+  assert.match(combined.report.plots![0]!.sentence, /from 2 comparisons/);
+  const { report, totals } = await totalsOf(file, recipes, { ...answers, controls: 'each' });
+  assert.deepEqual([totals, report.notTaken], [[['MD', 1, -2.5]], []]);
+  assert.match(report.plots![0]!.sentence, /from 4 comparisons/);
+});
+
+test('a variance that is 0 or negative is named, and never replaced by one from the sizes', async () => {
+  const recipe = {
+    slots: ofPain({ estimate: 'B', variance: 'C', measure: { text: 'SMD' } }),
+    arms: [{ participants: 'D' }, { participants: 'E' }],
+  };
+  const file = rowsOf('Lund 2020,0.5,0.1,20,20', 'Berg 2019,2,0,20,20', 'Moe 2021,3,-0.1,20,20');
+  const { report, totals } = await totalsOf(file, [recipe], { direction: 'lower' });
+  assert.deepEqual(totals, [['SMD', 1, 0.5]]);
+  assert.deepEqual(report.notTaken.slice(0, 2), [
+    { where: 'Pain', reason: 'Rows that cannot be pooled, because the variance in “c” is 0: 1 (row 3).' },
+    { where: 'Pain', reason: 'Rows that cannot be pooled, because the variance in “c” is negative: 1 (row 4).' },
+  ]);
+});
+
+test('a full list of omissions still says what a plot lacks', async () => {
+  const empty = Array.from({ length: 1100 }, () => 'Lund 2020,,,,,,,x');
+  const file = rowsOf('Lund 2020,4,2,50,5,2,50', 'Berg 2019,4,,50,5,,50', ...empty, 'Moe 2021,4,2,50,,,');
+  const { report } = await totalsOf(file, [{ slots: ofPain(), arms, pool: 'MD' }], { direction: 'lower' });
+  assert.ok(report.notTaken.some(({ reason }) => reason.startsWith('Berg 2019 is imported, but not pooled')));
+});
+
+test('the project does not ask for the better side of an outcome that has none', async () => {
+  const file = 'Study,Outcome,n.e,mean.e,sd.e,n.c,mean.c,sd.c\nLund 2020,Pain,50,6,4,50,8,4\n';
+  for (const direction of ['neither', 'none']) {
+    const admin = new Caller(daemon, 'evidenced:create-project');
+    const { id } = await body(
+      admin.ask('POST', '/v1/project-imports', withLine({ answers: answerList({ direction }) }, file)),
+    );
+    const [analysis] = (await body(admin.get(`/v1/projects/${id}/analyses`))).items;
+    const result = await body(admin.get(`/v1/projects/${id}/analyses/${analysis.id}/result`));
+    assert.deepEqual([Boolean(result.lacksDirection), result.better], [direction === 'none', undefined]);
   }
 });
 

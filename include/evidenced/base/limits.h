@@ -170,7 +170,9 @@
 
 /* Analyses. */
 #define EVD_LIMIT_ANALYSES            200           /* of one project */
-#define EVD_LIMIT_ANALYSIS_ROWS       1000          /* of one analysis */
+#define EVD_LIMIT_ANALYSIS_ROWS       5000          /* of one analysis */
+#define EVD_LIMIT_LEAVE_ONE_OUT_ROWS  1000          /* of an analysis that is repeated without each study */
+#define EVD_LIMIT_ANALYSIS_DECISIONS  1000          /* exclusions of one analysis; likewise its choices and signs */
 #define EVD_LIMIT_ANALYSIS_NAMES      500           /* outcomes, times or scales of one analysis */
 #define EVD_LIMIT_RESTRICTIONS        5             /* questions that restrict one analysis */
 #define EVD_LIMIT_ARM_NAMES           5000          /* sorted arms; likewise interventions */

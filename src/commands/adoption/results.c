@@ -427,8 +427,7 @@ struct evd_study evd_loaded_study_cited(const struct evd_loaded_study *loaded, s
     return study;
 }
 
-struct evd_imported_answers evd_loaded_study_answers(struct evd_load *load, const struct evd_loaded_study *loaded,
-                                                     evd_uuid seed) {
+struct evd_imported_answers evd_loaded_study_answers(struct evd_load *load, const struct evd_loaded_study *loaded) {
     struct evd_load_results *results = &load->results;
     struct evd_arena *arena = evd_call_arena(load->call);
     struct evd_imported_study study = *loaded->study;
@@ -441,5 +440,6 @@ struct evd_imported_answers evd_loaded_study_answers(struct evd_load *load, cons
     for (size_t i = 0; i < loaded->study->value_count; i++)
         if (is_asked(load, &loaded->review->characteristics[loaded->study->values[i].characteristic]))
             study.values[study.value_count++] = loaded->study->values[i];
-    return evd_imported_study_answers(results->mapping, &study, seed, arena);
+    /* The seed is fixed, so that a second file adds to the waiting arms and outcomes of the first. */
+    return evd_imported_study_answers(results->mapping, &study, evd_uuid_nil(), arena);
 }

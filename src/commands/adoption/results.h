@@ -86,10 +86,9 @@ struct evd_study evd_loaded_study_cited(const struct evd_loaded_study *loaded, s
 
 /**
  * The study's answers to the stage's form, in the attempt's arena. The omissions leave out the columns that the form
- * has no question for, which the report lists as ignored. `seed` is that of evd_imported_study_answers.
+ * has no question for, which the report lists as ignored.
  */
-struct evd_imported_answers evd_loaded_study_answers(struct evd_load *load, const struct evd_loaded_study *loaded,
-                                                     evd_uuid seed);
+struct evd_imported_answers evd_loaded_study_answers(struct evd_load *load, const struct evd_loaded_study *loaded);
 
 /** Has the request said to leave out what cannot be loaded? */
 bool evd_load_skips_unreadable(const struct evd_call *call);

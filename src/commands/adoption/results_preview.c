@@ -44,34 +44,36 @@ static void add_yields(struct evd_imported_review *whole, const struct evd_impor
 }
 
 /* The load reads each reviewer's rows apart. So those readings, not the whole file's, say what is asked and refused.
- * Returns the one to plot. */
-static const struct evd_imported_review *ask_by_reviewer(struct evd_load *load, struct evd_review_file file,
-                                                         struct evd_imported_review *whole) {
+ * Returns the number of readings to plot. */
+static size_t ask_by_reviewer(struct evd_load *load, struct evd_review_file file, struct evd_imported_review *whole,
+                              struct evd_reviewers_reading ret_readings[static EVD_LOAD_REVIEWERS]) {
     const struct evd_texts reviewers = evd_load_results_reviewers(load, &file.only_column);
     struct evd_buffer questions, differences = {.arena = evd_call_arena(load->call)};
     struct evd_table_refusal refusal;
-    if (file.only_column.size_bytes == 0 || whole->study_count == 0) return whole;
-    const struct evd_imported_review *first = NULL;
+    size_t count = 0;
+    ret_readings[0] = (struct evd_reviewers_reading){.review = whole};
+    if (file.only_column.size_bytes == 0 || whole->study_count == 0) return 1;
     evd_buffer_init(&questions, evd_call_arena(load->call), 0);
 
     whole->obstacle = (struct evd_text){0};
     for (size_t at = 0; at < reviewers.count && whole->obstacle.size_bytes == 0; at++) {
         const struct evd_imported_review *own = evd_load_results_read_reviewer(load, &file, reviewers, at, &refusal);
-        whole->obstacle = own == NULL ? refusal.message : own->obstacle;
+        if (own == NULL) whole->obstacle = refusal.message;
         if (own == NULL || evd_load_ignores_reviewer(load->call, reviewers.items[at])) continue;
+        whole->obstacle = own->obstacle;
         for (size_t i = 0; i < own->question_count; i++)
             merge_question(&questions, &own->questions[i]);
         if (own->difference_count > 0)
             evd_buffer_add(&differences, own->differences, own->difference_count * sizeof *own->differences);
-        add_yields(whole, own, first == NULL, evd_call_arena(load->call));
-        if (first == NULL) first = own;
+        add_yields(whole, own, count == 0, evd_call_arena(load->call));
+        ret_readings[count++] = (struct evd_reviewers_reading){.review = own, .reviewer = reviewers.items[at]};
     }
     whole->questions = (void *)questions.bytes;
     whole->question_count = questions.size_bytes / sizeof *whole->questions;
-    if (first == NULL) return whole;
+    if (count == 0) return 1;
     whole->differences = (void *)differences.bytes;
     whole->difference_count = differences.size_bytes / sizeof *whole->differences;
-    return first;
+    return count;
 }
 
 static void keep_own_questions(struct evd_imported_review *review) {
@@ -115,10 +117,11 @@ static struct evd_outcome read_file(struct evd_load *load, struct evd_results_pr
         view->obstacle = evd_text_cut(refusal.message, EVD_LIMIT_RESULT_NAME_BYTES);
         return evd_ok();
     }
-    const struct evd_imported_review *plotted = ask_by_reviewer(load, file, review);
+    struct evd_reviewers_reading readings[EVD_LOAD_REVIEWERS];
+    const size_t count = ask_by_reviewer(load, file, review, readings);
     keep_own_questions(review);
     *view = view_of(load, review);
-    if (view->is_results && view->obstacle.size_bytes == 0) evd_results_preview_pool(call, plotted, view);
+    if (view->is_results && view->obstacle.size_bytes == 0) evd_results_preview_pool(call, readings, count, view);
     return evd_ok();
 }
 

@@ -464,31 +464,12 @@ static void name_sheet(const struct parser *parser, const struct evd_imported_st
                      EVD_PROBLEM_BYTES);
 }
 
-/* A file must meet the arms and outcomes that its reviewer has from an earlier one. A project's own file derived their
- * ids from the study's, and a load derives them from none. */
-static evd_uuid seed_of(const struct parser *parser, const struct evd_loaded_study *loaded, evd_uuid reviewer) {
-    struct evd_load *load = parser->load;
-    evd_uuid study;
-    if (evd_uuid_is_nil(reviewer) || !evd_uuid_equal(reviewer, load->studies.importer)) return evd_uuid_nil();
-    if (evd_uuid_map_get(&load->studies.imported, evd_imported_first_study_id(load->rules->form->base.id)) == NULL)
-        return evd_uuid_nil(); /* the project's file filled in another form */
-    if (!evd_uuid_parse(loaded->study->label, &study)) {
-        const struct evd_study cited = evd_loaded_study_cited(loaded, parser->arena);
-        const struct evd_found found =
-            evd_load_find_study(load, &cited, evd_picks_find(load->picks, parser->source->number), parser->arena);
-        study = found.is_certain ? found.studies[0] : evd_uuid_nil();
-    }
-    const bool *has_answers = evd_uuid_map_get(&load->studies.imported, study);
-    return has_answers != NULL && *has_answers ? study : evd_uuid_nil();
-}
-
 /* One study of a table of results. */
 static bool read_results(const struct parser *parser, const struct evd_loaded_study *loaded) {
     struct evd_load *load = parser->load;
     struct evd_study_patch *patch = parser->row->patch;
     const evd_uuid reviewer = reviewer_named(parser, SIZE_MAX, loaded->reviewer);
-    const struct evd_imported_answers answers =
-        evd_loaded_study_answers(load, loaded, seed_of(parser, loaded, reviewer));
+    const struct evd_imported_answers answers = evd_loaded_study_answers(load, loaded);
     if (answers.omission_count > 0 && evd_load_skips_unreadable(parser->call))
         report_omission(parser, "Studies with numbers or answers left out, because the form does not take them");
     else if (answers.omission_count > 0)

@@ -4,6 +4,7 @@
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/external_additions.h"
+#include "evidenced/domain/studies/external_instances.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/revisions.h"
@@ -30,8 +31,7 @@ static void group_values(const struct evd_adoption *adoption, struct evd_adopted
     }
 }
 
-static void want_sessions(const struct evd_adoption *adoption, struct evd_answer_heads *heads,
-                          struct evd_adopted_study *adopted) {
+static void want_sessions(const struct evd_adoption *adoption, struct evd_adopted_study *adopted) {
     struct evd_call *call = adoption->call;
     struct evd_arena *arena = evd_call_arena(call);
     const struct evd_study *study = adopted->study;
@@ -45,6 +45,16 @@ static void want_sessions(const struct evd_adoption *adoption, struct evd_answer
         evd_uuid id = session_id(adoption, study, session->values->reviewer);
         EVD_WANT(call, FORM_SESSION, id, &session->stored);
         EVD_WANT(call, SESSION_DRAFT, id, &session->draft);
+    }
+    if (adopted->member_count > EVD_LIMIT_SUMMARY_MEMBERS / 2) evd_reader_fetch(call); /* the reader's limit */
+}
+
+static void want_heads(const struct evd_adoption *adoption, struct evd_answer_heads *heads,
+                       const struct evd_adopted_study *adopted) {
+    struct evd_call *call = adoption->call;
+    struct evd_arena *arena = evd_call_arena(call);
+    const struct evd_study *study = adopted->study;
+    for (struct evd_adopted_session *session = adopted->sessions; session != NULL; session = session->next) {
         session->author = evd_author_heads_want(call, heads, study->base.id, session->values->reviewer);
         session->heads = EVD_NEW_ARRAY(arena, const struct evd_answer_head *, session->count);
         session->current = EVD_NEW_ARRAY(arena, const struct evd_annotation_revision *, session->count);
@@ -52,7 +62,6 @@ static void want_sessions(const struct evd_adoption *adoption, struct evd_answer
             evd_answer_head_want(call, session->author, head_id(adoption, study->base.id, &session->values[i]),
                                  &session->heads[i]);
     }
-    if (adopted->member_count > EVD_LIMIT_SUMMARY_MEMBERS / 2) evd_reader_fetch(call); /* the reader's limit */
 }
 
 static void read_own_answers(struct evd_call *call, struct evd_adopted_session *session) {
@@ -60,6 +69,24 @@ static void read_own_answers(struct evd_call *call, struct evd_adopted_session *
     EVD_WANT(call, PIN_MAP, session->stored->current_version, &session->own.map);
     evd_reader_fetch(call);
     evd_answers_read(call, &session->own);
+}
+
+static void match_instances(const struct evd_adoption *adoption, struct evd_adopted_session *session) {
+    struct evd_arena *arena = evd_call_arena(adoption->call);
+    if (adoption->definition == NULL || session->own.map == NULL || !evd_answers_are_whole(&session->own)) return;
+    const size_t own_count = session->own.pins.count;
+    const struct evd_answer_set loaded = evd_adopted_loaded_answers(session, arena),
+                                own = {evd_adopted_own_answers(session,
+                                                               EVD_NEW_ARRAY(arena, struct evd_answer, own_count)),
+                                       own_count};
+    if (!evd_loaded_instances_match(adoption->definition, own, loaded, arena)) return;
+    struct evd_external_value *values = EVD_NEW_ARRAY(arena, struct evd_external_value, session->count);
+    for (size_t i = 0; i < session->count; i++) {
+        values[i] = evd_external_value_of(session->values->stage, session->values->reviewer, &loaded.items[i], arena);
+        values[i].untaken = session->values[i].untaken;
+    }
+    evd_external_values_sort(values, session->count);
+    session->values = values;
 }
 
 struct evd_adopted_study *evd_adopted_studies_read(const struct evd_adoption *adoption,
@@ -70,8 +97,17 @@ struct evd_adopted_study *evd_adopted_studies_read(const struct evd_adoption *ad
     for (size_t i = 0; i < count; i++) {
         adopted[i].study = studies[i];
         group_values(adoption, &adopted[i]);
-        if (adopted[i].sessions != NULL) want_sessions(adoption, &heads, &adopted[i]);
+        if (adopted[i].sessions != NULL) want_sessions(adoption, &adopted[i]);
     }
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++)
+        for (struct evd_adopted_session *session = adopted[i].sessions; session != NULL; session = session->next) {
+            if (!evd_adopted_session_has_version(session)) continue;
+            read_own_answers(call, session);
+            match_instances(adoption, session);
+        }
+    for (size_t i = 0; i < count; i++)
+        want_heads(adoption, &heads, &adopted[i]);
     evd_answer_heads_fetch(call, &heads);
     struct evd_revision_reads reads = {0};
     for (size_t i = 0; i < count; i++)
@@ -81,9 +117,6 @@ struct evd_adopted_study *evd_adopted_studies_read(const struct evd_adoption *ad
                     evd_revision_want(call, &reads, session->heads[at]->current_revision, session->heads[at]->pack,
                                       &session->current[at]);
     evd_revisions_fetch(call, &reads);
-    for (size_t i = 0; i < count; i++)
-        for (struct evd_adopted_session *session = adopted[i].sessions; session != NULL; session = session->next)
-            if (evd_adopted_session_has_version(session)) read_own_answers(call, session);
     return adopted;
 }
 

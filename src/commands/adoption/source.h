@@ -8,7 +8,6 @@
 #include "commands/adoption/results.h"
 #include "commands/bulk/file.h"
 #include "commands/import/import_file.h"
-#include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/studies/external_options.h"
 #include "evidenced/domain/studies/finder.h"
 #include "evidenced/formats/tables/decimal_mark.h"
@@ -18,9 +17,7 @@ enum { EVD_LOAD_FINDER_ARENA = EVD_BULK_ROW_ARENA + 1 }; /* of call->parts */
 /* The project's studies, which the first parts of the call read. */
 struct evd_load_studies {
     struct evd_finder finder;
-    struct evd_uuid_map imported; /* those that came with the project, each with a bool: did answers come too? */
-    evd_uuid importer;            /* the author of those answers */
-    evd_collection reading;       /* 0: finished */
+    evd_collection reading; /* 0: finished */
     evd_uuid after;
     int64_t count;
 };

@@ -13,17 +13,6 @@ static enum evd_finder_standing standing_of(const struct evd_stage_rules *rules,
     return evd_position_counts(position) ? EVD_FINDER_IN_STAGE : EVD_FINDER_OUTSIDE;
 }
 
-static void note_if_imported(struct evd_call *call, const struct evd_study *study, struct evd_load_studies *studies) {
-    const struct evd_project *project;
-    if (study->origin == NULL) return;
-    evd_uuid_map_put(&studies->imported, study->base.id,
-                     evd_arena_copy(studies->imported.arena, &study->origin->has_answers, sizeof(bool)));
-    if (!evd_uuid_is_nil(studies->importer)) return;
-    EVD_WANT(call, PROJECT, call->ids.project, &project);
-    evd_reader_fetch(call);
-    if (project != NULL) studies->importer = project->created_by;
-}
-
 static void read_page(struct evd_call *call, const struct evd_stage_rules *rules, struct evd_load_studies *studies) {
     static const struct evd_value no_values;
     const void *const *records;
@@ -37,7 +26,6 @@ static void read_page(struct evd_call *call, const struct evd_stage_rules *rules
                     (void *)&records, &count);
     for (size_t i = 0; i < count; i++) {
         if (reads_studies) {
-            note_if_imported(call, records[i], studies);
             evd_finder_add_study(&studies->finder, records[i], evd_call_arena(call));
             if (rules != NULL)
                 evd_finder_set_standing(&studies->finder, ((const struct evd_record *)records[i])->id,
@@ -58,10 +46,7 @@ void evd_load_studies_read(struct evd_call *call, const struct evd_stage_rules *
                            struct evd_load_studies *studies) {
     struct evd_arena *arena = &call->parts.arenas[EVD_LOAD_FINDER_ARENA];
     arena->cap_bytes = EVD_LIMIT_DRIVEN_ARENA_BYTES;
-    if (studies->count == 0) {
-        evd_finder_init(&studies->finder, arena);
-        evd_uuid_map_init(&studies->imported, arena, PAGE * PAGES_PER_PART);
-    }
+    if (studies->count == 0) evd_finder_init(&studies->finder, arena);
     for (size_t i = 0; i < PAGES_PER_PART && studies->reading != 0; i++) {
         struct evd_reader_scope scope = evd_reader_scope_begin(call);
         read_page(call, rules, studies);

@@ -3,6 +3,8 @@
 #include "evidenced/records/bson.h"
 #include "evidenced/records/list.h"
 
+#include <stdlib.h>
+
 #define MARKER_PREFIX "stage:"
 
 void evd_decision_counts_add(struct evd_decision_count **items, size_t *count,
@@ -119,6 +121,14 @@ static int compare_paths(const struct evd_external_value *a, const struct evd_ex
 static int compare_values(const struct evd_external_value *a, const struct evd_external_value *b) {
     int order = compare_paths(a, b);
     return order != 0 ? order : evd_uuid_compare(a->digest, b->digest);
+}
+
+static int compare_items(const void *a, const void *b) {
+    return compare_values(a, b);
+}
+
+void evd_external_values_sort(struct evd_external_value *values, size_t count) {
+    qsort(values, count, sizeof *values, compare_items);
 }
 
 /* The position of the first value that does not sort before `key`. */

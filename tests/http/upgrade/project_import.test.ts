@@ -1,9 +1,12 @@
 // A RevMan review that release 0.6.0 imported has an outcome for each analysis.
 import assert from 'node:assert/strict';
+import { External } from '../support/adoption.js';
+import { Caller, type Schemas } from '../support/caller.js';
 import { RECIPE, UNNAMED, withLine } from '../support/recipes.js';
 import { Review } from '../support/review.js';
 import { estimatesOf, importFile, revManFile } from '../support/revman.js';
-import { testUpgrade, upgrade } from '../support/upgrade.js';
+import { body } from '../support/screening.js';
+import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
 testUpgrade(
   'a new trial under the name of another comparison’s outcome is a finding',
@@ -54,3 +57,30 @@ testUpgrade('release 0.7.0 refuses recipes, and so cannot ignore them', { from: 
   await upgrade(daemon);
   assert.equal((await send()).json.report.counts.included, 2);
 });
+
+testUpgrade(
+  'the importer’s waiting load is not doubled when it is loaded again',
+  { from: ['0.7.0'] },
+  async ({ daemon }) => {
+    const admin = new Caller(daemon, 'evidenced:create-project');
+    const heading = 'Study,Country,Outcome,n.e,mean.e,sd.e,n.c,mean.c,sd.c';
+    const text = [heading, 'Lund 2020,Norway,Pain,50,6,4,50,8,4', 'Berg 2019,Chile,,,,,,,'].join('\n');
+    const file = { text, headers: { 'Content-Type': 'text/csv' } };
+    const { id } = await body(admin.ask('POST', '/v1/project-imports?answer=direction=lower', file));
+    const review = Review.of(daemon, admin, id);
+    const stages: Schemas['StageView'][] = (await body(admin.get(`${review.path}/stages`))).items;
+    const form = stages.find(({ formId }) => formId)!.formId!;
+    const external = await External.ofForm(review, form);
+    const load = () =>
+      external.load([heading, 'Berg 2019,Chile,Pain,50,7,4,50,9,4'], `reviewer=${admin.id}`, 'answer=direction=lower');
+    assert.equal((await load()).changed, 1);
+    await upgrade(daemon);
+    assert.equal((await load()).changed, 0);
+    await external.adopt();
+    const counts = [];
+    for (const study of (await body(admin.get(`${review.path}/studies`))).items)
+      counts.push((await body(admin.get(`${review.path}/studies/${study.id}/forms/${form}/session`))).answers.length);
+    assert.equal(counts[0], counts[1]);
+    await verified(review);
+  },
+);

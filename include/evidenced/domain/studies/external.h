@@ -34,6 +34,9 @@ struct evd_external_value evd_external_value_of(evd_uuid stage, evd_uuid reviewe
 /** The inverse. Borrows. */
 struct evd_answer evd_external_answer(const struct evd_external_value *value, struct evd_arena *arena);
 
+/** Into the order in which a study keeps them. */
+void evd_external_values_sort(struct evd_external_value *values, size_t count);
+
 /**
  * Note on a value the outcomes whose results its row could not load. They are no values of their own, because release
  * 0.7.0 would take those for ids or answers. Borrows the texts.

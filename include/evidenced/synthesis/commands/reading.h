@@ -10,11 +10,16 @@ struct evd_call;
 /** Its questions, tables, differences and recipes; the caller sets the rest. Borrows from the review. */
 struct evd_results_preview evd_results_preview_of(const struct evd_imported_review *review, struct evd_arena *arena);
 
+struct evd_reviewers_reading {
+    const struct evd_imported_review *review;
+    struct evd_text reviewer; /* empty if the file names none */
+};
+
 /**
- * Adds the analyses and plots that a project made from the review would have. Adds to the first of call->parts.arenas,
- * and empties the second.
+ * Adds the analyses and plots that a project made from each reading would have. Adds to the first of
+ * call->parts.arenas, and empties the second.
  */
-void evd_results_preview_pool(struct evd_call *call, const struct evd_imported_review *review,
+void evd_results_preview_pool(struct evd_call *call, const struct evd_reviewers_reading *readings, size_t count,
                               struct evd_results_preview *view);
 
 /** NULL if it has no recipes, or they are too long to be sent back. Borrows from the review. */

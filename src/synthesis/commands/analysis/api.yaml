@@ -330,6 +330,7 @@ types:
       measure: The effect measure.
       unit: The unit of a mean difference or a rate. For an SMD, the scale to which `better` refers.
       better: The direction of benefit. By default, that of the first study that states one in this unit.
+      neitherBetter: No side is better, so the result does not have `lacksDirection`. A stated direction or event wins.
       scales: Other units and scales.
       score: An SMD pools only these, by default final scores. A mean difference prefers them where a study has both.
       model: By default `reml`. A new analysis that names no model and no interval gets those of the review's methods.

@@ -128,13 +128,14 @@ types:
     description: An analysis as the project will show it.
     members:
       outcome: "The name of its outcome, as `differences` and `questions` have it."
+      reviewer: "In a load with a column of reviewers, whose rows it pools. Each has plots of their own, up to 200 in all."
       sentence: "What it pools, and its total."
       modelNote: "Its model and its kind of interval, in a sentence. Absent if nothing is pooled."
       better: "As in the analysis's definition."
       combinedRows: The labels of the rows in which several arms of one side are combined.
       rowCorrelation: "As in the analysis's definition."
       conversions: "As in the analysis's definition."
-      forestSvg: "Its forest plot. A preview draws up to 30 plots with 1,000 rows in all, and leaves out the others."
+      forestSvg: "Its forest plot. A preview draws up to 30 plots with 5,000 rows in all, and leaves out the others."
       sketchSvg: "The plot at 384 pixels, without arms and notes. It replaces `forestSvg` for a sheet that is sent as `application/vnd.evidenced.import`."
   file_difference:
     description: A column in which the rows of one outcome differ.
@@ -298,7 +299,7 @@ schemas:
       madeFor:
         type: object
         additionalProperties: {type: string}
-        description: Returned with each recipe. The heading of each letter and the study of each skipped row, so that a changed file raises the question `changed`.
+        description: Returned with each recipe. The heading of each letter, as `Mean (2 of 3)` if it repeats, and the study of each skipped row, so that a changed file raises the question `changed`.
   RecipeSlots:
     type: object
     description: A source for each slot, such as `study`, `outcome`, `mean` or `participants`.

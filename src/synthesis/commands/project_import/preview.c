@@ -163,18 +163,25 @@ static struct evd_texts combined_rows_of(const struct evd_meta_result *meta, str
     return labels;
 }
 
+/* What one preview may still draw. */
+struct budget {
+    size_t plots, rows;
+};
+
+static const struct budget WHOLE_BUDGET = {.plots = 30, .rows = EVD_LIMIT_ANALYSIS_ROWS};
+
 static void add_plots(struct evd_call *call, struct evd_project_import_report *report,
-                      const struct evd_imported_project *project) {
+                      const struct evd_imported_project *project, struct budget *left) {
     struct evd_arena *arena = evd_call_arena(call), *scratch = &call->parts.arenas[EVD_IMPORTED_SCRATCH_ARENA];
     const bool sketches = call->media == EVD_MEDIA_IMPORT && project->review->kind == EVD_IMPORTED_SHEET;
     const enum evd_outline_plot kind = sketches ? EVD_OUTLINE_SKETCH : EVD_OUTLINE_FOREST;
-    size_t plots_left = 30, rows_left = EVD_LIMIT_ANALYSIS_ROWS;
     report->plots.items = EVD_NEW_ARRAY(arena, struct evd_file_plot, project->plan.analyses.count);
     for (size_t i = 0; i < project->plan.analyses.count; i++) {
         const struct evd_analysis *analysis = &project->plan.analyses.items[i];
         const size_t rows = project->analyses[i].row_count;
-        const bool draws = plots_left > 0 && rows > 0 && rows <= rows_left;
-        const struct evd_pooling *pooling = evd_analysis_pool_totals(analysis, &project->plan, project->data, scratch);
+        const bool draws = left->plots > 0 && rows > 0 && rows <= left->rows;
+        const struct evd_pooling *pooling = (sketches ? evd_analysis_pool_unchecked : evd_analysis_pool_totals)(
+            analysis, &project->plan, project->data, scratch);
         const struct evd_analysis_outline outline =
             evd_analysis_outline_of(pooling, draws ? kind : EVD_OUTLINE_NO_PLOT, scratch);
         struct evd_file_plot *plot = &report->plots.items[report->plots.count++];
@@ -187,24 +194,32 @@ static void add_plots(struct evd_call *call, struct evd_project_import_report *r
         plot->conversions = analysis->definition->conversions;
         if (draws) {
             *(sketches ? &plot->sketch : &plot->forest) = evd_text_copy(arena, outline.svg);
-            plots_left--;
-            rows_left -= rows;
+            left->plots--;
+            left->rows -= rows;
         }
         evd_arena_reset(scratch);
     }
 }
 
-void evd_results_preview_pool(struct evd_call *call, const struct evd_imported_review *review,
+void evd_results_preview_pool(struct evd_call *call, const struct evd_reviewers_reading *readings, size_t count,
                               struct evd_results_preview *view) {
-    struct evd_review_source source = {0};
-    struct evd_project_import_report report = {0};
-    evd_review_source_plan(call, review, &source);
-    add_analyses(&report, source.project, false, evd_call_arena(call));
-    add_plots(call, &report, source.project);
-    view->analyses.items = report.analyses.items;
-    view->analyses.count = report.analyses.count;
-    view->plots.items = report.plots.items;
-    view->plots.count = report.plots.count;
+    struct evd_arena *arena = evd_call_arena(call);
+    struct budget left = WHOLE_BUDGET;
+    view->analyses.items = EVD_NEW_ARRAY(arena, struct evd_file_analysis, EVD_LIMIT_ANALYSES);
+    view->plots.items = EVD_NEW_ARRAY(arena, struct evd_file_plot, EVD_LIMIT_ANALYSES);
+    for (size_t at = 0; at < count && view->plots.count < EVD_LIMIT_ANALYSES; at++) {
+        struct evd_review_source source = {0};
+        struct evd_project_import_report report = {0};
+        evd_review_source_plan(call, readings[at].review, &source);
+        add_analyses(&report, source.project, false, arena);
+        add_plots(call, &report, source.project, &left);
+        for (size_t i = 0; i < report.plots.count && view->plots.count < EVD_LIMIT_ANALYSES; i++) {
+            if (readings[at].reviewer.size_bytes > 0)
+                report.plots.items[i].reviewer = evd_text_cut(readings[at].reviewer, EVD_LIMIT_NAME_BYTES);
+            view->analyses.items[view->analyses.count++] = report.analyses.items[i];
+            view->plots.items[view->plots.count++] = report.plots.items[i];
+        }
+    }
 }
 
 static void preview_read(struct evd_call *call) {
@@ -220,7 +235,8 @@ static struct evd_outcome preview_refuse(struct evd_call *call) {
 static void preview_derive(struct evd_call *call) {
     const struct evd_review_source *source = call->parts.state;
     struct evd_project_import_report *report = evd_review_source_report(source, true, evd_call_arena(call));
-    add_plots(call, report, source->project);
+    struct budget left = WHOLE_BUDGET;
+    add_plots(call, report, source->project, &left);
     evd_call_receipt(call, &evd_type_project_import_report, report);
 }
 

@@ -36,6 +36,9 @@ struct evd_obstacle evd_obstacle_of_gold(enum evd_omission_reason reason);
 
 bool evd_obstacle_is_finding(struct evd_obstacle obstacle);
 
+/** With its details. There must be an obstacle. */
+struct evd_text evd_obstacle_sentence(struct evd_obstacle obstacle, struct evd_arena *arena);
+
 enum evd_side { EVD_SIDE_INTERVENTION, EVD_SIDE_COMPARATOR, EVD_SIDE_NEITHER, EVD_SIDE_UNSORTED };
 
 enum evd_side evd_arm_side(const struct evd_analysis_rules *rules, evd_uuid study, const struct evd_study_arm *arm);
@@ -87,12 +90,12 @@ struct evd_candidate {
     struct evd_text conversion_note; /* a sentence for each */
     bool is_unknown_change;          /* a change from baseline whose direction nobody has stated */
     bool is_change_negated;
-    bool is_calculated_change;  /* from baseline and final scores, so it runs as its scale does */
-    bool is_beside_lower_scale; /* in another subgroup, its study has changes on a scale where lower is better */
-    bool has_other_unit;        /* and is not converted, because its scale is a subgroup of its own */
-    bool is_opposed;            /* its subgroup runs the other way than the analysis, and is not reversed */
-    bool shares_control;        /* with a candidate in another subgroup */
-    bool is_selected;
+    bool is_calculated_change;   /* from baseline and final scores, so it runs as its scale does */
+    bool is_beside_lower_scale;  /* in another subgroup, its study has changes on a scale where lower is better */
+    bool has_other_unit;         /* and is not converted, because its scale is a subgroup of its own */
+    bool is_opposed;             /* its subgroup runs the other way than the analysis, and is not reversed */
+    bool shares_control;         /* with a candidate in another subgroup */
+    bool is_selected, is_unused; /* the second: it has no row, and its study is warned of that */
 };
 
 struct evd_candidates {
@@ -100,6 +103,8 @@ struct evd_candidates {
     size_t count;
     struct evd_obstacle obstacle;    /* of the whole study; without one there is a candidate */
     struct evd_text unanswered_arms; /* that report the outcome, and lack an answer that a restriction needs */
+    struct evd_candidate **unused;   /* beside the selected ones */
+    size_t unused_count;
 };
 
 /** `subgroups` is NULL, or has the keys of those to search, where the rules split studies. */

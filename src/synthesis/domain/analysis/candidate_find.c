@@ -1,5 +1,6 @@
 #include "evidenced/base/array.h"
 #include "evidenced/records/keys.h"
+#include "evidenced/synthesis/domain/analysis/follow_up.h"
 #include "synthesis/domain/analysis/candidate.h"
 #include "synthesis/domain/analysis/namesakes.h"
 #include "synthesis/domain/selection/doses.h"
@@ -259,6 +260,20 @@ static bool reports_outcome(const struct search *search, const struct evd_study_
     return false;
 }
 
+/* Where each of several controls is compared with the treatments, it has an effect of its own. */
+static bool is_in_other_effect(const struct search *search, const struct evd_candidate *candidate,
+                               const struct evd_study_arm *arm) {
+    const struct evd_text time = evd_time_without_effect(candidate->first->time.name);
+    const struct evd_study_data *study = search->study;
+    for (const struct evd_study_result *each = study->results; each < study->results + study->result_count; each++)
+        if (each->arm == arm && evd_terms_equal(each->outcome, candidate->first->outcome) &&
+            evd_terms_equal(each->unit, candidate->first->unit) &&
+            !evd_terms_equal(each->time, candidate->first->time) &&
+            evd_text_equal(evd_time_without_effect(each->time.name), time))
+            return true;
+    return false;
+}
+
 static void find_missing_arms(const struct search *search, struct evd_candidate *candidate) {
     if (candidate->spans_study || candidate->first->comparator != NULL) return;
     for (size_t i = 0; i < search->study->arm_count; i++) {
@@ -273,6 +288,9 @@ static void find_missing_arms(const struct search *search, struct evd_candidate 
                                               : placement->stratum == candidate->stratum;
         for (const struct evd_candidate_member *member = candidate->members; member != NULL; member = member->next)
             is_missing &= member->result->arm != arm;
+        if (is_missing && placement->side == EVD_SIDE_COMPARATOR && !placement->is_apart &&
+            search->rules->is_correlated)
+            is_missing = !is_in_other_effect(search, candidate, arm);
         if (is_missing)
             candidate->missing_arms =
                 evd_names_join(candidate->missing_arms, ", ", arm->name.name, search->rules->arena);

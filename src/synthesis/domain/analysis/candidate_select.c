@@ -349,12 +349,12 @@ static void note_selected(const struct evd_candidate *candidate, struct evd_cand
     study->is_finding = true;
 }
 
-static void note_unused(const struct evd_candidate *candidate, struct evd_analysis_study *study,
-                        struct evd_arena *arena) {
+static void note_unused(struct evd_candidate *candidate, struct evd_analysis_study *study, struct evd_arena *arena) {
     bool was_finding = study->is_finding;
-    evd_analysis_study_warn(study, EVD_RESULT_NOT_USED, candidate->label, arena);
+    evd_analysis_study_warn(study, "Not used:", candidate->label, arena);
     if (candidate->obstacle.reason != EVD_POOLED) evd_analysis_study_explain(study, candidate->obstacle, arena);
-    if (candidate->obstacle.reason == EVD_UNPOOLED_OUTSIDE_WINDOW) study->is_finding = was_finding;
+    candidate->is_unused = candidate->obstacle.reason != EVD_UNPOOLED_OUTSIDE_WINDOW;
+    if (!candidate->is_unused) study->is_finding = was_finding;
 }
 
 void evd_candidates_note_unsorted_times(struct evd_candidates candidates, struct evd_analysis_study *study,
@@ -405,7 +405,7 @@ struct evd_obstacle evd_candidates_select(struct evd_candidates candidates, cons
         if (eligible.items[i]->is_selected && eligible.items[i]->is_unknown_change)
             return unknown_change(eligible.items[i], rules->arena);
     for (size_t i = 0; i < candidates.count; i++) {
-        const struct evd_candidate *each = candidates.items[i];
+        struct evd_candidate *each = candidates.items[i];
         if (each->is_selected)
             note_selected(each, candidates, rules, study);
         else if (each->obstacle.reason != EVD_UNPOOLED_NEEDS_CHOICE &&

@@ -54,7 +54,7 @@ bool evd_obstacle_is_finding(struct evd_obstacle obstacle) {
     return reasons[obstacle.reason].is_finding;
 }
 
-static struct evd_text sentence_of(struct evd_obstacle obstacle, struct evd_arena *arena) {
+struct evd_text evd_obstacle_sentence(struct evd_obstacle obstacle, struct evd_arena *arena) {
     assert(obstacle.reason != EVD_POOLED);
     struct evd_text text =
         evd_names_join(evd_text_from(reasons[obstacle.reason].sentence), " ", obstacle.detail, arena);
@@ -64,7 +64,7 @@ static struct evd_text sentence_of(struct evd_obstacle obstacle, struct evd_aren
 
 void evd_analysis_study_explain(struct evd_analysis_study *study, struct evd_obstacle obstacle,
                                 struct evd_arena *arena) {
-    evd_analysis_study_note(study, sentence_of(obstacle, arena), arena);
+    evd_analysis_study_note(study, evd_obstacle_sentence(obstacle, arena), arena);
     for (size_t i = 0; i < obstacle.name_count && study->obstacles.count < MOST_NAMES; i++) {
         const struct evd_analysis_obstacle added = {.reason = evd_text_from(reasons[obstacle.reason].code),
                                                     .name = obstacle.names[i].name};

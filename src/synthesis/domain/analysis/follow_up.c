@@ -137,6 +137,13 @@ struct evd_text evd_time_without_effect(struct evd_text time) {
     return evd_text_equal((struct evd_text){rest.bytes + rest.size_bytes, ending.size_bytes}, ending) ? rest : time;
 }
 
+struct evd_text evd_baseline_for(struct evd_text time, struct evd_arena *arena) {
+    char *remark = evd_arena_alloc(arena, time.size_bytes + 1);
+    for (size_t i = 0; i < time.size_bytes; i++)
+        remark[i] = (char)(time.bytes[i] == '(' ? '[' : time.bytes[i] == ')' ? ']' : time.bytes[i]);
+    return evd_text_print(arena, "Baseline (for %s)", remark);
+}
+
 bool evd_time_is_baseline(struct evd_text time) {
     return evd_follow_up_of(evd_time_without_effect(time)).kind == EVD_FOLLOW_UP_BASELINE;
 }

@@ -129,9 +129,8 @@ static void add_other_correlations(struct evd_meta_result *result, struct evd_me
 static void survey_correlated(struct evd_meta_result *result, const struct evd_meta_table *table,
                               struct evd_arena *arena) {
     result->has_shared_samples = evd_correlated_has_shared_samples(table);
-    result->is_too_large_to_leave_out = evd_correlated_is_too_large_to_leave_out(table);
-    result->settings.omits_leave_one_out |= result->is_too_large_to_leave_out;
-    add_other_correlations(result, *table, arena);
+    result->is_too_large_to_leave_out |= evd_correlated_is_too_large_to_leave_out(table);
+    if (!result->settings.omits_checks) add_other_correlations(result, *table, arena);
 }
 
 static struct evd_meta_result analyse(struct evd_meta_settings settings, const struct evd_meta_row *rows, size_t count,
@@ -158,7 +157,9 @@ static struct evd_meta_result analyse(struct evd_meta_settings settings, const s
         result.settings.model = EVD_META_REML;
 
     result.overall = has_total ? evd_meta_table_fit(total, EVD_META_ALL) : evd_meta_table_count(total, EVD_META_ALL);
+    result.is_too_large_to_leave_out = count > EVD_LIMIT_LEAVE_ONE_OUT_ROWS;
     if (asked->is_correlated) survey_correlated(&result, total, arena);
+    result.settings.omits_leave_one_out |= result.is_too_large_to_leave_out;
     if (settings.has_subgroups) add_subgroups(&result, &shown, arena);
     if (asked->is_nested && !asked->is_correlated) drop_unused_level(&result);
     if (settings.has_subgroups && !settings.omits_subgroup_test && settings.totals != EVD_META_NO_TOTALS)
@@ -166,7 +167,7 @@ static struct evd_meta_result analyse(struct evd_meta_settings settings, const s
                                    ? test_by_regression(&result, &shown, arena)
                                    : test_subtotals(&result, arena);
     weigh_rows(&result, &shown, total);
-    add_funnel(&result, total, arena);
+    if (!settings.omits_checks) add_funnel(&result, total, arena);
     if (settings.moderator_count > 0) add_regression(&result, total, arena);
     result.suggests_hartung_knapp = !settings.is_hartung_knapp && !asked->is_nested && !asked->fits_counts &&
                                     result.overall.tau2 > 0 && result.overall.study_count > 2;

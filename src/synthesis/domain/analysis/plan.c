@@ -107,7 +107,8 @@ bool evd_analysis_has_ranges(const struct evd_analysis_definition *definition) {
 int evd_analysis_level(const struct evd_analysis_definition *definition) {
     if (!evd_uuid_is_nil(definition->main_analysis) || definition->row_correlation.size_bytes > 0 ||
         definition->prediction.value != 0 || definition->asymmetry_test.value != 0 || definition->freeman_tukey ||
-        evd_analysis_has_ranges(definition) || evd_analysis_uses_appraisal_total(definition) ||
+        definition->neither_better || evd_analysis_has_ranges(definition) ||
+        evd_analysis_uses_appraisal_total(definition) ||
         evd_analysis_names_moderator(definition, EVD_TEXT(EVD_MODERATOR_YEAR)))
         return EVD_LEVEL_METHODS;
     if (definition->conversions != NULL || definition->single_mean) return EVD_LEVEL_CONVERSIONS;
@@ -120,6 +121,7 @@ int evd_analysis_level(const struct evd_analysis_definition *definition) {
 void evd_analysis_definition_keep_usable(struct evd_analysis_definition *definition, int level) {
     if (level >= EVD_LEVEL_METHODS) return;
     definition->main_analysis = evd_uuid_nil();
+    definition->neither_better = false;
     definition->prediction = definition->asymmetry_test = evd_name_of(0);
     if (level >= EVD_LEVEL_MEANINGS) return;
     definition->role = evd_name_of(EVD_NONE_OF_analysis_role);

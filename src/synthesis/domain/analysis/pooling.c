@@ -23,6 +23,7 @@ struct run {
     const struct evd_form_data *form, *bias_form; /* the second may be NULL */
     struct evd_uuid_map exclusions;               /* struct evd_study_exclusion */
     struct evd_pooling *pooling;
+    struct evd_unused_result **unused_end;
     /* What the studies gave. */
     struct evd_analysis_rows rows;
     bool has_final_scores, has_unknown_change;
@@ -109,6 +110,16 @@ static void note_unlisted(const struct run *run, const struct evd_study_part *pa
                             part->subgroup.term.name, run->rules.arena);
 }
 
+static void list_unused(struct run *run, evd_uuid study, struct evd_candidates selected) {
+    for (size_t i = 0; i < selected.unused_count; i++) {
+        const struct evd_candidate *each = selected.unused[i];
+        struct evd_unused_result unused = {.study = study, .label = each->label};
+        if (each->obstacle.reason != EVD_POOLED) unused.why = evd_obstacle_sentence(each->obstacle, run->rules.arena);
+        *run->unused_end = evd_arena_copy(run->rules.arena, &unused, sizeof unused);
+        run->unused_end = &(*run->unused_end)->next;
+    }
+}
+
 static struct evd_analysis_study add_study(struct run *run, const struct evd_study_data *study, struct evd_risk risk) {
     struct evd_pooling *pooling = run->pooling;
     struct evd_analysis_study view = {.id = study->id, .label = study->label};
@@ -133,6 +144,7 @@ static struct evd_analysis_study add_study(struct run *run, const struct evd_stu
         note_scores(run, parts.items[i].selected);
         note_unstated(run, &parts.items[i], &view);
         note_unlisted(run, &parts.items[i], &view);
+        if (!is_past_limit) list_unused(run, study->id, parts.items[i].selected);
     }
     if (parts.overlap > pooling->overlap) pooling->overlap = parts.overlap;
     evd_analysis_rows_add(&run->rows, study, risk, &parts);
@@ -164,6 +176,8 @@ static void add_studies(struct run *run) {
     size_t at = 0;
     run->rows = evd_analysis_rows_new(&run->rules, run->form, run->bias_form);
     run->pooling->overlap = EVD_OVERLAP_NONE;
+    run->pooling->unused = NULL;
+    run->unused_end = &run->pooling->unused;
     run->has_unknown_change = run->has_aligned = run->has_opposed = false;
     for (const struct evd_study_data *study = run->form->studies; study != NULL; study = study->next)
         risks[at++] = risk_of_study(run, study);
@@ -191,11 +205,12 @@ static void find_rows(struct run *run) {
     add_studies(run);
 }
 
-/* Pooling the first thousand would give a wrong result. */
+/* Pooling only the first rows would give a wrong result. */
 static void drop_rows(struct run *run) {
     struct evd_analysis_result *view = &run->pooling->view;
     run->pooling->excess_row_count = run->rows.count;
     run->pooling->overlap = EVD_OVERLAP_NONE;
+    run->pooling->unused = NULL;
     run->rows = evd_analysis_rows_new(&run->rules, run->form, run->bias_form);
     for (size_t i = 0; i < view->studies.count; i++)
         if (view->studies.items[i].reason.size_bytes == 0)
@@ -222,6 +237,7 @@ static void take_direction(const struct run *run) {
     pooling->view.better = evd_name_of(pooling->better);
     if (rules->event.name.size_bytes > 0) pooling->view.event = pooling->event = rules->event.name;
     pooling->view.lacks_direction = favoured == 0 && run->rows.count > 0 && rules->measure->has_comparator &&
+                                    !rules->definition->neither_better &&
                                     evd_review_words_of(pooling->scope).may_favour;
     pooling->view.is_unconfirmed = pooling->view.lacks_direction || pooling->view.doubts.count > 0;
 }
@@ -334,7 +350,7 @@ static struct evd_text warning_of(const struct run *run) {
     if (pooling->excess_row_count > 0)
         return evd_text_print(
             run->rules.arena,
-            "Nothing is pooled, because the studies give %zu rows and an analysis is limited to 1,000.",
+            "Nothing is pooled, because the studies give %zu rows and an analysis is limited to 5,000.",
             pooling->excess_row_count);
     if (run->rules.restrictions.are_stale && run->form->study_count > 0)
         return EVD_TEXT("Nothing is pooled, because the analysis is restricted by a question or a choice that the form "
@@ -446,8 +462,10 @@ static struct evd_text only_subgroup_of(const struct evd_pooling *pooling, struc
     return result->subgroups[0].is_unstated ? EVD_TEXT("") : result->subgroups[0].name;
 }
 
+enum extent { ONLY_TOTALS, WITH_CHECKS, WITH_LEAVE_ONE_OUT };
+
 static struct evd_pooling *pool(const struct evd_analysis *analysis, const struct evd_analysis_plan *plan,
-                                const struct evd_review_data *data, bool omits_leave_one_out, struct evd_arena *arena) {
+                                const struct evd_review_data *data, enum extent extent, struct evd_arena *arena) {
     static const struct evd_form_data no_studies;
     const struct evd_analysis_definition *definition = analysis->definition;
     const struct evd_form_data *form = evd_review_data_form(data, definition->form);
@@ -472,13 +490,14 @@ static struct evd_pooling *pool(const struct evd_analysis *analysis, const struc
     find_rows(&run);
     if (run.rows.count > EVD_LIMIT_ANALYSIS_ROWS) drop_rows(&run);
     evd_analysis_rows_mark_unstated_doses(&run.rows);
-    if (!omits_leave_one_out) evd_conversions_offer(&run.rows, pooling->view.studies.items);
+    if (extent == WITH_LEAVE_ONE_OUT) evd_conversions_offer(&run.rows, pooling->view.studies.items);
     take_doubts(&run, plan);
     take_rows(&run);
     evd_unclear_names_find(&run.rules, data, &run.exclusions, pooling);
     struct evd_meta_settings settings = settings_of(&run, plan);
     evd_unclear_subgroups_find(&run.rows, settings.totals == EVD_META_ALL_TOTALS, &pooling->view);
-    settings.omits_leave_one_out = omits_leave_one_out;
+    settings.omits_leave_one_out = extent < WITH_LEAVE_ONE_OUT;
+    settings.omits_checks = extent < WITH_CHECKS;
     pooling->meta = evd_meta_analyse(settings, run.rows.items, run.rows.count, arena);
     evd_meta_add_unconverted(&pooling->meta, settings, arena);
     pooling->only_subgroup = only_subgroup_of(pooling, arena);
@@ -489,10 +508,16 @@ static struct evd_pooling *pool(const struct evd_analysis *analysis, const struc
 
 struct evd_pooling *evd_analysis_pool(const struct evd_analysis *analysis, const struct evd_analysis_plan *plan,
                                       const struct evd_review_data *data, struct evd_arena *arena) {
-    return pool(analysis, plan, data, false, arena);
+    return pool(analysis, plan, data, WITH_LEAVE_ONE_OUT, arena);
 }
 
 struct evd_pooling *evd_analysis_pool_totals(const struct evd_analysis *analysis, const struct evd_analysis_plan *plan,
                                              const struct evd_review_data *data, struct evd_arena *arena) {
-    return pool(analysis, plan, data, true, arena);
+    return pool(analysis, plan, data, WITH_CHECKS, arena);
+}
+
+struct evd_pooling *evd_analysis_pool_unchecked(const struct evd_analysis *analysis,
+                                                const struct evd_analysis_plan *plan,
+                                                const struct evd_review_data *data, struct evd_arena *arena) {
+    return pool(analysis, plan, data, ONLY_TOTALS, arena);
 }

@@ -19,23 +19,41 @@ static void find_questions(struct evd_analysis_rows *rows) {
     if (rows->question_count < wanted.count) rows->question_count = 0;
 }
 
+#define GROW(rows, member, type, most)                                                                                 \
+    ((rows)->member =                                                                                                  \
+         grown((rows)->member, (rows)->capacity * sizeof(type), (most) * sizeof(type), (rows)->rules->arena))
+
+static void *grown(const void *items, size_t old_bytes, size_t new_bytes, struct evd_arena *arena) {
+    void *copy = evd_arena_alloc(arena, new_bytes);
+    if (old_bytes > 0) memcpy(copy, items, old_bytes);
+    return copy;
+}
+
+static bool combines_controls(const struct evd_analysis_rules *rules) {
+    return rules->split == EVD_SPLIT_ARMS && rules->definition->shared_control.value == EVD_SHARED_CONTROL_COMBINED;
+}
+
+/* A manuscript holds all analyses at once, so none may take the memory of the largest. */
+static void reserve(struct evd_analysis_rows *rows, size_t count) {
+    assert(count <= EVD_LIMIT_ANALYSIS_ROWS);
+    if (count <= rows->capacity) return;
+    const size_t wanted = count > 4 * rows->capacity ? count : 4 * rows->capacity,
+                 most = wanted < EVD_LIMIT_ANALYSIS_ROWS ? wanted : EVD_LIMIT_ANALYSIS_ROWS;
+    GROW(rows, items, struct evd_meta_row, most);
+    GROW(rows, views, struct evd_analysis_row, most);
+    GROW(rows, details, struct evd_pooled_row, most);
+    GROW(rows, candidates, struct evd_candidates, most);
+    GROW(rows, subgroups, struct evd_subgroup, most);
+    if (combines_controls(rows->rules)) GROW(rows, total_items, struct evd_meta_row, most);
+    rows->capacity = most;
+}
+
 struct evd_analysis_rows evd_analysis_rows_new(const struct evd_analysis_rules *rules, const struct evd_form_data *form,
                                                const struct evd_form_data *bias_form) {
     struct evd_arena *arena = rules->arena;
-    bool has_one_each = !rules->definition->experiments_apart && rules->split == EVD_SPLIT_NONE;
-    size_t most =
-        has_one_each && form->study_count < EVD_LIMIT_ANALYSIS_ROWS ? form->study_count : EVD_LIMIT_ANALYSIS_ROWS;
-    struct evd_analysis_rows rows = {.rules = rules,
-                                     .form = form,
-                                     .bias_form = bias_form,
-                                     .items = EVD_NEW_ARRAY(arena, struct evd_meta_row, most),
-                                     .views = EVD_NEW_ARRAY(arena, struct evd_analysis_row, most),
-                                     .details = EVD_NEW_ARRAY(arena, struct evd_pooled_row, most),
-                                     .candidates = EVD_NEW_ARRAY(arena, struct evd_candidates, most),
-                                     .subgroups = EVD_NEW_ARRAY(arena, struct evd_subgroup, most)};
-    if (rules->split == EVD_SPLIT_ARMS && rules->definition->shared_control.value == EVD_SHARED_CONTROL_COMBINED)
-        rows.total_items = EVD_NEW_ARRAY(arena, struct evd_meta_row, most);
-    evd_uuid_map_init(&rows.spellings, arena, most + 1);
+    struct evd_analysis_rows rows = {.rules = rules, .form = form, .bias_form = bias_form};
+    reserve(&rows, form->study_count < EVD_LIMIT_ANALYSIS_ROWS ? form->study_count + 1 : EVD_LIMIT_ANALYSIS_ROWS);
+    evd_uuid_map_init(&rows.spellings, arena, rows.capacity);
     evd_uuid_map_init(&rows.outcomes, arena, rules->definition->outcomes.count + 1);
     find_questions(&rows);
     return rows;
@@ -286,6 +304,7 @@ static struct source source_at(const struct evd_analysis_rows *rows, struct sour
 static void add_row(struct evd_analysis_rows *rows, const struct source *source, struct evd_subgroup subgroup) {
     size_t at = rows->count++;
     if (at >= EVD_LIMIT_ANALYSIS_ROWS) return;
+    reserve(rows, rows->count);
     rows->candidates[at] = (struct evd_candidates){.items = source->items, .count = source->count};
     rows->details[at] = detail_of(rows, source);
     rows->details[at].participants = only_participants(rows, source);
@@ -319,6 +338,7 @@ void evd_analysis_rows_add(struct evd_analysis_rows *rows, const struct evd_stud
         rows->count = most_in_total;
         return;
     }
+    reserve(rows, most_in_total);
     for (size_t i = first; parts->combined.count == 0 && i < rows->count; i++)
         rows->total_items[rows->total_count++] = rows->items[i];
     for (size_t i = 0; i < parts->combined.count; i += source.count) {

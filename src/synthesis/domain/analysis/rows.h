@@ -14,7 +14,7 @@ struct evd_analysis_rows {
     struct evd_analysis_row *views;
     struct evd_pooled_row *details;
     struct evd_candidates *candidates;
-    size_t count;
+    size_t count, capacity;
     /* The same, with the arms that share a control combined. NULL unless the definition asks for that. */
     struct evd_meta_row *total_items;
     size_t total_count;

@@ -20,8 +20,11 @@ struct division {
 static struct evd_candidates selected_among(struct evd_candidates found, const struct evd_analysis_rules *rules,
                                             struct evd_analysis_study *view) {
     struct evd_candidates kept = {.items = found.items, .obstacle = evd_candidates_select(found, rules, view)};
-    for (size_t i = 0; kept.obstacle.reason == EVD_POOLED && i < found.count; i++)
+    kept.unused = EVD_NEW_ARRAY(rules->arena, struct evd_candidate *, found.count);
+    for (size_t i = 0; kept.obstacle.reason == EVD_POOLED && i < found.count; i++) {
+        if (found.items[i]->is_unused) kept.unused[kept.unused_count++] = found.items[i];
         if (found.items[i]->is_selected) kept.items[kept.count++] = found.items[i];
+    }
     return kept;
 }
 

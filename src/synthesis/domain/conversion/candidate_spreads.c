@@ -107,6 +107,15 @@ static bool are_effects_of_one_time(struct evd_term a, struct evd_term b) {
     return !evd_terms_equal(a, b) && evd_text_equal(evd_time_without_effect(a.name), evd_time_without_effect(b.name));
 }
 
+/* NULL unless the arm has a baseline that is named for the result's time. */
+static const struct evd_study_result *own_baseline(const struct evd_study_data *study,
+                                                   const struct evd_study_result *result, struct evd_arena *arena) {
+    const struct evd_text time = evd_baseline_for(result->time.name, arena);
+    for (const struct evd_study_result *each = study->results; each < study->results + study->result_count; each++)
+        if (is_same_series(each, result) && evd_text_equal_ignoring_case(each->time.name, time)) return each;
+    return NULL;
+}
+
 /*
  * The arm's scores at baseline, or else its final ones at the same time. Without a result unless it has just one, or
  * one that waits for a new comparison.
@@ -115,9 +124,10 @@ static struct evd_candidate_member scores_beside(const struct evd_candidate_memb
                                                  const struct evd_candidate *candidate,
                                                  const struct evd_analysis_rules *rules) {
     const struct evd_study_data *study = candidate->of_study;
+    const struct evd_study_result *own = wants_baseline ? own_baseline(study, member->result, rules->arena) : NULL;
     struct evd_candidate_member found = {0};
     for (const struct evd_study_result *each = study->results; each < study->results + study->result_count; each++) {
-        if (!is_same_series(each, member->result)) continue;
+        if (!is_same_series(each, member->result) || (own != NULL && !evd_terms_equal(each->time, own->time))) continue;
         const struct evd_term time = evd_analysis_time(rules, study->id, each->time).term;
         if (wants_baseline && are_effects_of_one_time(time, candidate->time.term))
             return (struct evd_candidate_member){0};

@@ -34,7 +34,7 @@ void evd_meta_add_unconverted(struct evd_meta_result *result, struct evd_meta_se
     struct evd_meta_settings settings = evd_meta_settings_for_total(&asked);
     settings.has_subgroups = asked.has_subgroups;
     settings.totals = asked.totals;
-    settings.omits_subgroup_test = settings.omits_leave_one_out = true;
+    settings.omits_subgroup_test = settings.omits_leave_one_out = settings.omits_checks = true;
     settings.total_row_count = asked.total_row_count;
     size_t count = result->row_count;
     const struct evd_meta_row *rows = unconverted_among(result->rows, &count, arena);

@@ -117,7 +117,7 @@ static struct evd_outcome_event *unlisted_event(const struct evd_imported_projec
 static void exclude(const struct evd_imported_project *project, const struct evd_imported_analysis *given,
                     struct evd_analysis_definition *definition, struct evd_arena *arena) {
     definition->exclusions.items = EVD_NEW_ARRAY(arena, struct evd_analysis_exclusion, given->left_out_count);
-    for (size_t i = 0; i < given->left_out_count && i < EVD_LIMIT_ANALYSIS_ROWS; i++)
+    for (size_t i = 0; i < given->left_out_count && i < EVD_LIMIT_ANALYSIS_DECISIONS; i++)
         definition->exclusions.items[definition->exclusions.count++] =
             (struct evd_analysis_exclusion){.study = evd_imported_report_id(project, given->left_out[i], 0),
                                             .reason = EVD_TEXT(EVD_IMPORTED_EXCLUSION)};
@@ -191,7 +191,7 @@ static const struct evd_pooling *add_analysis(struct evd_imported_project *proje
     *planned = (struct evd_planned_analysis){
         .number = given->number, .totals = EVD_NEW_ARRAY(arena, struct evd_compared_total, 1 + given->subgroup_count)};
     evd_arena_reset(scratch);
-    const struct evd_pooling *pooling = evd_analysis_pool_totals(analysis, &project->plan, data, scratch);
+    const struct evd_pooling *pooling = evd_analysis_pool_unchecked(analysis, &project->plan, data, scratch);
     for (size_t i = 0; i < pooling->view.studies.count; i++)
         planned->study_count += pooling->view.studies.items[i].reason.size_bytes == 0;
     planned->row_count = pooling->view.rows.count;
@@ -329,7 +329,7 @@ static const struct evd_pooling *try_pooling(const struct evd_imported_project *
     evd_arena_reset(scratch);
     const struct evd_analysis *analysis = evd_arena_copy(
         scratch, &(struct evd_analysis){.version = 1, .definition = definition}, sizeof(struct evd_analysis));
-    return evd_analysis_pool_totals(analysis, &project->plan, data, scratch);
+    return evd_analysis_pool_unchecked(analysis, &project->plan, data, scratch);
 }
 
 /* Chooses all of a study's results. The analysis takes them only if they are different subgroups. */
@@ -338,7 +338,7 @@ static void combine_subgroups(const struct evd_imported_project *project, struct
     const struct evd_pooling *pooling = try_pooling(project, definition, data, scratch);
     struct evd_analysis_choice *choices = EVD_NEW_ARRAY(arena, struct evd_analysis_choice, pooling->view.studies.count);
     size_t count = 0;
-    for (size_t i = 0; i < pooling->view.studies.count && count < EVD_LIMIT_ANALYSIS_ROWS; i++) {
+    for (size_t i = 0; i < pooling->view.studies.count && count < EVD_LIMIT_ANALYSIS_DECISIONS; i++) {
         const struct evd_analysis_study *study = &pooling->view.studies.items[i];
         const struct evd_texts options = study->options;
         if (study->reason.size_bytes == 0 || options.count < 2 || options.count > EVD_LIMIT_ANALYSIS_NAMES) continue;
@@ -403,6 +403,7 @@ static void add_proposed(struct evd_imported_project *project, struct evd_analys
     for (size_t i = 0; i < project->review->outcome_count; i++) {
         const struct evd_imported_outcome *each = &project->review->outcomes[i];
         if (!evd_text_equal_ignoring_case(each->name, definition->outcomes.items[0])) continue;
+        definition->neither_better |= each->is_neither_better;
         if (each->event != 0 && (int)each->estimate_type == definition->measure.value)
             definition->event = unlisted_event(project, each, arena);
         if (!converts_counts && !evd_imported_outcome_converts_counts(each))

@@ -9,7 +9,8 @@ struct loss {
     evd_uuid key;
     struct evd_text label, explanation;
     struct evd_text reason; /* empty: the study is pooled, with a warning */
-    size_t unused_count;    /* of a pooled study's results */
+    bool is_of_result;      /* of a pooled study */
+    struct evd_text result; /* its label */
 };
 
 void evd_imported_losses_init(struct evd_imported_losses *losses, struct evd_arena *arena) {
@@ -18,13 +19,25 @@ void evd_imported_losses_init(struct evd_imported_losses *losses, struct evd_are
     evd_uuid_map_init(&losses->pooled, arena, EXPECTED_STUDIES);
 }
 
-/* The notes on its pooled results would bury the warning, so the explanation is cut to begin there. */
-static size_t find_unused(struct evd_text *explanation) {
-    const struct evd_text whole = *explanation;
+static void add_loss(struct evd_imported_losses *losses, struct loss loss) {
+    loss.label = evd_text_copy(losses->arena, loss.label);
+    loss.explanation = evd_text_copy(losses->arena, evd_text_cut(loss.explanation, EXPLANATION_BYTES));
+    loss.reason = evd_text_copy(losses->arena, loss.reason);
+    loss.result = evd_text_copy(losses->arena, loss.result);
+    evd_buffer_add(&losses->items, &loss, sizeof loss);
+}
+
+/* Returns how many the study has. */
+static size_t add_unused(struct evd_imported_losses *losses, struct loss of_study, const struct evd_pooling *pooling,
+                         evd_uuid study) {
     size_t count = 0;
-    for (size_t at = 0; at < whole.size_bytes; at++) {
-        const struct evd_text rest = {whole.bytes + at, whole.size_bytes - at};
-        if (evd_text_starts_with(rest, EVD_TEXT(EVD_RESULT_NOT_USED)) && count++ == 0) *explanation = rest;
+    of_study.is_of_result = true;
+    for (const struct evd_unused_result *each = pooling->unused; each != NULL; each = each->next) {
+        if (!evd_uuid_equal(each->study, study)) continue;
+        of_study.result = each->label;
+        of_study.explanation = each->why;
+        add_loss(losses, of_study);
+        count++;
     }
     return count;
 }
@@ -38,19 +51,15 @@ void evd_imported_losses_add(struct evd_imported_losses *losses, const struct ev
         const bool is_pooled = study->reason.size_bytes == 0;
         if (!is_pooled && !study->is_finding) continue;
         const struct evd_text parts[] = {definition->outcomes.items[0], evd_uuid_part(&study->id)};
-        const evd_uuid key = evd_uuid_derive("pooled", parts, EVD_COUNT_OF(parts));
-        if (is_pooled) evd_uuid_map_put(&losses->pooled, key, losses);
+        const struct loss loss = {.definition = definition,
+                                  .key = evd_uuid_derive("pooled", parts, EVD_COUNT_OF(parts)),
+                                  .label = study->label,
+                                  .explanation = study->explanation,
+                                  .reason = study->reason};
+        if (is_pooled) evd_uuid_map_put(&losses->pooled, loss.key, losses);
         if (!study->is_finding || (is_pooled && !lists_warnings)) continue;
-        struct evd_text explanation = study->explanation;
-        const size_t unused_count = is_pooled ? find_unused(&explanation) : 0;
-        const struct loss loss = {.unused_count = unused_count,
-                                  .definition = definition,
-                                  .key = key,
-                                  .label = evd_text_copy(losses->arena, study->label),
-                                  .explanation =
-                                      evd_text_copy(losses->arena, evd_text_cut(explanation, EXPLANATION_BYTES)),
-                                  .reason = evd_text_copy(losses->arena, study->reason)};
-        evd_buffer_add(&losses->items, &loss, sizeof loss);
+        /* The notes on its pooled results would bury the warning. */
+        if (!is_pooled || add_unused(losses, loss, pooling, study->id) == 0) add_loss(losses, loss);
     }
 }
 
@@ -69,12 +78,13 @@ static const char *advice_on(const struct loss *loss) {
     return "";
 }
 
-static struct evd_text sentence_of(const struct loss *first, size_t count, size_t unused_count,
-                                   struct evd_arena *arena) {
-    if (unused_count > 0)
-        return evd_text_print(
-            arena, "Results that are imported, but not pooled: %zu. One is of " EVD_TEXT_FMT ". " EVD_TEXT_FMT,
-            unused_count, EVD_TEXT_ARG(first->label), EVD_TEXT_ARG(first->explanation));
+static struct evd_text sentence_of(const struct loss *first, size_t count, struct evd_arena *arena) {
+    if (first->is_of_result)
+        return evd_names_join(evd_text_print(arena,
+                                             "Results that are imported, but not pooled: %zu. One is of " EVD_TEXT_FMT
+                                             ". Not used: " EVD_TEXT_FMT ".",
+                                             count, EVD_TEXT_ARG(first->label), EVD_TEXT_ARG(first->result)),
+                              " ", first->explanation, arena);
     const char *fate = first->reason.size_bytes == 0 ? "pooled, with a warning" : "imported, but not pooled";
     const struct evd_text who = count == 1
                                     ? evd_text_print(arena, EVD_TEXT_FMT " is %s.", EVD_TEXT_ARG(first->label), fate)
@@ -84,23 +94,31 @@ static struct evd_text sentence_of(const struct loss *first, size_t count, size_
                           EVD_TEXT_ARG(first->explanation), advice_on(first));
 }
 
+static bool is_alike(const struct loss *a, const struct loss *b) {
+    return evd_text_equal(a->reason, b->reason) && a->is_of_result == b->is_of_result &&
+           (!a->is_of_result || evd_text_equal(a->explanation, b->explanation));
+}
+
 void evd_imported_losses_list(const struct evd_imported_losses *losses, struct evd_imported_project *project) {
     const struct loss *items = (const struct loss *)losses->items.bytes;
     const size_t total = losses->items.size_bytes / sizeof *items;
     bool *is_listed = EVD_NEW_ARRAY(losses->arena, bool, total);
+    size_t replaced = 0;
     for (size_t first = 0; first < total; first++) {
         if (is_listed[first] || is_in_other_plot(losses, &items[first])) continue;
-        size_t count = 0, unused_count = 0;
+        size_t count = 0;
         for (size_t i = first; i < total && items[i].definition == items[first].definition; i++) {
-            if (!evd_text_equal(items[i].reason, items[first].reason) || is_in_other_plot(losses, &items[i])) continue;
-            if ((items[i].unused_count > 0) != (items[first].unused_count > 0)) continue;
+            if (!is_alike(&items[i], &items[first]) || is_in_other_plot(losses, &items[i])) continue;
             is_listed[i] = true;
-            unused_count += items[i].unused_count;
             count++;
         }
-        const struct evd_imported_omission omission = {
-            .where = items[first].definition->name,
-            .reason = sentence_of(&items[first], count, unused_count, losses->arena)};
+        const struct evd_imported_omission omission = {.where = items[first].definition->name,
+                                                       .reason = sentence_of(&items[first], count, losses->arena)};
+        /* In a full list it takes the place of a single row, because nothing else says what a plot lacks. */
+        const size_t listed = project->omission_count;
+        if (listed >= EVD_IMPORTED_LISTED_OMISSIONS && replaced < EVD_IMPORTED_LISTED_OMISSIONS / 4)
+            project->omission_count = EVD_IMPORTED_LISTED_OMISSIONS / 2 + replaced++;
         evd_imported_project_omit(project, omission, losses->arena);
+        project->omission_count = listed + 1;
     }
 }

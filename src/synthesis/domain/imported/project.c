@@ -9,17 +9,9 @@
 
 enum { MOST_ANSWERS = 500000, MOST_STUDY_TEXT_BYTES = 4 * EVD_MIB, MESSAGE_BYTES = 600 };
 
-static evd_uuid report_id(evd_uuid form, size_t study, size_t report) {
-    return evd_made_id("study", form, form, study * (EVD_LIMIT_LINKED_REPORTS + 1) + report);
-}
-
-evd_uuid evd_imported_first_study_id(evd_uuid form) {
-    return report_id(form, 0, 0);
-}
-
 evd_uuid evd_imported_report_id(const struct evd_imported_project *project, size_t study, size_t report) {
     assert(study < project->review->study_count && report <= EVD_LIMIT_LINKED_REPORTS);
-    return report_id(project->form, study, report);
+    return evd_made_id("study", project->form, project->form, study * (EVD_LIMIT_LINKED_REPORTS + 1) + report);
 }
 
 size_t evd_imported_report_count(const struct evd_imported_study *study) {

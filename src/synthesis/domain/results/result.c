@@ -78,7 +78,7 @@ static enum evd_omission_reason check_rate(const struct numbers *numbers) {
 static enum evd_omission_reason check_estimate(const struct numbers *numbers) {
     if (isnan(NUMBER(SE)) && !has_interval(numbers)) return EVD_OMITTED_NO_PRECISION;
     if (NUMBER(SE) < 0) return EVD_OMITTED_NEGATIVE;
-    if (NUMBER(SE) <= 0) return EVD_OMITTED_OUT_OF_RANGE;
+    if (NUMBER(SE) <= 0) return EVD_OMITTED_ZERO_SE;
     if (numbers->is_ratio && (numbers->value <= 0 || NUMBER(CI_LOWER) <= 0)) return EVD_OMITTED_OUT_OF_RANGE;
     return check_interval(numbers);
 }

@@ -196,7 +196,8 @@ static void ask_for_event(struct evd_sheet_reader *reader, struct evd_imported_o
 static void ask_for_directions(struct evd_sheet_reader *reader) {
     static struct evd_imported_option options[] = {{EVD_TEXT_INIT("lower"), EVD_TEXT_INIT("Lower is better")},
                                                    {EVD_TEXT_INIT("higher"), EVD_TEXT_INIT("Higher is better")},
-                                                   {EVD_TEXT_INIT("none"), EVD_TEXT_INIT("Neither, or not known")}};
+                                                   {EVD_TEXT_INIT("none"), EVD_TEXT_INIT("Neither, or not known")},
+                                                   {EVD_TEXT_INIT("neither"), EVD_TEXT_INIT("Neither is better")}};
     for (size_t at = 0; at < reader->review.outcome_count; at++) {
         struct evd_imported_outcome *outcome = &reader->review.outcomes[at];
         const struct evd_text id = evd_sheet_question_id(reader, "direction", outcome->name);
@@ -216,6 +217,7 @@ static void ask_for_directions(struct evd_sheet_reader *reader) {
                                       .option_count = EVD_COUNT_OF(options)});
         if (equals(answer, "lower")) outcome->better = EVD_BENEFIT_LOWER;
         if (equals(answer, "higher")) outcome->better = EVD_BENEFIT_HIGHER;
+        outcome->is_neither_better = equals(answer, "neither");
     }
 }
 
@@ -280,6 +282,10 @@ static void report_recipes(struct evd_sheet_reader *reader) {
         review->yields[i] = recipe->yield;
     }
     review->recipes = evd_recipes_write(reader->recipes, reader->arena);
+    if (review->recipes.size_bytes > EVD_LIMIT_IMPORT_LINE_BYTES)
+        evd_sheet_omit_summary(reader, EVD_TEXT("The recipes"),
+                               EVD_TEXT("The recipes take more than 1 MiB, so the project does not keep them for a "
+                                        "corrected file. To keep them, split the file."));
     const size_t renamed = review->recipe_choice_count;
     for (size_t i = 0; i < file->choice_count; i++) {
         /* The recipes now remember this file, and the next change must be asked about again. */
@@ -346,10 +352,13 @@ static void read_tables(struct evd_sheet_reader *reader) {
     evd_sheet_drop_stray_baselines(reader);
     if (!reader->file->needs_outcome_names) { /* an existing project has its own analyses */
         evd_sheet_group_arms(reader);
+        evd_sheet_separate_controls(reader);
         evd_sheet_ask_about_strata(reader);
     }
+    evd_sheet_tie_baselines(reader);
     if (reader->file->needs_design) evd_sheet_ask_for_design(reader);
     if (reader->sheet_count > reader->table_count) drop_repeated_omissions(reader);
+    evd_sheet_list_bad_variances(reader);
     report_losses(reader);
 }
 

@@ -143,6 +143,15 @@ struct evd_imported_omission *evd_sheet_add_omission(struct evd_sheet_reader *re
     return NULL;
 }
 
+void evd_sheet_omit_summary(struct evd_sheet_reader *reader, struct evd_text where, struct evd_text reason) {
+    struct evd_imported_review *review = &reader->review;
+    if (reader->summary_count == MOST_OMISSIONS) return;
+    const size_t at = reader->summary_count++, moved = review->omission_count - at;
+    (void)EVD_SHEET_APPEND(reader, review->omissions, review->omission_count);
+    memmove(review->omissions + at + 1, review->omissions + at, moved * sizeof *review->omissions);
+    review->omissions[at] = (struct evd_imported_omission){.where = where, .reason = reason};
+}
+
 void evd_sheet_omit(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
                     const struct evd_sheet_row *row, const char *reason) {
     struct evd_imported_omission *omission = evd_sheet_add_omission(reader);

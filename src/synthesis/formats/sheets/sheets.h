@@ -146,6 +146,9 @@ struct evd_sheet_reader {
     size_t spelling_count;
     struct evd_sheet_turns *turns;
     size_t turns_count;
+    struct evd_sheet_bad_variances *bad_variances;
+    size_t bad_variance_count;
+    size_t summary_count; /* the first of the omissions */
 };
 
 /** Append a zeroed element to an array of the arena, and return it. Earlier pointers into the array become stale. */
@@ -199,6 +202,9 @@ void evd_sheet_omit_column(struct evd_sheet_reader *reader, const struct evd_res
 
 /** The next line of the list of omissions. NULL if the list is full. */
 struct evd_imported_omission *evd_sheet_add_omission(struct evd_sheet_reader *reader);
+
+/** After all rows are read: an omission that comes before those of single rows, which could crowd it out. */
+void evd_sheet_omit_summary(struct evd_sheet_reader *reader, struct evd_text where, struct evd_text reason);
 
 /** Refuse the file if `count` has reached the limit. */
 bool evd_sheet_has_room(struct evd_sheet_reader *reader, size_t count, size_t limit, const char *what);

@@ -9,11 +9,20 @@ import { headingRows, tableOf, widthOf } from './sheet';
 /** Their ids have the number of a column or a row. */
 const BY_POSITION = ['column', 'value', 'which', 'raised', 'sum'];
 
-/** Each column's headings, and how many columns before it have the same. */
+const isSameText = (a = '', b = '') => a.trim().toLowerCase() === b.trim().toLowerCase();
+
+/** As `madeFor` has it: "Mean (2 of 3)" among equal headings, which an inserted block would leave in their places. */
+function numbered(headings: (string | undefined)[], at: number): string {
+  const equal = headings.flatMap((heading, index) => (isSameText(heading, headings[at]) ? index : []));
+  const heading = headings[at] ?? '';
+  return equal.length > 1 ? `${heading} (${equal.indexOf(at) + 1} of ${equal.length})` : heading;
+}
+
+/** Each column's headings, and its place among those that have the same. */
 function headingsOf(table: Table, firstRow = table.firstRow ?? 2): string[] {
   const rows = headingRows(table, firstRow);
   const texts = Array.from({ length: widthOf(table) }, (_, at) => rows.map(({ cells }) => cells[at] ?? '').join('\n'));
-  return texts.map((text, at) => `${text}\n${texts.slice(0, at).filter((each) => each === text).length}`);
+  return texts.map((_, at) => numbered(texts, at));
 }
 
 /** `lost` names the skipped rows that have no equal in the new file. */
@@ -72,8 +81,6 @@ export function carriedOver(choices: Choices, before: Table[], after: Table[]): 
   };
 }
 
-const isSameText = (a = '', b = '') => a.trim().toLowerCase() === b.trim().toLowerCase();
-
 /** Follows `madeFor` as far as that is unambiguous. The daemon asks about the rest. */
 function followed(recipe: Recipe, tables: Table[]): Recipe {
   const { madeFor } = recipe;
@@ -100,7 +107,11 @@ export function reused(kept: Recipe[], given: Answers, tables: Table[]): Choices
   const recipes = kept.map((recipe) => followed(recipe, tables));
   const fits = (recipe: Recipe) =>
     [...usedColumns(recipe)].every((column) => {
-      const heading = tableOf(tables, recipe)?.columns.find(({ letter }) => letter === column)?.heading;
+      const columns = tableOf(tables, recipe)?.columns ?? [];
+      const heading = numbered(
+        columns.map((each) => each.heading),
+        columns.findIndex(({ letter }) => letter === column),
+      );
       return isSameText(heading, recipe.madeFor?.[column] ?? heading);
     });
   const unseen = ['differences', 'changed', ...(kept.every(fits) ? [] : BY_POSITION)];

@@ -4,10 +4,11 @@ import { valueHeading } from './recipe-name';
 import type { Preview } from './use-preview';
 import type { Selection } from './use-selection';
 
-type Props = { preview: Preview; selection: Selection; at: number };
+type Props = { preview: Preview; selection: Selection; indexes: number[] };
 
 /** Asks by the headings of the arms' columns, and puts the answer into the recipe. */
-export function ControlQuestion({ preview: { recipes, report }, selection, at }: Props) {
+export function ControlQuestion({ preview: { recipes, report }, selection, indexes }: Props) {
+  const at = indexes[0]!;
   const recipe = recipes[at]!;
   return (
     <section class="result-card">
@@ -18,7 +19,11 @@ export function ControlQuestion({ preview: { recipes, report }, selection, at }:
             {recipe.arms!.map((slots, arm) => {
               const heading = valueHeading({ ...recipe, slots, arms: [] }, report!.tables);
               return (
-                <button key={arm} type="button" onClick={() => selection.editEach([at], (now) => setControl(now, arm))}>
+                <button
+                  key={arm}
+                  type="button"
+                  onClick={() => selection.editEach(indexes, (now) => setControl(now, arm))}
+                >
                   {armName(recipe, arm)}
                   {heading && `, with ${heading}`}
                 </button>

@@ -136,3 +136,19 @@ export function likelyOwner(recipe: Recipe, column: string, slot: string): Owner
   });
   return ranked.sort((a, b) => b.need - a.need || a.left - b.left)[0]!.at;
 }
+
+/** The recipes that lack a control. A baseline follows the recipe that it was made from, so one answer settles both. */
+export function openControls(recipes: Recipe[]): number[][] {
+  const keyOf = ({ sheet, rows, slots, arms = [] }: Recipe) =>
+    JSON.stringify([sheet, rows, slots?.['outcome'], arms.map((arm) => [arm['arm'], arm['participants']])]);
+  const groups: number[][] = [];
+  recipes.forEach((recipe, at) => {
+    if (!lacksControl(recipe)) return;
+    const fitting = groups.filter(
+      ([first]) => canHaveBaseline(recipes[first!]!) && keyOf(recipes[first!]!) === keyOf(recipe),
+    );
+    if (textOf(recipe.slots?.['score']) === 'baseline' && fitting.length === 1) fitting[0]!.push(at);
+    else groups.push([at]);
+  });
+  return groups;
+}

@@ -59,11 +59,19 @@ export function ResultCard({ preview, selection, result, asked, isNext }: Props)
         {!lacksPlot && (isDone ? <Badge tone="good">Confirmed</Badge> : <Badge tone="warn">Unconfirmed</Badge>)}
       </div>
       {lacksPlot && <p>{['It has no plot.', ...whyNoPlot(report!, result.recipes, result)].join(' ')}</p>}
-      {shownPlots.map(({ analysis, sentence, sketchSvg, forestSvg }) => (
+      {shownPlots.map(({ analysis, reviewer, sentence, sketchSvg, forestSvg }) => (
         <div>
           {analysis.name !== name && <h3>{analysis.name}</h3>}
-          <p>{sentence}</p>
-          {(sketchSvg ?? forestSvg) && <PreviewPlot title={analysis.name} svg={(sketchSvg ?? forestSvg)!} />}
+          <p>
+            {reviewer && <strong>Rows of {reviewer}: </strong>}
+            {sentence}
+          </p>
+          {(sketchSvg ?? forestSvg) && (
+            <PreviewPlot
+              title={reviewer ? `${analysis.name}, by ${reviewer}` : analysis.name}
+              svg={(sketchSvg ?? forestSvg)!}
+            />
+          )}
         </div>
       ))}
       {lacksPlot && warnings}

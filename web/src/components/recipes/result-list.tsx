@@ -7,7 +7,7 @@ import { ControlQuestion } from './control-question';
 import { FileQuestions } from './file-questions';
 import { NotTakenCard } from './not-taken-card';
 import { ProblemNote } from './problem-note';
-import { lacksComparison, lacksControl } from './recipe';
+import { lacksComparison, openControls } from './recipe';
 import { isAboutOneArm, kindOf, type Question } from './report';
 import { ResultGroup } from './result-group';
 import { RESULT_NEEDS, ResultNeeds } from './result-needs';
@@ -28,7 +28,7 @@ export function ResultList({ preview, selection }: { preview: Preview; selection
   const asked = useRef(new Set<string>()).current;
   for (const question of [...report.questions, ...results.flatMap(({ questions }) => questions)])
     if (question.open && !isShownByResults(question)) asked.add(question.id);
-  const withoutControl = [...recipes.keys()].filter((at) => lacksControl(recipes[at]!));
+  const withoutControl = openControls(recipes);
   // No answer closes the question `columns`: only a recipe does.
   const others = fileQuestions(report, results).filter(
     ({ id }) => kindOf(id) !== 'columns' && (id !== 'control' || withoutControl.length === 0),
@@ -70,8 +70,8 @@ export function ResultList({ preview, selection }: { preview: Preview; selection
   return (
     <>
       {report.obstacle && recipes.length > 0 && <Note tone="warn">{report.obstacle}</Note>}
-      {withoutControl.map((at) => (
-        <ControlQuestion key={at} preview={preview} selection={selection} at={at} />
+      {withoutControl.map((indexes) => (
+        <ControlQuestion key={indexes[0]} preview={preview} selection={selection} indexes={indexes} />
       ))}
       {open.length > 0 && (
         <section class="result-card">

@@ -30,7 +30,7 @@ export type Result = {
 
 /** Their ids end in the name of an outcome. */
 const OF_OUTCOME =
-  'direction event spread average limits measure scale error fraction scales spelling proportion effect ratio paired baselines';
+  'direction event spread average limits measure scale error fraction scales spelling proportion effect ratio paired baselines controls';
 /** Their ids end in the name of a sheet. */
 const OF_SHEET =
   'differences hidden struck hiddenColumns marks repeats sections totals sharedControl equalRows pairing';

@@ -41,6 +41,7 @@ export const SETTINGS: Record<Setting, string> = {
   measure: 'Effect measure',
   unit: 'Unit or scale',
   better: 'Direction of benefit',
+  neitherBetter: 'Direction of benefit',
   event: 'Event',
   scales: 'Other units or scales',
   score: 'Final scores or changes',

@@ -37,6 +37,9 @@ struct evd_text evd_time_with_effect(struct evd_text time, size_t number, struct
 /** What a reader is told of such a time: "12 weeks", or nothing. Any other time stays as it is. */
 struct evd_text evd_time_without_effect(struct evd_text time);
 
+/** "Baseline (for Effect 2)": the time of a baseline that belongs to the scores at just this time. */
+struct evd_text evd_baseline_for(struct evd_text time, struct evd_arena *arena);
+
 /** Also with the number of an effect. */
 bool evd_time_is_baseline(struct evd_text time);
 

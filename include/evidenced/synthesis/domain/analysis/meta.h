@@ -16,7 +16,7 @@ enum {
     EVD_META_REQUESTED_FUNNEL_MIN_STUDIES = 3,
     EVD_META_FEW_STUDIES = 5,
     EVD_META_PREDICTION_MIN_STUDIES = 5,
-    EVD_META_MOST_CORRELATED_ROWS = 200, /* of one study, whose cost is cubic in them */
+    EVD_META_MOST_CORRELATED_ROWS = 500, /* of one study, whose cost is cubic in them */
     EVD_META_OTHER_CORRELATIONS = 2
 };
 
@@ -50,6 +50,7 @@ struct evd_meta_settings {
     enum evd_meta_totals totals;
     bool omits_subgroup_test; /* set it if subgroups share participants */
     bool omits_leave_one_out; /* no row's `without` is then fitted */
+    bool omits_checks;        /* neither the funnel plot with its test nor other correlations are then calculated */
     bool requests_funnel;     /* also below EVD_META_FUNNEL_MIN_STUDIES */
     struct evd_asymmetry_methods asymmetry;
     /* Optional: other rows for the overall total, as when doses are shown apart but their shared control counts once.
@@ -210,7 +211,7 @@ struct evd_meta_result {
     bool has_shared_samples;                      /* some estimable rows of the correlated model share participants */
     struct evd_meta_other_correlation *other_correlations;
     size_t other_correlation_count;
-    bool is_too_large_to_leave_out;        /* studies have so many correlated rows that leave-one-out is not done */
+    bool is_too_large_to_leave_out;        /* it has so many rows that leave-one-out is not done */
     const struct evd_meta_result *by_glmm; /* the totals of a double-arcsine analysis by a GLMM; otherwise NULL */
 };
 

@@ -6,8 +6,12 @@
 #include "evidenced/synthesis/domain/analysis/meta.h"
 #include "evidenced/synthesis/domain/wording/name_list.h"
 
-/* In a pooled study's explanation, before each of its results that has no row. */
-#define EVD_RESULT_NOT_USED "Not used:"
+/* A result of a pooled study that has no row, and needs attention. */
+struct evd_unused_result {
+    evd_uuid study;
+    struct evd_text label, why; /* a sentence, which may be empty */
+    struct evd_unused_result *next;
+};
 
 /* Why a total over the subgroups might count somebody twice. Of several reasons, the last here is given. */
 enum evd_analysis_overlap {
@@ -47,6 +51,7 @@ struct evd_pooling {
     struct evd_text only_subgroup; /* "Women" or "Rats or Mice", if the total is of no others; may be empty */
     struct evd_text restricted_to; /* "Species: Mouse"; empty without restrictions */
     struct evd_texts subgroup_order;
+    struct evd_unused_result *unused; /* a list */
     enum evd_analysis_overlap overlap;
     const struct evd_sd_donors *donors;    /* NULL unless SDs are taken from other studies */
     struct evd_uuids retracted;            /* the studies with rows that have a retracted report */
@@ -64,6 +69,11 @@ struct evd_pooling *evd_analysis_pool(const struct evd_analysis *analysis, const
 /** The same without leave-one-out, whose time grows with the square of the rows, and without offers of conversions. */
 struct evd_pooling *evd_analysis_pool_totals(const struct evd_analysis *analysis, const struct evd_analysis_plan *plan,
                                              const struct evd_review_data *data, struct evd_arena *arena);
+
+/** Also without the test of asymmetry and other correlations, each of which costs as much as a correlated total. */
+struct evd_pooling *evd_analysis_pool_unchecked(const struct evd_analysis *analysis,
+                                                const struct evd_analysis_plan *plan,
+                                                const struct evd_review_data *data, struct evd_arena *arena);
 
 /** Does it make another comparison, or lie outside the restrictions? Then the analysis does not miss it. */
 bool evd_analysis_study_is_outside(const struct evd_analysis_study *study);

@@ -52,9 +52,6 @@ struct evd_imported_project *evd_imported_project_plan(const struct evd_imported
                                                        evd_uuid form, struct evd_arena *arena,
                                                        struct evd_arena *scratch);
 
-/** A project has this study only if its own file made that form. */
-evd_uuid evd_imported_first_study_id(evd_uuid form);
-
 /** The id of a study's report. Report 0 is the main one, and stands for the study. */
 evd_uuid evd_imported_report_id(const struct evd_imported_project *project, size_t study, size_t report);
 

@@ -55,6 +55,7 @@ struct evd_imported_outcome {
     struct evd_text name, unit;
     enum evd_outcome_format format;
     enum evd_benefit_direction better;
+    bool is_neither_better;     /* as a person has said */
     enum evd_event_value event; /* only where the file or a person says whether the event is wanted */
     enum evd_score_type score;
     enum evd_effect_measure estimate_type; /* of the format `estimate` */

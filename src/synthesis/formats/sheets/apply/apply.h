@@ -299,6 +299,9 @@ void evd_sheet_note_score(struct evd_sheet_reader *reader, const struct evd_shee
 /** Where changes are calculated, take out each baseline that went to another study or arm than its row's scores. */
 void evd_sheet_drop_stray_baselines(struct evd_sheet_reader *reader);
 
+/** Where a study has several effects, names each baseline for the final scores in its row. */
+void evd_sheet_tie_baselines(struct evd_sheet_reader *reader);
+
 /* scales.c: after the studies are finished. */
 void evd_sheet_ask_about_scales(struct evd_sheet_reader *reader);
 
@@ -362,5 +365,16 @@ void evd_sheet_finish_arms(struct evd_sheet_reader *reader);
 
 /** The name that a row's outcome is read as: an earlier, nearly equal one if a person says that they are the same. */
 struct evd_text evd_sheet_outcome_spelling(struct evd_sheet_reader *reader, struct evd_text name);
+
+/* controls.c: after the arms are grouped. */
+void evd_sheet_separate_controls(struct evd_sheet_reader *reader);
+
+/* variances.c */
+
+/** Notes the row if its variance leaves the result without a usable spread. */
+void evd_sheet_check_variance(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                              const struct evd_sheet_numbers *numbers, const struct evd_sheet_result *result);
+
+void evd_sheet_list_bad_variances(struct evd_sheet_reader *reader);
 
 #endif

@@ -3,11 +3,12 @@
 
 #include "evidenced/base/array.h"
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
+#include "evidenced/synthesis/domain/analysis/meta.h"
 #include "evidenced/synthesis/domain/results/control_name.h"
 
 #include <assert.h>
 
-enum { MOST_REPEATS = 200, MOST_ARMS = 2 * MOST_REPEATS };
+enum { MOST_REPEATS = EVD_META_MOST_CORRELATED_ROWS, MOST_ARMS = 2 * MOST_REPEATS };
 
 /* Recipes with one outcome share its analysis. */
 static void take_pool(struct evd_sheet_reader *reader, const struct evd_imported_outcome *given,

@@ -92,3 +92,76 @@ void evd_sheet_drop_stray_baselines(struct evd_sheet_reader *reader) {
     for (size_t at = 0; at < reader->review.study_count; at++)
         drop_strays(reader, &reader->review.studies[at]);
 }
+
+enum { SEVERAL = EVD_IMPORTED_RESULTS + 1 }; /* instead of a result's index */
+
+/* Of an arm's scores on one scale: those at `time` in the result's row, or those of all rows if it is NULL. */
+static size_t *series_position(struct evd_sheet_reader *reader, const struct evd_imported_study *study,
+                               const struct evd_imported_result *result, const struct evd_text *time) {
+    const struct evd_imported_outcome *outcome = &reader->review.outcomes[result->outcome];
+    char kind[sizeof "series -9223372036854775808 18446744073709551615"];
+    (void)snprintf(kind, sizeof kind, "series %lld %zu", time == NULL ? -1 : (long long)result->row, result->arm);
+    const struct evd_text names[] = {study->label,     outcome->name, outcome->unit,
+                                     result->subgroup, result->sheet, time == NULL ? EVD_TEXT("") : *time};
+    return evd_sheet_position(reader, kind, names, EVD_COUNT_OF(names));
+}
+
+static struct evd_text occasion_of(const struct evd_imported_result *result) {
+    return evd_time_is_baseline(result->time) ? EVD_TEXT("Baseline") : evd_time_without_effect(result->time);
+}
+
+static bool may_be_tied(const struct evd_sheet_reader *reader, const struct evd_imported_result *result) {
+    const struct evd_imported_outcome *outcome = &reader->review.outcomes[result->outcome];
+    return outcome->pools_changes && outcome->has_correlated_rows && result->arm != EVD_IMPORTED_NONE &&
+           outcome->format >= EVD_REPORTED_AS_MEAN_SD && outcome->format <= EVD_REPORTED_AS_MEDIAN;
+}
+
+static bool have_same_numbers(const struct evd_imported_result *a, const struct evd_imported_result *b) {
+    for (size_t i = 0; i < EVD_IMPORTED_NUMBERS; i++)
+        if (!evd_text_equal(a->numbers[i], b->numbers[i])) return false;
+    return true;
+}
+
+static void index_series(struct evd_sheet_reader *reader, const struct evd_imported_study *study, size_t at) {
+    const struct evd_imported_result *result = &study->results[at];
+    const struct evd_text occasion = occasion_of(result);
+    size_t *of_row = series_position(reader, study, result, &occasion),
+           *of_all = series_position(reader, study, result, NULL);
+    if (*of_row == EVD_IMPORTED_NONE) *of_row = at;
+    if (*of_row != SEVERAL && !have_same_numbers(&study->results[*of_row], result)) *of_row = SEVERAL;
+    if (*of_all == EVD_IMPORTED_NONE) *of_all = at;
+    if (*of_all != SEVERAL && study->results[*of_all].row != result->row) *of_all = SEVERAL;
+}
+
+/* A baseline that serves several times of its row is copied for each. */
+static void tie_in(struct evd_sheet_reader *reader, struct evd_imported_study *study) {
+    const size_t count = study->result_count;
+    const struct evd_text at_baseline = EVD_TEXT("Baseline");
+    bool *is_tied = NULL;
+    for (size_t i = 0; i < count; i++)
+        if (may_be_tied(reader, &study->results[i])) index_series(reader, study, i);
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_imported_result *final = &study->results[i];
+        if (!may_be_tied(reader, final) || evd_time_is_baseline(final->time)) continue;
+        const struct evd_text occasion = occasion_of(final), time = evd_baseline_for(final->time, reader->arena);
+        size_t baseline = *series_position(reader, study, final, &at_baseline);
+        if (baseline >= count || *series_position(reader, study, final, &occasion) == SEVERAL ||
+            *series_position(reader, study, final, NULL) != SEVERAL)
+            continue;
+        if (is_tied == NULL) is_tied = EVD_NEW_ARRAY(reader->arena, bool, count);
+        if (is_tied[baseline]) {
+            const struct evd_imported_result copy = study->results[baseline];
+            if (!evd_sheet_has_room(reader, reader->result_count++, EVD_IMPORTED_RESULTS, "results")) return;
+            baseline = study->result_count;
+            *EVD_SHEET_APPEND(reader, study->results, study->result_count) = copy;
+        } else {
+            is_tied[baseline] = true;
+        }
+        study->results[baseline].time = time;
+    }
+}
+
+void evd_sheet_tie_baselines(struct evd_sheet_reader *reader) {
+    for (size_t at = 0; at < reader->review.study_count && !reader->source->failed; at++)
+        tie_in(reader, &reader->review.studies[at]);
+}

@@ -398,6 +398,7 @@ static size_t read_groups(struct evd_sheet_reader *reader, const struct evd_shee
         name_arm(reader, place, block, group, &ret_results[count]);
         if (!take_raw_numbers(reader, columns, &numbers, &ret_results[count])) continue;
         use_numbers(place, &numbers, &ret_results[count]);
+        evd_sheet_check_variance(reader, place, &numbers, &ret_results[count]);
         take_level(reader, place, block, group, &ret_results[count++].outcome);
     }
     if ((count > 1 && has_same_participants(reader, block, common.outcome.name)) ||
@@ -437,6 +438,7 @@ static size_t read_groups(struct evd_sheet_reader *reader, const struct evd_shee
         result->result.adjusted_for = covariates;
     }
     use_numbers(place, &numbers, result);
+    evd_sheet_check_variance(reader, place, &numbers, result);
     take_level(reader, place, block, 0, &result->outcome);
     return 1;
 }

@@ -27,6 +27,21 @@ static struct evd_text label_in(const struct evd_result_sheet *sheet, const stru
                     : EVD_TEXT("");
 }
 
+/* As "Mean (2 of 3)" if other columns have it too, because an inserted block would then leave it in its place. */
+static struct evd_text heading_of(const struct evd_result_sheet *sheet, const struct evd_sheet_column *own,
+                                  struct evd_arena *arena) {
+    enum { NUMBERS_BYTES = 20 };
+    const struct evd_text heading = kept(own->name);
+    size_t place = 0, count = 0;
+    EACH_COLUMN(column, sheet) {
+        count += evd_text_equal_ignoring_case(kept(column->name), heading);
+        if (column == own) place = count;
+    }
+    if (count == 1) return heading;
+    return strip(evd_text_print(arena, EVD_TEXT_FMT " (%zu of %zu)",
+                                EVD_TEXT_ARG(evd_text_cut(heading, KEPT_BYTES - NUMBERS_BYTES)), place, count));
+}
+
 /* What the recipe's letters and skipped rows are in this table. */
 static struct evd_recipe_part present_names(const struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet,
                                             const struct evd_recipe *recipe) {
@@ -37,8 +52,8 @@ static struct evd_recipe_part present_names(const struct evd_sheet_reader *reade
         slots[recipe->filters[i].column] = EVD_HOLDS_EXCLUSION;
     EACH_COLUMN(column, sheet)
     if (slots[column->index] != 0)
-        *EVD_SHEET_APPEND(reader, names.map, names.map_count) =
-            (struct evd_recipe_pair){evd_column_letter(column->index, reader->arena), kept(column->name)};
+        *EVD_SHEET_APPEND(reader, names.map, names.map_count) = (struct evd_recipe_pair){
+            evd_column_letter(column->index, reader->arena), heading_of(sheet, column, reader->arena)};
     for (size_t i = 0; i < recipe->skipped_count && i < MOST_ROWS; i++)
         if (i == 0 || recipe->skipped[i] != recipe->skipped[i - 1])
             *EVD_SHEET_APPEND(reader, names.map, names.map_count) =
@@ -47,9 +62,19 @@ static struct evd_recipe_part present_names(const struct evd_sheet_reader *reade
     return names;
 }
 
-static bool has_heading(const struct evd_result_sheet *sheet, struct evd_text heading) {
-    EACH_COLUMN(column, sheet)
-    if (heading.size_bytes > 0 && evd_text_equal_ignoring_case(kept(column->name), heading)) return true;
+/* With or without its place among equal ones. */
+static bool has_heading(const struct evd_result_sheet *sheet, struct evd_text former) {
+    size_t end = former.size_bytes;
+    while (end > 0 && former.bytes[end - 1] != '(')
+        end--;
+    const bool is_numbered = end > 0 && end < former.size_bytes && is_digit(former.bytes[end]);
+    const struct evd_text bare = is_numbered ? strip(head(former, end - 1)) : former;
+    EACH_COLUMN(column, sheet) {
+        const struct evd_text heading = kept(column->name);
+        if (former.size_bytes > 0 &&
+            (evd_text_equal_ignoring_case(heading, former) || evd_text_equal_ignoring_case(heading, bare)))
+            return true;
+    }
     return false;
 }
 

@@ -498,12 +498,14 @@ END_TEST
 START_TEST(one_row_more_than_the_limit_pools_nothing_and_names_the_limit) {
     const struct example example = {.settings = MD ",'model':'inverseVariance'", .arms = TWO, .results = {PAIR(1)}};
     evd_arena_init(&arena, EVD_LIMIT_CALL_ARENA_BYTES);
-    ck_assert_uint_eq(pool_copies(&example, 1000)->meta.overall.row_count, 1000);
-    const struct evd_pooling *pooling = pool_copies(&example, 1001);
+    const struct evd_meta_result *largest = &pool_copies(&example, 5000)->meta;
+    ck_assert_uint_eq(largest->overall.row_count, 5000);
+    ck_assert(largest->is_too_large_to_leave_out && !largest->row_results->has_cook_distance);
+    const struct evd_pooling *pooling = pool_copies(&example, 5001);
     ck_assert_str_eq(summary_of(pooling), "tooMany!");
-    ck_assert_uint_eq(pooling->excess_row_count, 1001);
+    ck_assert_uint_eq(pooling->excess_row_count, 5001);
     ck_assert_str_eq(pooling->view.warning.bytes,
-                     "Nothing is pooled, because the studies give 1001 rows and an analysis is limited to 1,000.");
+                     "Nothing is pooled, because the studies give 5001 rows and an analysis is limited to 5,000.");
     evd_arena_done(&arena);
 }
 END_TEST

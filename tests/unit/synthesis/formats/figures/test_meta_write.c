@@ -354,9 +354,9 @@ END_TEST
 
 START_TEST(too_many_rows_name_the_limit) {
     analyse_trials(0);
-    report.excess_row_count = 1001;
-    HAS(FOREST, "1,001 rows, more than the limit of 1,000");
-    HAS(METHODS, "1,001 rows, more than the limit of 1,000");
+    report.excess_row_count = 5001;
+    HAS(FOREST, "5,001 rows, more than the limit of 5,000");
+    HAS(METHODS, "5,001 rows, more than the limit of 5,000");
     LACKS(METHODS, "No study");
 }
 END_TEST

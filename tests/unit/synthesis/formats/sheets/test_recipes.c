@@ -361,6 +361,41 @@ START_TEST(a_recipe_notices_that_its_columns_or_skipped_rows_have_moved) {
 }
 END_TEST
 
+START_TEST(a_recipe_notices_a_block_that_repeats_its_headings) {
+#define ONCE  CASES(",'madeFor':{'A':'Study','B':'Cases','C':'N'}")
+#define TWICE CASES(",'madeFor':{'A':'Study','B':'Cases (1 of 2)','C':'N (1 of 2)'}")
+    static const struct example examples[] = {{"Study,Cases,N,Cases,N\nA,1,9,2,9", TWICE, ""},
+                                              {"Study,Cases,N,Cases,N\nA,1,9,2,9", ONCE, "changed:1"},
+                                              {"Study,Cases,N,Cases,N,Cases,N\nA,3,9,1,9,2,9", TWICE, "changed:1"},
+                                              {"Study,Cases,N\nA,2,9", TWICE, "changed:1"}};
+    struct evd_arena arena;
+    evd_arena_init(&arena, 192 * EVD_MIB);
+    for (size_t i = 0; i < EVD_COUNT_OF(examples); i++)
+        ck_assert_int_eq(strstr(file_text(file_of(&examples[i], &arena), &arena), "? changed:1\n") != NULL,
+                         examples[i].expected[0] != '\0');
+    evd_arena_done(&arena);
+}
+END_TEST
+
+START_TEST(recipes_that_are_too_long_to_keep_are_named) {
+    struct evd_arena arena;
+    struct evd_buffer recipes = {.arena = &arena};
+    evd_arena_init(&arena, 192 * EVD_MIB);
+    for (int i = 0; i < 1500; i++)
+        evd_buffer_print(&recipes,
+                         "%c{'slots':{'study':'A','events':'B','participants':'C'},'where':[{'column':'A','not':['%"
+                         "0300d','%0300d']}]}",
+                         i == 0 ? '[' : ',', i, -i);
+    evd_buffer_print(&recipes, "]");
+    const struct example example = {.file = "Study,Cases,N\nA,1,9",
+                                    .recipes = evd_text_copy(&arena, evd_buffer_text(&recipes)).bytes};
+    const struct evd_imported_review review = review_of(example, false, &arena);
+    ck_assert_uint_gt(review.recipes.size_bytes, EVD_LIMIT_IMPORT_LINE_BYTES);
+    ck_assert_ptr_nonnull(strstr(review.omissions->reason.bytes, "does not keep them"));
+    evd_arena_done(&arena);
+}
+END_TEST
+
 START_TEST(only_a_slot_gives_a_design) {
     static const char file[] = "Study,Cases,N,Design\nA,1,9,Crossover trial in adults";
     struct evd_arena arena;
@@ -473,12 +508,12 @@ START_TEST(a_study_with_too_many_effects_is_named) {
     struct evd_table_refusal refusal;
     evd_arena_init(&arena, 192 * EVD_MIB);
     evd_buffer_print(&rows, "p,q,r");
-    for (int i = 0; i <= 200; i++)
+    for (int i = 0; i <= 500; i++)
         evd_buffer_print(&rows, "\nLund 2020,%d,999", i);
     const struct example example = {.file = evd_text_copy(&arena, evd_buffer_text(&rows)).bytes,
                                     .recipes = CASES(",'repeats':'effects'")};
     ck_assert(!read_review_file(file_of(&example, &arena), &arena, &review, &refusal));
-    ck_assert_ptr_nonnull(strstr(refusal.message.bytes, "Lund 2020 has more than 200 rows for one outcome"));
+    ck_assert_ptr_nonnull(strstr(refusal.message.bytes, "Lund 2020 has more than 500 rows for one outcome"));
     evd_arena_done(&arena);
 }
 END_TEST
@@ -512,8 +547,9 @@ EVD_TEST_MAIN("formats: recipes", estimates_are_of_the_arms_whose_control_was_an
               an_order_pairs_only_arms_with_equally_many_results, sizes_that_add_up_beside_other_means_are_no_total,
               every_proposed_recipe_can_be_sent_back, a_row_shares_the_first_parts_of_a_name_with_the_row_above,
               a_number_in_a_map_or_a_filter_is_the_same_however_it_is_written, each_recipe_keeps_its_own_members,
-              a_recipe_notices_that_its_columns_or_skipped_rows_have_moved, only_a_slot_gives_a_design,
-              a_person_chooses_between_the_arms_and_an_estimate_that_differs,
+              a_recipe_notices_that_its_columns_or_skipped_rows_have_moved,
+              a_recipe_notices_a_block_that_repeats_its_headings, recipes_that_are_too_long_to_keep_are_named,
+              only_a_slot_gives_a_design, a_person_chooses_between_the_arms_and_an_estimate_that_differs,
               what_no_recipe_reads_asks_nothing_and_is_listed_once, a_wrong_recipe_is_refused_by_its_member,
               a_preview_counts_each_recipes_rows, a_proposal_gives_each_spread_to_one_result,
               descriptions_that_no_form_has_room_for_are_listed)

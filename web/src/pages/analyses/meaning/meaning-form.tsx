@@ -1,10 +1,10 @@
 import { useState } from 'preact/hooks';
-import { isUpgradePending } from '../../../api/upgrade';
+import { isUpgradePending, RELEASE_LEVEL } from '../../../api/upgrade';
 import { DirectionField } from '../../../components/outcome-list/direction-field';
 import { EVENT_WAITS, EventFields } from '../../../components/outcome-list/event-fields';
 import { measureOf } from '../../../rules/analysis';
 import { basisOfAnalysis, type Direction, type OutcomeEvent } from '../../../rules/outcome-meaning';
-import { Form } from '../../../ui/controls';
+import { Button, Form } from '../../../ui/controls';
 import type { Definition } from '../definition';
 
 export type Answer = { event: OutcomeEvent | undefined } | { direction: Direction | undefined };
@@ -15,9 +15,10 @@ type Props = {
   /** Where the answer is stored. */
   home: string;
   onSubmit: (answer: Answer) => Promise<unknown>;
+  onNeither: () => Promise<unknown>;
 };
 
-export function MeaningForm({ definition, outcome, group, home, onSubmit }: Props) {
+export function MeaningForm({ definition, outcome, group, home, onSubmit, onNeither }: Props) {
   const [event, setEvent] = useState<OutcomeEvent>();
   const [direction, setDirection] = useState<Direction>();
   const measure = measureOf(definition);
@@ -51,6 +52,7 @@ export function MeaningForm({ definition, outcome, group, home, onSubmit }: Prop
           />
         )}
       </Form>
+      {!isUpgradePending(RELEASE_LEVEL) && <Button onClick={onNeither}>Neither side is better</Button>}
     </div>
   );
 }

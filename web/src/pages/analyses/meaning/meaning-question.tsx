@@ -38,6 +38,7 @@ export function MeaningQuestion({ result, sorting }: { result: Result; sorting: 
       group={treatedGroupText(definition, sorting)}
       home={listed ? 'in the Protocol, for every analysis of this outcome' : 'with this analysis'}
       onSubmit={store}
+      onNeither={() => update({ neitherBetter: true })}
     />
   );
 }
