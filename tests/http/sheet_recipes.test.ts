@@ -63,7 +63,7 @@ test('an analysis can have over 1,000 rows, and a study over 200', async () => {
   );
   const { report } = await preview({ pool: 'SMD', repeats: 'effects' }, FILE + rows.join(''));
   assert.deepEqual([report.recipeResults![0]!.taken, report.analyses[0]!.studyCount], [1010, 85]);
-  assert.match(report.plots![0]!.sentence, /1,?010 comparisons/);
+  assert.match(report.plots![0]!.sentence, /1,?010 effect sizes/);
 });
 
 test('means are pooled as their ratio, also where the sheet has its logarithm', async () => {
@@ -202,10 +202,20 @@ test('each treatment is compared with each control once a person says so', async
   const answers = { direction: 'lower', arms: 'together', 'arm:Control diary': 'Control' };
   const combined = await totalsOf(file, recipes, answers);
   assert.ok(combined.report.questions.find(({ id }) => id === 'controls:Pain')!.open);
-  assert.match(combined.report.plots![0]!.sentence, /from 2 comparisons/);
+  assert.match(combined.report.plots![0]!.sentence, /from 2 effect sizes/);
   const { report, totals } = await totalsOf(file, recipes, { ...answers, controls: 'each' });
   assert.deepEqual([totals, report.notTaken], [[['MD', 1, -2.5]], []]);
-  assert.match(report.plots![0]!.sentence, /from 4 comparisons/);
+  assert.match(report.plots![0]!.sentence, /from 4 effect sizes/);
+
+  const withBaselines = rowsOf(
+    'Lund 2020,Yoga,4,2,50,10,2',
+    'Lund 2020,Control,5,2,50,9,2',
+    'Lund 2020,Control diary,7,2,50,20,2',
+  );
+  const before = [{ arm: 'B', mean: 'F', sd: 'G', participants: 'E' }];
+  const both = [...recipes, { ...recipes[0], slots: ofPain({ score: { text: 'baseline' } }), arms: before }];
+  const changes = await totalsOf(withBaselines, both, { ...answers, controls: 'each', baselines: 'change' });
+  assert.deepEqual(changes.totals, [['MD', 1, 2.5]]);
 });
 
 test('a variance that is 0 or negative is named, and never replaced by one from the sizes', async () => {

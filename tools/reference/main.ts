@@ -1,11 +1,17 @@
-// reference [--check]: writes the tables in docs/api that are made from the sources, or checks that they are up to date.
+// reference [--check]: writes the tables that are made from the sources, or checks that they are up to date.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { columnsPage } from './columns';
 import { findingsPage } from './findings';
 import { limitsPage } from './limits';
-import { questionsPage } from './questions';
+import { questionKindsModule, questionsPage } from './questions';
 
-const PAGES = { limits: limitsPage, findings: findingsPage, questions: questionsPage, columns: columnsPage };
+const PAGES = {
+  'docs/api/limits.md': limitsPage,
+  'docs/api/findings.md': findingsPage,
+  'docs/api/questions.md': questionsPage,
+  'docs/api/columns.md': columnsPage,
+  'web/src/components/recipes/question-kinds.ts': questionKindsModule,
+};
 
 function update(path: string, page: string): void {
   if (existsSync(path) && readFileSync(path, 'utf8') === page) return;
@@ -13,9 +19,9 @@ function update(path: string, page: string): void {
   writeFileSync(path, page);
 }
 
-for (const [name, make] of Object.entries(PAGES)) {
+for (const [path, make] of Object.entries(PAGES)) {
   try {
-    update(`docs/api/${name}.md`, make());
+    update(path, make());
   } catch (error) {
     console.error((error as Error).message);
     process.exitCode = 1;

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { External } from '../support/adoption.js';
 import { Caller, type Schemas } from '../support/caller.js';
-import { RECIPE, UNNAMED, withLine } from '../support/recipes.js';
+import { RECIPE, UNNAMED, answerList, withLine } from '../support/recipes.js';
 import { Review } from '../support/review.js';
 import { estimatesOf, importFile, revManFile } from '../support/revman.js';
 import { body } from '../support/screening.js';
@@ -65,8 +65,9 @@ testUpgrade(
     const admin = new Caller(daemon, 'evidenced:create-project');
     const heading = 'Study,Country,Outcome,n.e,mean.e,sd.e,n.c,mean.c,sd.c';
     const text = [heading, 'Lund 2020,Norway,Pain,50,6,4,50,8,4', 'Berg 2019,Chile,,,,,,,'].join('\n');
+    const answers = encodeURIComponent(JSON.stringify(answerList({ direction: 'lower' })));
     const file = { text, headers: { 'Content-Type': 'text/csv' } };
-    const { id } = await body(admin.ask('POST', '/v1/project-imports?answer=direction=lower', file));
+    const { id } = await body(admin.ask('POST', `/v1/project-imports?answers=${answers}`, file));
     const review = Review.of(daemon, admin, id);
     const stages: Schemas['StageView'][] = (await body(admin.get(`${review.path}/stages`))).items;
     const form = stages.find(({ formId }) => formId)!.formId!;

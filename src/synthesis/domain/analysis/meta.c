@@ -129,8 +129,10 @@ static void add_other_correlations(struct evd_meta_result *result, struct evd_me
 static void survey_correlated(struct evd_meta_result *result, const struct evd_meta_table *table,
                               struct evd_arena *arena) {
     result->has_shared_samples = evd_correlated_has_shared_samples(table);
-    result->is_too_large_to_leave_out |= evd_correlated_is_too_large_to_leave_out(table);
-    if (!result->settings.omits_checks) add_other_correlations(result, *table, arena);
+    const struct evd_correlated_excess excess = evd_correlated_excess_of(table);
+    result->is_too_large_to_leave_out |= excess.to_leave_out;
+    result->is_too_large_to_refit = excess.to_refit && result->has_shared_samples;
+    if (!result->settings.omits_checks && !excess.to_refit) add_other_correlations(result, *table, arena);
 }
 
 static struct evd_meta_result analyse(struct evd_meta_settings settings, const struct evd_meta_row *rows, size_t count,

@@ -384,7 +384,11 @@ static struct evd_text warning_of(const struct run *run) {
         return EVD_TEXT("There is no meta-regression, because the form does not ask one of its questions as a number "
                         "or a choice about the study, the experiment or the arm.");
     const struct evd_text refusal = evd_pooling_regression_refusal(meta, run->rules.arena);
-    return refusal.size_bytes > 0 ? refusal : evd_analysis_rows_similar_times(&run->rows);
+    if (refusal.size_bytes > 0) return refusal;
+    if (meta->is_too_large_to_refit)
+        return EVD_TEXT("The total is not repeated with other correlations, because its studies have so many rows. "
+                        "To try one, change the analysis's correlation.");
+    return evd_analysis_rows_similar_times(&run->rows);
 }
 
 static struct evd_text subgroup_heading(const struct run *run) {

@@ -8,6 +8,8 @@
 
 /* The number of studies, times the sum of the cubes of their rows. */
 static const double MOST_LEAVE_ONE_OUT_WORK = 5e8;
+/* That sum alone. Two studies of the largest size are within it. */
+static const double MOST_REFITTED_WORK = 3e8;
 
 bool evd_correlated_make_robust(const struct evd_meta_table *table, const struct evd_mixed_fit *solved,
                                 struct evd_meta_fit *fit) {
@@ -57,7 +59,7 @@ bool evd_correlated_has_shared_samples(const struct evd_meta_table *table) {
     return false;
 }
 
-bool evd_correlated_is_too_large_to_leave_out(const struct evd_meta_table *table) {
+struct evd_correlated_excess evd_correlated_excess_of(const struct evd_meta_table *table) {
     const struct evd_mixed_data data = evd_meta_table_data(table);
     double studies = 0, cubes = 0;
     for (size_t first = 0, end; first < data.row_count; first = end) {
@@ -66,5 +68,6 @@ bool evd_correlated_is_too_large_to_leave_out(const struct evd_meta_table *table
         cubes += size * size * size;
         studies++;
     }
-    return studies * cubes > MOST_LEAVE_ONE_OUT_WORK;
+    return (struct evd_correlated_excess){.to_leave_out = studies * cubes > MOST_LEAVE_ONE_OUT_WORK,
+                                          .to_refit = cubes > MOST_REFITTED_WORK};
 }

@@ -14,7 +14,12 @@ void evd_correlated_count_heads(const struct evd_meta_table *table, size_t subgr
 /** Do two of the rows share participants? */
 bool evd_correlated_has_shared_samples(const struct evd_meta_table *table);
 
-/** Would a fit without each of their studies take more than about a second? */
-bool evd_correlated_is_too_large_to_leave_out(const struct evd_meta_table *table);
+/* What would take more than about a second. */
+struct evd_correlated_excess {
+    bool to_leave_out; /* a fit without each of their studies */
+    bool to_refit;     /* one with another correlation */
+};
+
+struct evd_correlated_excess evd_correlated_excess_of(const struct evd_meta_table *table);
 
 #endif

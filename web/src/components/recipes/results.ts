@@ -1,4 +1,5 @@
 // A preview's results, each with the questions that concern it.
+import { CHOOSES_ROWS, OF_OUTCOME, OF_SHEET } from './question-kinds';
 import {
   kindOf,
   subjectOf,
@@ -28,17 +29,7 @@ export type Result = {
   open: Question[];
 };
 
-/** Their ids end in the name of an outcome. */
-const OF_OUTCOME =
-  'direction event spread average limits measure scale error fraction scales spelling proportion effect ratio paired baselines controls';
-/** Their ids end in the name of a sheet. */
-const OF_SHEET =
-  'differences hidden struck hiddenColumns marks repeats sections totals sharedControl equalRows pairing';
-/** Another answer would pool other rows, so a proposal is not enough. */
-const CHOOSE_ROWS =
-  'twice hidden struck hiddenColumns totals sum equalRows equalControls sharedControl repeats experiments namesakes suffixes spelling arms subgroups code';
-
-const isOneOf = (kinds: string, { id }: Question) => kinds.split(' ').includes(kindOf(id));
+const isOneOf = (kinds: string[], { id }: Question) => kinds.includes(kindOf(id));
 
 export const isAboutColumn = ({ id }: Question): boolean => kindOf(id) === 'column';
 
@@ -46,7 +37,7 @@ export const isAboutColumn = ({ id }: Question): boolean => kindOf(id) === 'colu
 export const isConfirmable = (question: Question): boolean =>
   Boolean(question.doubt && question.proposal) &&
   question.proposal === question.answer &&
-  !isOneOf(CHOOSE_ROWS, question);
+  !isOneOf(CHOOSES_ROWS, question);
 
 /** It is open, and Confirm does not answer it. */
 export const mustAnswer = (question?: Question): boolean => Boolean(question?.open && !isConfirmable(question));
@@ -76,7 +67,7 @@ function withDifference(listed: Difference[], added: Difference): Difference[] {
 
 /** The results' cards stand for these, by their plots and by the columns that they list. */
 export const isShownByResults = (question: Question): boolean =>
-  isOneOf('recipes differences', question) && isConfirmable(question);
+  isOneOf(['recipes', 'differences'], question) && isConfirmable(question);
 
 const outcomeKey = (question: Question) =>
   (question.outcome ?? (isOneOf(OF_OUTCOME, question) ? subjectOf(question.id) : '')).toLowerCase();
@@ -123,7 +114,7 @@ export function resultsOf(report: Report, answers: Answers = {}): Result[] {
   for (const question of questions) {
     const result = results.get(outcomeKey(question));
     if (!result || isAboutColumn(question) || isShownByResults(question)) continue;
-    if (isOneOf('direction event', question) && !result.direction) result.direction = question;
+    if (isOneOf(['direction', 'event'], question) && !result.direction) result.direction = question;
     else result.questions.push(question);
   }
   const keys = new Set(results.keys());

@@ -1,14 +1,11 @@
 // What a recipe takes from its rows, and why it may give no plot.
 import type { Recipe } from '@evidenced/client';
 import { count } from '../../rules/format';
+import { HOLDS_ROWS } from './question-kinds';
 import { columnIndex, columnOf, hasSlot, usesOf } from './recipe';
 import { kindOf, subjectOf, type RecipeResult, type Report, type Row } from './report';
 import type { Result } from './results';
 import { ARM_NUMBERS, PRECISION, slotName, VALUES } from './slots';
-
-/** Until such a question is answered, the daemon takes none of the rows that it is about. */
-const HOLD_ROWS =
-  'spread average limits measure scale error separator repeats pairing sections fraction sum squared value';
 
 /** Whether an open question may hold back rows of this recipe. */
 export function awaitsAnswer({ questions, tables, recipeResults = [] }: Report, own: RecipeResult): boolean {
@@ -16,7 +13,7 @@ export function awaitsAnswer({ questions, tables, recipeResults = [] }: Report, 
   const known = [...tables.map(({ name }) => name), ...recipeResults.flatMap(namesOf)];
   const mayBeOwn = (subject: string) => !subject || namesOf(own).includes(subject) || !known.includes(subject);
   return questions.some(
-    ({ id, open, doubt }) => open && !doubt && HOLD_ROWS.split(' ').includes(kindOf(id)) && mayBeOwn(subjectOf(id)),
+    ({ id, open, doubt }) => open && !doubt && HOLDS_ROWS.includes(kindOf(id)) && mayBeOwn(subjectOf(id)),
   );
 }
 

@@ -211,6 +211,7 @@ struct evd_meta_result {
     bool has_shared_samples;                      /* some estimable rows of the correlated model share participants */
     struct evd_meta_other_correlation *other_correlations;
     size_t other_correlation_count;
+    bool is_too_large_to_refit;            /* with other correlations */
     bool is_too_large_to_leave_out;        /* it has so many rows that leave-one-out is not done */
     const struct evd_meta_result *by_glmm; /* the totals of a double-arcsine analysis by a GLMM; otherwise NULL */
 };

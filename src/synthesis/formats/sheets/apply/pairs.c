@@ -128,9 +128,10 @@ static void index_series(struct evd_sheet_reader *reader, const struct evd_impor
     size_t *of_row = series_position(reader, study, result, &occasion),
            *of_all = series_position(reader, study, result, NULL);
     if (*of_row == EVD_IMPORTED_NONE) *of_row = at;
+    const bool is_first_of_row = *of_row == at;
     if (*of_row != SEVERAL && !have_same_numbers(&study->results[*of_row], result)) *of_row = SEVERAL;
     if (*of_all == EVD_IMPORTED_NONE) *of_all = at;
-    if (*of_all != SEVERAL && study->results[*of_all].row != result->row) *of_all = SEVERAL;
+    if (*of_all != SEVERAL && (study->results[*of_all].row != result->row || !is_first_of_row)) *of_all = SEVERAL;
 }
 
 /* A baseline that serves several times of its row is copied for each. */

@@ -364,10 +364,11 @@ END_TEST
 START_TEST(a_recipe_notices_a_block_that_repeats_its_headings) {
 #define ONCE  CASES(",'madeFor':{'A':'Study','B':'Cases','C':'N'}")
 #define TWICE CASES(",'madeFor':{'A':'Study','B':'Cases (1 of 2)','C':'N (1 of 2)'}")
-    static const struct example examples[] = {{"Study,Cases,N,Cases,N\nA,1,9,2,9", TWICE, ""},
-                                              {"Study,Cases,N,Cases,N\nA,1,9,2,9", ONCE, "changed:1"},
-                                              {"Study,Cases,N,Cases,N,Cases,N\nA,3,9,1,9,2,9", TWICE, "changed:1"},
-                                              {"Study,Cases,N\nA,2,9", TWICE, "changed:1"}};
+    static const struct example examples[] = {
+        EXAMPLE("Study,Cases,N,Cases,N\nA,1,9,2,9", TWICE, ""),
+        EXAMPLE("Study,Cases,N,Cases,N\nA,1,9,2,9", ONCE, "changed:1"),
+        EXAMPLE("Study,Cases,N,Cases,N,Cases,N\nA,3,9,1,9,2,9", TWICE, "changed:1"),
+        EXAMPLE("Study,Cases,N\nA,2,9", TWICE, "changed:1")};
     struct evd_arena arena;
     evd_arena_init(&arena, 192 * EVD_MIB);
     for (size_t i = 0; i < EVD_COUNT_OF(examples); i++)
@@ -381,11 +382,11 @@ START_TEST(recipes_that_are_too_long_to_keep_are_named) {
     struct evd_arena arena;
     struct evd_buffer recipes = {.arena = &arena};
     evd_arena_init(&arena, 192 * EVD_MIB);
-    for (int i = 0; i < 1500; i++)
+    for (int i = 0; i < 1900; i++)
         evd_buffer_print(&recipes,
-                         "%c{'slots':{'study':'A','events':'B','participants':'C'},'where':[{'column':'A','not':['%"
-                         "0300d','%0300d']}]}",
-                         i == 0 ? '[' : ',', i, -i);
+                         "%c{'slots':{'study':'A','events':'B','participants':'C','unit':{'text':'%0300d'},'outcome':{'"
+                         "text':'%0300d'}}}",
+                         i == 0 ? '[' : ',', i, i);
     evd_buffer_print(&recipes, "]");
     const struct example example = {.file = "Study,Cases,N\nA,1,9",
                                     .recipes = evd_text_copy(&arena, evd_buffer_text(&recipes)).bytes};
