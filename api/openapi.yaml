@@ -45883,6 +45883,11 @@ components:
           maxLength: 1048576
           x-max-bytes: 1048576
           description: What it pools, and its total.
+        warning:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: As in the analysis's result.
         modelNote:
           type: string
           maxLength: 600
@@ -54558,6 +54563,14 @@ components:
             $ref: "#/components/schemas/FileDifference"
           description: For each outcome of a sheet, the columns in which its rows differ. Those most likely to change a meaning
             come first.
+        unusedAnswers:
+          type: array
+          maxItems: 100
+          items:
+            type: string
+            maxLength: 400
+            x-max-bytes: 400
+          description: The ids of the first 100 answers that nothing asked for. They may be mistyped.
         doubtCount:
           type: integer
           format: int64

@@ -283,6 +283,10 @@ static enum evd_ctl_exit preview_and_import(struct evd_ctl *ctl, struct evd_text
         show_report(ctl, response.json);
     }
     if (is_last) (void)evd_ctl_print_json(ctl, &response);
+    const json_t *unused = json_object_get(response.json, "unusedAnswers");
+    for (size_t i = 0; is_ready && i < json_array_size(unused); i++)
+        evd_ctl_complain(ctl, "Nothing asked for the answer to “%s”. Check its id.",
+                         json_string_value(json_array_get(unused, i)));
     status = explain_preview(ctl, response.json);
     const long long omission_count = number(response.json, "notTakenCount");
     const enum evd_ctl_exit saved = evd_ctl_recipes_save(ctl, response.json);

@@ -382,6 +382,15 @@ test('choices are not carried over to a file with a further block of the same he
   assert.equal(carriedOver({ ...NO_CHOICES, recipes }, before, after), undefined);
 });
 
+test('n follows the events of one group', () => {
+  const recipe = edit.assign(
+    edit.assign({ slots: { study: 'A' }, arms: [{}, {}] }, 'B', 'events', 'row'),
+    'C',
+    'participants',
+  );
+  assert.equal(recipe.slots!['participants'], 'C');
+});
+
 test('a recipe and its baseline are asked for their control together', () => {
   const isControl = { text: 'unknown' };
   const arms = ['B', 'C'].map((mean) => ({ mean, participants: 'D', isControl }));

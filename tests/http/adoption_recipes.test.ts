@@ -93,6 +93,13 @@ test('the preview reads each reviewer’s rows apart, and counts them all', asyn
   );
 });
 
+test('a load names an answer whose subject the file lacks', async () => {
+  const { load } = await setUp();
+  const answers = [...DESIGN, ...answerList({ 'direction:Pian': 'higher' })];
+  const { omissions } = await load({ ...LINE, answers }, UNNAMED, 'dryRun=true');
+  assert.match(JSON.stringify(omissions), /Nothing asked for the answer to “direction:Pian”/);
+});
+
 test('recipes load a table, and the project keeps those of its latest loads', async () => {
   const { review, external, load, kept } = await setUp();
   await load(LINE, UNNAMED, 'dryRun=true');

@@ -232,6 +232,34 @@ test('a variance that is 0 or negative is named, and never replaced by one from 
   ]);
 });
 
+test('a total outside the range of its rows has a warning', async () => {
+  const rows = ['Lund', 'Berg', 'Moe'].flatMap((name) => [`${name} 2020,1,0.01`, `${name} 2020,1.1,1`]);
+  const slots = ofPain({ estimate: 'B', variance: 'C', measure: { text: 'MD' } });
+  const { report } = await totalsOf(rowsOf(...rows), [{ slots, repeats: 'effects' }], { direction: 'lower' });
+  assert.match(report.plots![0]!.warning!, /outside the range of its rows/);
+});
+
+test('more times than an analysis holds stop the import', async () => {
+  const rows = Array.from(
+    { length: 501 },
+    (_, at) => `Lund ${2000 + (at % 6)},${at},2,50,5,2,50,${1 + (at % 6)} weeks`,
+  );
+  const { report } = await totalsOf(rowsOf(...rows), [{ slots: ofPain({ time: 'H' }), arms, repeats: 'effects' }]);
+  assert.match(report.obstacle!, /“Pain” has more than 500 times/);
+});
+
+test('an answer that nothing asked for is named', async () => {
+  const answers = {
+    direction: 'lower',
+    'direction:Pian': 'higher',
+    'column:8': 'ignore',
+    kind: 'intervention',
+    contorl: 'x',
+  };
+  const { report } = await totalsOf(rowsOf('Lund 2020,4,2,50,5,2,50,x'), [{ slots: ofPain(), arms }], answers);
+  assert.deepEqual(report.unusedAnswers, ['direction:Pian', 'contorl']);
+});
+
 test('a full list of omissions still says what a plot lacks', async () => {
   const empty = Array.from({ length: 1100 }, () => 'Lund 2020,,,,,,,x');
   const file = rowsOf('Lund 2020,4,2,50,5,2,50', 'Berg 2019,4,,50,5,,50', ...empty, 'Moe 2021,4,2,50,,,');

@@ -89,7 +89,7 @@ export function questionsPage(): string {
   const roles = rowsOf(`${SHEETS}/roles.def`);
   const slots = roles.map(({ values: [, slot, name] }) => [code(slot!), name!]);
   return page('Questions about tables', `the tables in ${code(SHEETS)}`, [
-    'Answer with `--answer ID=VALUE`. An id without its second part answers all of its kind, so `direction=lower` covers `direction:Pain`.',
+    'Answer with `--answer ID=VALUE`. An id without its second part answers all of its kind, so `direction=lower` covers `direction:Pain`. The report names an answer that nothing asked for.',
     ...questions(),
     '## Slots',
     'What a column can hold, in a [recipe](recipes.md) or in an answer to `column`.',

@@ -28,6 +28,7 @@ enum {
     EVD_LEVEL_IDS = 8,              /* level 7 lines picked outcomes up by name, and refuses a request with ids */
     EVD_LEVEL_METHODS = 8,          /* level 7 reports every test, and refuses a request that names a main analysis */
     EVD_LEVEL_LARGE_FIGURES = 8,    /* level 7 takes a larger figure or version than it could store for damage */
+    EVD_LEVEL_LARGE_ANALYSES = 8,   /* level 7 takes a version with over 1,000 rows in an analysis for damage */
     EVD_LEVEL_EDITIONS = 8,         /* level 7 refuses a form with the edition of a tool or the code of an item */
     EVD_LEVEL_LOAD_RECIPES = 8,     /* a load stores its recipes, a collection that level 7 does not know */
     EVD_LEVEL_FRACTIONAL_SIZES = 8, /* level 7 refuses a form whose n is a decimal, and does not read its answers */

@@ -377,6 +377,20 @@ struct evd_imported_review *evd_load_results_read_reviewer(struct evd_load *load
     return NULL;
 }
 
+/* A general answer is often given in case it is needed. One that names its subject may be mistyped. */
+static void report_unused_answers(struct evd_load *load, const bool *is_used) {
+    enum { ID_BYTES = 100 };
+    const struct evd_import_line *given = &load->results.given;
+    struct evd_arena *arena = load->call->arena;
+    for (size_t i = 0; i < given->answer_count && load->file.report.omissions.count < LISTED_REASONS; i++) {
+        const struct evd_text id = evd_text_cut(given->answers[i].id, ID_BYTES);
+        if (is_used[i] || id.size_bytes == 0 || memchr(id.bytes, ':', id.size_bytes) == NULL) continue;
+        const struct evd_text reason =
+            evd_text_print(arena, "Nothing asked for the answer to “" EVD_TEXT_FMT "”", EVD_TEXT_ARG(id));
+        evd_bulk_report_omission(&load->file.report, reason.bytes, 0, arena);
+    }
+}
+
 bool evd_load_results_open(struct evd_load *load) {
     struct evd_call *call = load->call;
     if (!evd_load_may_be_results(load)) return false;
@@ -386,6 +400,7 @@ bool evd_load_results_open(struct evd_load *load) {
     const struct evd_texts reviewers = evd_load_results_reviewers(load, &file.only_column);
     const bool is_demanded = evd_load_demands_results(load);
     const bool asks_doubts = evd_call_argument(call, &evd_parameter_ask_doubts).number != 0;
+    bool *is_used = EVD_NEW_ARRAY(call->arena, bool, load->results.given.answer_count);
     evd_errors_init(errors, call->arena);
     for (size_t at = 0; at < reviewers.count; at++) {
         const struct evd_imported_review *review = evd_load_results_read_reviewer(load, &file, reviewers, at, &refusal);
@@ -398,11 +413,14 @@ bool evd_load_results_open(struct evd_load *load) {
         for (size_t i = 0; i < review->question_count; i++)
             if (review->questions[i].is_open || (asks_doubts && is_doubt_of_load(&review->questions[i])))
                 add_question(errors, &review->questions[i]);
+        for (size_t i = 0; i < load->results.given.answer_count; i++) /* they are the file's first choices */
+            is_used[i] = is_used[i] || evd_imported_choice_is_used(review, file.choices, i);
         if (load->results.recipes == NULL) load->results.recipes = evd_kept_recipes_of(review, call->arena);
         report_unread(load, review, file.only_column);
         report_doubts(load, review);
         add_studies(load, review, reviewers.items[at]);
     }
+    report_unused_answers(load, is_used);
     if (load->results.count == 0 && errors->total == 0) (void)evd_errors_note(errors, EVD_TEXT(""), EVD_ERROR_EMPTY);
     load->file.refusal = errors->total > 0 ? evd_errors_outcome(errors) : evd_ok();
     return true;

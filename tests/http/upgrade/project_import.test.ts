@@ -6,7 +6,7 @@ import { RECIPE, UNNAMED, answerList, withLine } from '../support/recipes.js';
 import { Review } from '../support/review.js';
 import { estimatesOf, importFile, revManFile } from '../support/revman.js';
 import { body } from '../support/screening.js';
-import { testUpgrade, upgrade, verified } from '../support/upgrade.js';
+import { replace, testUpgrade, upgrade, verified } from '../support/upgrade.js';
 
 testUpgrade(
   'a new trial under the name of another comparison’s outcome is a finding',
@@ -85,3 +85,12 @@ testUpgrade(
     await verified(review);
   },
 );
+
+testUpgrade('a version with over 1,000 rows waits for the activation', { from: ['0.7.0'] }, async ({ daemon }) => {
+  const rows = Array.from({ length: 1001 }, (_, at) => `Trial ${at},Falls,${1 + (at % 9)},50`);
+  await Review.create(daemon);
+  await replace(daemon, null, { activation: 'hold' });
+  const { review } = await importFile(daemon, ['Study,Outcome,Cases,N', ...rows].join('\n'));
+  const saved = await review.admin.post(`${review.path}/versions`, { name: 'Published' });
+  assert.match(saved.text, /notActivated/);
+});

@@ -86,6 +86,7 @@ types:
       analyses: "The file's analyses, or else those that its results suggest."
       totalsCompared: How many totals and subtotals the file states.
       totalsDiffering: How many of those differ from the computed ones.
+      unusedAnswers: The ids of the first 100 answers that nothing asked for. They may be mistyped.
       notTaken: The first 1000 things in the file that the project does not have.
       notTakenCount: How many there are in all.
       plots: "One for each of `analyses`, in that order."
@@ -130,6 +131,7 @@ types:
       outcome: "The name of its outcome, as `differences` and `questions` have it."
       reviewer: "In a load with a column of reviewers, whose rows it pools. Each has plots of their own, up to 200 in all."
       sentence: "What it pools, and its total."
+      warning: "As in the analysis's result."
       modelNote: "Its model and its kind of interval, in a sentence. Absent if nothing is pooled."
       better: "As in the analysis's definition."
       combinedRows: The labels of the rows in which several arms of one side are combined.

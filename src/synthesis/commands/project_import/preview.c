@@ -95,6 +95,17 @@ static int64_t count_outcomes(const struct evd_imported_review *review) {
     return count;
 }
 
+static struct evd_texts unused_answers(const struct evd_review_source *source, struct evd_arena *arena) {
+    enum { MOST = 100 };
+    struct evd_texts ids = {0};
+    for (size_t i = 0; i < source->choice_count && ids.count < MOST; i++) {
+        if (evd_imported_choice_is_used(source->project->review, source->choices, i)) continue;
+        if (ids.items == NULL) ids.items = EVD_NEW_ARRAY(arena, struct evd_text, MOST);
+        ids.items[ids.count++] = evd_text_cut(source->choices[i].id, EVD_LIMIT_NAME_BYTES);
+    }
+    return ids;
+}
+
 struct evd_project_import_report *evd_review_source_report(const struct evd_review_source *source, bool is_preview,
                                                            struct evd_arena *arena) {
     const struct evd_imported_project *project = source->project;
@@ -125,6 +136,7 @@ struct evd_project_import_report *evd_review_source_report(const struct evd_revi
         add_reading(report, project->review, arena);
     else
         add_receipt_recipes(report, project->review, arena);
+    if (project->obstacle.size_bytes == 0) report->unused_answers = unused_answers(source, arena);
     add_studies(report, project->review, arena);
     add_analyses(report, project, !is_preview, arena);
     return report;
@@ -188,6 +200,7 @@ static void add_plots(struct evd_call *call, struct evd_project_import_report *r
         plot->outcome = analysis->definition->outcomes.items[0];
         plot->sentence = evd_text_copy(arena, outline.sentence);
         if (outline.model.size_bytes > 0) plot->model = evd_text_copy(arena, outline.model);
+        if (pooling->view.warning.size_bytes > 0) plot->warning = evd_text_copy(arena, pooling->view.warning);
         plot->combined_rows = combined_rows_of(&pooling->meta, arena);
         plot->better = analysis->definition->better;
         plot->row_correlation = analysis->definition->row_correlation;

@@ -64,6 +64,20 @@ static enum evd_reading_source source_of(const struct evd_imported_question *que
     return EVD_READING_READ;
 }
 
+bool evd_imported_choice_is_used(const struct evd_imported_review *review, const struct evd_imported_choice *choices,
+                                 size_t at) {
+    const struct evd_text id = choices[at].id;
+    if (review->is_choice_used != NULL && review->is_choice_used[at]) return true;
+    for (size_t i = 0; i < review->question_count; i++) {
+        const struct evd_text asked = review->questions[i].id;
+        if ((asked.size_bytes == id.size_bytes ||
+             (asked.size_bytes > id.size_bytes && asked.bytes[id.size_bytes] == ':')) &&
+            evd_text_equal_ignoring_case((struct evd_text){asked.bytes, id.size_bytes}, id))
+            return true;
+    }
+    return false;
+}
+
 void evd_imported_readings_list(const struct evd_imported_review *review, const struct evd_imported_choice *choices,
                                 size_t choice_count, struct evd_arena *arena, struct evd_import_details *details) {
     static const enum evd_reading_source order[] = {EVD_READING_GIVEN, EVD_READING_ASSUMED, EVD_READING_READ};

@@ -381,9 +381,11 @@ bool evd_result_sheets_read(const struct evd_review_file *file, struct evd_arena
         return false;
     }
     evd_uuid_map_init(&reader.positions, arena, EXPECTED_NAMES);
+    reader.is_choice_used = EVD_NEW_ARRAY(arena, bool, file->choice_count);
     reader.source = evd_source_open(file->content, evd_sheet_choice(&reader, EVD_TEXT("encoding")),
                                     (struct evd_page_eviction){0}, arena);
     if (!reader.source->failed) read_file(&reader);
+    reader.review.is_choice_used = reader.is_choice_used;
     if (reader.source->failed)
         *ret_refusal = reader.source->error;
     else

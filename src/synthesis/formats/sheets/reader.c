@@ -80,8 +80,10 @@ struct evd_text evd_sheet_choice(const struct evd_sheet_reader *reader, struct e
     const size_t cut_pass = 2;
     for (size_t pass = 0; pass < EVD_COUNT_OF(ids); pass++)
         for (size_t i = 0; i < reader->file->choice_count; i++)
-            if (names_question(reader->file->choices[i].id, ids[pass], pass == cut_pass))
+            if (names_question(reader->file->choices[i].id, ids[pass], pass == cut_pass)) {
+                reader->is_choice_used[i] = true;
                 return strip(reader->file->choices[i].value);
+            }
     return (struct evd_text){0};
 }
 

@@ -148,6 +148,7 @@ struct evd_sheet_reader {
     size_t turns_count;
     struct evd_sheet_bad_variances *bad_variances;
     size_t bad_variance_count;
+    bool *is_choice_used; /* parallel to the file's */
     size_t summary_count; /* the first of the omissions */
 };
 

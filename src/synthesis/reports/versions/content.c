@@ -180,6 +180,18 @@ static struct evd_outcome write_files(struct evd_call *call, const struct evd_ve
     return needs_level ? evd_call_require_level(call, EVD_LEVEL_LARGE_FIGURES) : evd_ok();
 }
 
+static struct evd_outcome refuse_unreadable_rows(struct evd_call *call, const struct evd_version_content *content) {
+    enum { ROWS_OF_LEVEL_7 = 1000 };
+    for (const struct evd_analysis_result *each = content->analyses.items;
+         each < content->analyses.items + content->analyses.count; each++) {
+        bool is_large = each->rows.count > ROWS_OF_LEVEL_7;
+        for (size_t i = 0; i < each->studies.count; i++)
+            is_large |= each->studies.items[i].options.count > ROWS_OF_LEVEL_7;
+        if (is_large) return evd_call_require_level(call, EVD_LEVEL_LARGE_ANALYSES);
+    }
+    return evd_ok();
+}
+
 struct evd_outcome evd_version_draft_read(struct evd_call *call, struct evd_text name, int64_t as_of_ms,
                                           const struct evd_version_draft **ret_draft) {
     struct evd_arena *arena = evd_call_arena(call);
@@ -194,6 +206,7 @@ struct evd_outcome evd_version_draft_read(struct evd_call *call, struct evd_text
     draft.counted.flow->as_of = evd_stamp_ms(call->cut.stamp);
     outcome = evd_version_content_read(call, report, &draft.counted, evd_stamp_ms(call->cut.stamp), &content, &summary);
     if (outcome.code == EVD_OK) outcome = evd_version_analyses_add(call, report->analyses, &content);
+    if (outcome.code == EVD_OK) outcome = refuse_unreadable_rows(call, &content);
     if (outcome.code == EVD_OK) outcome = evd_printed_labels_file(call, report, &draft.labels);
     if (outcome.code != EVD_OK) return outcome;
     draft.summary = summary_of(summary, &content, arena);

@@ -128,6 +128,10 @@ export function likelyOwner(recipe: Recipe, column: string, slot: string): Owner
     if (mayBeItsOwn) return 'row';
   }
   if (arms.length === 0 || (slot === 'spreadKind' && arms.length > 1)) return 'row';
+  // One group's value was chosen, and its other numbers follow it.
+  const hasValue = (own: RecipeSlots) => Object.keys(own).some((each) => VALUES.has(each) && each !== 'estimate');
+  if (!VALUES.has(slot) && slot !== 'arm' && slot !== 'isControl' && hasValue(slots) && !arms.some(hasValue))
+    return 'row';
   const ranked = arms.map((arm, at) => {
     const numbers = Object.keys(arm).filter((each) => ARM_NUMBERS.has(each));
     const columns = (slot in arm ? [slot] : numbers).flatMap((each) => columnsOf(arm[each]));

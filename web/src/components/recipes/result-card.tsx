@@ -35,7 +35,8 @@ export function ResultCard({ preview, selection, result, asked, isNext }: Props)
   const losses = notPooled(report!, result);
   // Where nothing is pooled, a plot's sentence would only repeat the reason.
   const shownPlots = lacksPlot && losses.length > 0 ? [] : plots;
-  const warnings = losses.map((reason) => (
+  const cautions = plots.flatMap(({ analysis, warning }) => (analysis.studyCount > 0 && warning) || []);
+  const warnings = [...new Set([...losses, ...cautions])].map((reason) => (
     <Note key={reason} tone="warn">
       {reason}
     </Note>

@@ -26,4 +26,8 @@ void evd_imported_doubts_plan(const struct evd_imported_review *review, evd_uuid
 void evd_imported_readings_list(const struct evd_imported_review *review, const struct evd_imported_choice *choices,
                                 size_t choice_count, struct evd_arena *arena, struct evd_import_details *details);
 
+/** `choices` are those that the review was read with. One that is not used may have a mistyped id. */
+bool evd_imported_choice_is_used(const struct evd_imported_review *review, const struct evd_imported_choice *choices,
+                                 size_t at);
+
 #endif

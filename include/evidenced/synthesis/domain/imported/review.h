@@ -329,7 +329,8 @@ struct evd_imported_review {
     size_t recipe_count;
     struct evd_imported_choice *recipe_choices; /* the given answers that can be sent with these recipes */
     size_t recipe_choice_count;
-    struct evd_text obstacle; /* only if the file `shows_cells`: why it was not read to its end */
+    const bool *is_choice_used; /* by the reader, also without a question. Parallel to the file's, or NULL */
+    struct evd_text obstacle;   /* only if the file `shows_cells`: why it was not read to its end */
 };
 
 #endif

@@ -176,6 +176,20 @@ static bool may_repeat(struct evd_sheet_reader *reader, const struct evd_sheet_p
                             EVD_TEXT_ARG(place->label), MOST_REPEATS);
 }
 
+/* An analysis lists each effect as a time, and would lose the studies whose times do not fit. */
+static void count_time(struct evd_sheet_reader *reader, const struct evd_sheet_result *result) {
+    const struct evd_text names[] = {result->outcome.name, result->result.time};
+    size_t *seen = evd_sheet_position(reader, "effectTime", names, 2),
+           *count = evd_sheet_position(reader, "effectTimes", names, 1);
+    if (*seen != EVD_IMPORTED_NONE || evd_time_is_baseline(result->result.time)) return;
+    *seen = *count = *count == EVD_IMPORTED_NONE ? 1 : *count + 1;
+    if (*count > EVD_LIMIT_ANALYSIS_NAMES)
+        (void)evd_source_failf(reader->source, EVD_ERROR_TOO_MANY_ROWS,
+                               "“" EVD_TEXT_FMT "” has more than %d times, counting each effect of one time, which is "
+                               "the limit. Read the column of times as a description, or split the outcome by it.",
+                               EVD_TEXT_ARG(evd_text_cut(names[0], EVD_LIMIT_ID_BYTES)), EVD_LIMIT_ANALYSIS_NAMES);
+}
+
 /* The study that takes a row which repeats a result; EVD_IMPORTED_NONE if it is left out. */
 static size_t place_repeat(struct evd_sheet_reader *reader, const struct evd_sheet_place *place, size_t study,
                            const struct evd_sheet_result *results, size_t count) {
@@ -325,6 +339,7 @@ static bool number_effect(struct evd_sheet_reader *reader, const struct evd_shee
         (void)evd_sheet_ask_about_repeats(reader, place, results->arm.size_bytes > 0); /* it stays listed */
     for (size_t i = 0; i < count && (*number > 1 || time.size_bytes == 0); i++)
         results[i].result.time = evd_time_with_effect(time, *number, reader->arena);
+    count_time(reader, results);
     return true;
 }
 
