@@ -382,6 +382,18 @@ test('choices are not carried over to a file with a further block of the same he
   assert.equal(carriedOver({ ...NO_CHOICES, recipes }, before, after), undefined);
 });
 
+test('a baseline keeps the arms of its recipe', () => {
+  const arms = [
+    { arm: { text: 'Intervention' }, participants: 'B', mean: 'F' },
+    { arm: { text: 'Control' }, participants: 'C', mean: 'G' },
+  ];
+  const baseline = edit.assign(edit.assign(edit.baselineOf({ slots: { study: 'A' }, arms }), 'D', 'mean'), 'E', 'mean');
+  assert.deepEqual(baseline.arms, [
+    { ...arms[0], mean: 'D' },
+    { ...arms[1], mean: 'E' },
+  ]);
+});
+
 test('n follows the events of one group', () => {
   const recipe = edit.assign(
     edit.assign({ slots: { study: 'A' }, arms: [{}, {}] }, 'B', 'events', 'row'),

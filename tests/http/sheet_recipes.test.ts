@@ -135,7 +135,7 @@ test('counts join the SMD of their outcome, each by its own direction', async ()
   assert.match(JSON.stringify(empty.report.notTaken), /but not pooled: 1. One is of Moe 2021. Not used/);
 });
 
-test('changes are calculated once a person says so, and never from the baseline of another row', async () => {
+test('changes are calculated once a person says so, and never from the baseline of a repeated row', async () => {
   const before = [
     { mean: 'I', sd: 'J', participants: 'D' },
     { mean: 'K', sd: 'L', participants: 'G' },
@@ -183,7 +183,7 @@ test('each of a study’s effects takes the baseline of its own row', async () =
   const gap = rowsOf('Lund 2020,24,3,50,27,3,50', 'Lund 2020,4,2,50,5,2,50,,9,2,7,2');
   const { totals, report } = await totalsOf(gap, asSmd, answers);
   assert.deepEqual(totals, [['SMD', 1, -1.488]]);
-  assert.match(report.notTaken.at(-1)!.reason, /not pooled: 1\. One is of Lund 2020.*Effect 1/);
+  assert.match(report.notTaken.at(-1)!.reason, /not pooled: 1\. One is of Lund 2020.*Effect 1.* See row 2\.$/);
 
   const twoFinals = [...asSmd, { ...asSmd[0], arms: arms.map((arm) => ({ ...arm, mean: arm.sd })) }];
   assert.equal((await totalsOf(file, twoFinals, answers)).totals[0]![1], 0);
@@ -218,7 +218,7 @@ test('each treatment is compared with each control once a person says so', async
   assert.deepEqual(changes.totals, [['MD', 1, 2.5]]);
 });
 
-test('a variance that is 0 or negative is named, and never replaced by one from the sizes', async () => {
+test('a variance that is 0 or negative is named with its rows', async () => {
   const recipe = {
     slots: ofPain({ estimate: 'B', variance: 'C', measure: { text: 'SMD' } }),
     arms: [{ participants: 'D' }, { participants: 'E' }],
@@ -258,6 +258,26 @@ test('an answer that nothing asked for is named', async () => {
   };
   const { report } = await totalsOf(rowsOf('Lund 2020,4,2,50,5,2,50,x'), [{ slots: ofPain(), arms }], answers);
   assert.deepEqual(report.unusedAnswers, ['direction:Pian', 'contorl']);
+});
+
+test('only rows that no recipe takes are listed', async () => {
+  const file = rowsOf('Lund 2020,4,2,50,5,2,50,a', 'Berg 2019,4,2,50,6,2,50,b', 'Moe 2021,4,2,50,7,2,50,c');
+  const recipes = ['a', 'b'].map((kept) => ({ slots: ofPain(), arms, where: [{ column: 'H', is: [kept] }] }));
+  const { report } = await totalsOf(file, recipes, { direction: 'lower' });
+  assert.deepEqual(report.notTaken, [{ where: 'The file', reason: 'Rows that no recipe takes: 1, from row 4 on.' }]);
+});
+
+test('arms that are pooled with the controls are the study’s controls', async () => {
+  const file = rowsOf('Lund 2020,Yoga,4,2,50', 'Lund 2020,Control diary,5,2,50', 'Lund 2020,Control call,7,2,50');
+  const recipes = [{ slots: ofPain(), arms: [{ arm: 'B', mean: 'C', sd: 'D', participants: 'E' }] }];
+  const answers = {
+    direction: 'lower',
+    arms: 'together',
+    'arm:Control diary': 'Control',
+    'arm:Control call': 'Control',
+  };
+  const { report, totals } = await totalsOf(file, recipes, answers);
+  assert.deepEqual([report.ready, totals], [true, [['MD', 1, -2]]]);
 });
 
 test('a full list of omissions still says what a plot lacks', async () => {

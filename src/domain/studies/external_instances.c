@@ -157,7 +157,7 @@ static void match_by_id(const struct matching *matching, const struct evd_answer
 
 static void match_by_name(struct matching *matching, const struct evd_answer *answer) {
     struct instance *loaded = instance_of(&matching->loaded, answer);
-    if (loaded == NULL || loaded->match != NULL) return;
+    if (loaded == NULL || loaded->match != NULL || evd_text_is_blank(answer->value->text)) return;
     const struct instance *parent = instance_at(&matching->loaded, answer->path, answer->path_count - 1);
     if (answer->path_count > 1 && (parent == NULL || parent->match == NULL)) return;
     const evd_uuid key = namesakes_key(parent == NULL ? NULL : parent->match, loaded);

@@ -2,15 +2,16 @@
 #include "evidenced/base/array.h"
 #include "synthesis/domain/imported/parts.h"
 
-enum { EXPECTED_STUDIES = 64, EXPLANATION_BYTES = 600 };
+enum { EXPECTED_STUDIES = 64, EXPLANATION_BYTES = 600, NAMED_ROWS = 8 };
 
 struct loss {
     const struct evd_analysis_definition *definition;
     evd_uuid key;
     struct evd_text label, explanation;
-    struct evd_text reason; /* empty: the study is pooled, with a warning */
-    bool is_of_result;      /* of a pooled study */
-    struct evd_text result; /* its label */
+    struct evd_text reason;       /* empty: the study is pooled, with a warning */
+    bool is_of_result;            /* of a pooled study */
+    struct evd_text result, time; /* its label, and its time */
+    evd_uuid study;
 };
 
 void evd_imported_losses_init(struct evd_imported_losses *losses, struct evd_arena *arena) {
@@ -24,6 +25,7 @@ static void add_loss(struct evd_imported_losses *losses, struct loss loss) {
     loss.explanation = evd_text_copy(losses->arena, evd_text_cut(loss.explanation, EXPLANATION_BYTES));
     loss.reason = evd_text_copy(losses->arena, loss.reason);
     loss.result = evd_text_copy(losses->arena, loss.result);
+    loss.time = evd_text_copy(losses->arena, loss.time);
     evd_buffer_add(&losses->items, &loss, sizeof loss);
 }
 
@@ -34,6 +36,8 @@ static size_t add_unused(struct evd_imported_losses *losses, struct loss of_stud
     of_study.is_of_result = true;
     for (const struct evd_unused_result *each = pooling->unused; each != NULL; each = each->next) {
         if (!evd_uuid_equal(each->study, study)) continue;
+        of_study.study = study;
+        of_study.time = each->time;
         of_study.result = each->label;
         of_study.explanation = each->why;
         add_loss(losses, of_study);
@@ -94,6 +98,37 @@ static struct evd_text sentence_of(const struct loss *first, size_t count, struc
                           EVD_TEXT_ARG(first->explanation), advice_on(first));
 }
 
+/* 0 unless just one row of the sheet has the study's results at that time. */
+static int64_t row_of(const struct evd_imported_project *project, const struct loss *loss) {
+    const struct evd_imported_review *review = project->review;
+    size_t at = 0;
+    int64_t row = 0;
+    while (at < review->study_count && !evd_uuid_equal(evd_imported_report_id(project, at, 0), loss->study))
+        at++;
+    for (size_t i = 0; at < review->study_count && i < review->studies[at].result_count; i++) {
+        const struct evd_imported_result *each = &review->studies[at].results[i];
+        if (!evd_text_equal(each->time, loss->time) ||
+            !evd_text_equal_ignoring_case(review->outcomes[each->outcome].name, loss->definition->outcomes.items[0]))
+            continue;
+        if (row != 0 && row != each->row) return 0;
+        row = each->row;
+    }
+    return row;
+}
+
+/* " See rows 4, 9 and others.", or nothing if one of them has no row of its own. */
+static struct evd_text rows_of(const struct evd_imported_project *project, const struct loss *const *named,
+                               size_t count, struct evd_arena *arena) {
+    struct evd_buffer out = {.arena = arena};
+    for (size_t i = 0; i < count && i < NAMED_ROWS; i++) {
+        const int64_t row = named[i]->is_of_result ? row_of(project, named[i]) : 0;
+        if (row == 0) return EVD_TEXT("");
+        evd_buffer_print(&out, "%s %lld", i > 0 ? "," : count == 1 ? " See row" : " See rows", (long long)row);
+    }
+    evd_buffer_print(&out, "%s.", count > NAMED_ROWS ? " and others" : "");
+    return evd_buffer_text(&out);
+}
+
 static bool is_alike(const struct loss *a, const struct loss *b) {
     return evd_text_equal(a->reason, b->reason) && a->is_of_result == b->is_of_result &&
            (!a->is_of_result || evd_text_equal(a->explanation, b->explanation));
@@ -106,14 +141,18 @@ void evd_imported_losses_list(const struct evd_imported_losses *losses, struct e
     size_t replaced = 0;
     for (size_t first = 0; first < total; first++) {
         if (is_listed[first] || is_in_other_plot(losses, &items[first])) continue;
+        const struct loss *named[NAMED_ROWS];
         size_t count = 0;
         for (size_t i = first; i < total && items[i].definition == items[first].definition; i++) {
             if (!is_alike(&items[i], &items[first]) || is_in_other_plot(losses, &items[i])) continue;
             is_listed[i] = true;
+            if (count < NAMED_ROWS) named[count] = &items[i];
             count++;
         }
-        const struct evd_imported_omission omission = {.where = items[first].definition->name,
-                                                       .reason = sentence_of(&items[first], count, losses->arena)};
+        const struct evd_imported_omission omission = {
+            .where = items[first].definition->name,
+            .reason = evd_names_join(sentence_of(&items[first], count, losses->arena), "",
+                                     rows_of(project, named, count, losses->arena), losses->arena)};
         /* In a full list it takes the place of a single row, because nothing else says what a plot lacks. */
         const size_t listed = project->omission_count;
         if (listed >= EVD_IMPORTED_LISTED_OMISSIONS && replaced < EVD_IMPORTED_LISTED_OMISSIONS / 4)

@@ -341,6 +341,8 @@ static void read_tables(struct evd_sheet_reader *reader) {
     evd_sheet_find_suffixes(reader); /* in all reviewers' rows, so that each gets the same studies */
     for (size_t at = 0; at < reader->sheet_count; at++)
         select_rows(reader, &reader->sheets[at]);
+    for (size_t at = 0; at < reader->sheet_count && reader->sheet_count > reader->table_count; at++)
+        evd_sheet_note_taken_rows(reader, &reader->sheets[at]);
     read_sheets(reader);
     evd_sheet_check_turns(reader);
     if (reader->source->failed) return;

@@ -1,6 +1,7 @@
 // What a plot takes for granted, and the numbers of the sheet that it does not use.
 import type { Recipe } from '@evidenced/client';
-import { columnIndex, columnsOf, hasSlot, layoutOf, usedColumns } from './recipe';
+import { armName, columnIndex, columnsOf, hasSlot, isBaseline, layoutOf, usedColumns } from './recipe';
+import { valueHeading } from './recipe-name';
 import type { Report } from './report';
 import type { Result } from './results';
 import { sheetOf, tableOf } from './sheet';
@@ -19,7 +20,15 @@ const hasBareEstimate = ({ slots = {} }: Recipe) =>
 
 const comparesMeans = (recipe: Recipe) => hasSlot(recipe, 'mean', 'median') && layoutOf(recipe) !== 'none';
 
-export function assumptionsOf({ recipes = [] }: Report, result: Pick<Result, 'recipes' | 'plots'>): string[] {
+/** Nobody is asked for a baseline's control, so its columns are named. */
+function baselineColumns(recipe: Recipe, tables: Report['tables']): string | false {
+  if (!isBaseline(recipe) || layoutOf(recipe) !== 'beside') return false;
+  const headingOf = (slots: Recipe['slots']) => valueHeading({ ...recipe, slots, arms: [] }, tables);
+  const arms = recipe.arms!.map((slots, at) => `“${headingOf(slots) ?? ''}” for ${armName(recipe, at)}`);
+  return `The baselines are ${arms.join(', ')}.`;
+}
+
+export function assumptionsOf({ recipes = [], tables }: Report, result: Pick<Result, 'recipes' | 'plots'>): string[] {
   const own = result.recipes.flatMap((at) => recipes[at] ?? []);
   const sentences = result.plots.flatMap(
     ({ analysis, better, combinedRows = [], modelNote, rowCorrelation, conversions = {} }) => [
@@ -27,6 +36,7 @@ export function assumptionsOf({ recipes = [] }: Report, result: Pick<Result, 're
         ? `Changes are calculated from the values before and after, with a correlation of ${conversions.changeCorrelation}.`
         : own.some(comparesMeans) &&
           'The arms count as different participants. No change is calculated from values before and after, unless you add each arm’s baseline.',
+      ...own.map((recipe) => conversions.changeCorrelation && baselineColumns(recipe, tables)),
       conversions.changeCorrelation && analysis.measure === 'SMD' && 'Each SMD is divided by the SD of the changes.',
       conversions.changeCorrelation &&
         analysis.measure === 'MD' &&

@@ -17,7 +17,12 @@ type Props = {
   difference?: Difference;
 };
 
-function valuesText({ values, otherRowCount }: Difference): string {
+/** A recipe in whose rows the column is constant does not list it, so the counts hold only for a single recipe. */
+function valuesText({ values, otherRowCount }: Difference, hasCounts: boolean): string {
+  if (!hasCounts)
+    return [...values.map(({ text }) => shownCell(text ?? 'empty')), ...(otherRowCount > 0 ? ['others'] : [])].join(
+      ' · ',
+    );
   const shown = values.map(({ text, rowCount }) => `${shownCell(text ?? 'empty')} (${rowCount})`);
   return [...shown, ...(otherRowCount > 0 ? [count(otherRowCount, 'more row')] : [])].join(' · ');
 }
@@ -53,7 +58,7 @@ export function ColumnDoubt({ preview, selection, recipes, question, difference 
   return (
     <li class={asked && 'open-question'} data-question={asked?.id}>
       {difference ? (
-        <div class="column-values" title={valuesText(difference)}>
+        <div class="column-values" title={valuesText(difference, recipes?.length === 1)}>
           <strong>{asked ? `What does “${name}” hold?` : name}</strong> <small>{valuesText(difference)}</small>
         </div>
       ) : (

@@ -17,6 +17,7 @@ import {
   poolsOf,
   textOf,
   usesOfColumn,
+  isBaseline,
   type Layout,
   type Owner,
   type Use,
@@ -103,7 +104,9 @@ export function assign(recipe: Recipe, column: string, slot: string, chosen?: Ow
     if (!JOINED.has(slot)) return [part];
     return [...parts.filter((each) => slot !== 'arm' || !isText(each)), part];
   });
-  if (chosen === undefined && !hasArmValues(recipe) && hasArmValues(assigned)) return withOpenControl(assigned);
+  const areFirstValues = chosen === undefined && !hasArmValues(recipe) && hasArmValues(assigned);
+  // A baseline keeps the arms of the recipe that it was made from.
+  if (areFirstValues && !isBaseline(recipe)) return withOpenControl(assigned);
   if (!VALUES.has(slot) || canBeOfArm(slot) || hasArmValues(assigned)) return assigned;
   if (slot === 'estimate') return withOwnPrecision(assigned);
   return setLayout(assigned, 'none');

@@ -74,8 +74,10 @@ export const poolsOf = (recipe: Recipe): NonNullable<Recipe['pool']>[] => [
 ];
 
 /** It has two arms' means after the intervention, so a copy can have those before. */
+export const isBaseline = ({ slots }: Recipe): boolean => textOf(slots?.['score']) === 'baseline';
+
 export const canHaveBaseline = (recipe: Recipe): boolean =>
-  hasSlot(recipe, 'mean') && layoutOf(recipe) !== 'none' && textOf(recipe.slots?.['score']) !== 'baseline';
+  hasSlot(recipe, 'mean') && layoutOf(recipe) !== 'none' && !isBaseline(recipe);
 
 export function isControl({ arms = [] }: Recipe, at: number): boolean {
   if (arms.length < 2) return false;
@@ -151,7 +153,7 @@ export function openControls(recipes: Recipe[]): number[][] {
     const fitting = groups.filter(
       ([first]) => canHaveBaseline(recipes[first!]!) && keyOf(recipes[first!]!) === keyOf(recipe),
     );
-    if (textOf(recipe.slots?.['score']) === 'baseline' && fitting.length === 1) fitting[0]!.push(at);
+    if (isBaseline(recipe) && fitting.length === 1) fitting[0]!.push(at);
     else groups.push([at]);
   });
   return groups;

@@ -155,6 +155,9 @@ void evd_sheet_list_unused(struct evd_sheet_reader *reader, const struct evd_res
 /** Does any row name a study that has results? */
 bool evd_sheet_names_known_study(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet);
 
+/** Before several passes over a table are read, so that none lists a row that another takes. */
+void evd_sheet_note_taken_rows(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet);
+
 void evd_sheet_read_rows(struct evd_sheet_reader *reader, struct evd_result_sheet *sheet, bool adds_studies);
 
 /** Does any row of the file have this label? */

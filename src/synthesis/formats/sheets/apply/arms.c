@@ -4,6 +4,7 @@
 #include "evidenced/base/array.h"
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
 #include "evidenced/synthesis/domain/analysis/meta.h"
+#include "evidenced/synthesis/domain/results/arm_name.h"
 #include "evidenced/synthesis/domain/results/control_name.h"
 
 #include <assert.h>
@@ -426,6 +427,17 @@ static void take_stated_controls(struct evd_imported_study *study, const struct 
         study->arms[i].is_control = evd_text_equal_ignoring_case(arms[i].name, arms[last].name);
 }
 
+/* A person who has pooled an arm with the controls is not asked which arm is the control. */
+static void take_grouped_controls(struct evd_sheet_reader *reader, struct evd_imported_study *study,
+                                  const struct evd_sheet_arm *arms) {
+    if (!lacks_control(study) || evd_sheet_choice(reader, EVD_TEXT("control")).size_bytes > 0) return;
+    for (size_t i = 0; i < study->arm_count; i++) {
+        const struct evd_text id =
+            evd_sheet_question_id(reader, "arm", evd_arm_without_dose(arms[i].name, reader->arena));
+        study->arms[i].is_control = equals(evd_sheet_choice(reader, id), "Control");
+    }
+}
+
 /* Offers the arms of the studies that have no control yet. Empty if there are none, or no answer. */
 static struct evd_text ask_for_control(struct evd_sheet_reader *reader, size_t round) {
     enum { MOST_OPTIONS = 200 };
@@ -502,8 +514,11 @@ static void clear_values_of_controls(struct evd_imported_study *study, const str
 
 void evd_sheet_finish_arms(struct evd_sheet_reader *reader) {
     struct evd_imported_review *review = &reader->review;
-    for (size_t at = 0; at < review->study_count; at++)
+    for (size_t at = 0; at < review->study_count; at++) {
         take_stated_controls(&review->studies[at], reader->studies[at].arms);
+        if (equals(evd_sheet_choice(reader, EVD_TEXT("arms")), "together"))
+            take_grouped_controls(reader, &review->studies[at], reader->studies[at].arms);
+    }
     struct evd_text name;
     for (size_t round = 1; (name = ask_for_control(reader, round)).size_bytes > 0; round++)
         for (size_t at = 0; at < review->study_count; at++)

@@ -260,7 +260,7 @@ bool evd_sheet_read_estimate(struct evd_sheet_reader *reader, const struct evd_s
     result->outcome.estimate_type = scale.measure;
     result->outcome.is_ratio_of_means = scale.is_ratio_of_means;
     if (scale.measure == EVD_EFFECT_SMD && !is_ratio(scale) && !has_limits && taken[EVD_MEASURE_SE].size_bytes == 0 &&
-        numbers->of[EVD_HOLDS_VARIANCE].size_bytes == 0 && column->shape == EVD_SHAPE_NUMBER)
+        column->shape == EVD_SHAPE_NUMBER)
         taken[EVD_MEASURE_SE] = se_of_sizes(reader, place, block, result);
     if (!is_ratio(scale)) return true;
     if (scale.is_log) return take_logarithms(reader, place, column, taken);

@@ -310,12 +310,30 @@ static bool pass_over(struct evd_sheet_reader *reader, struct evd_sheet_place *p
     return true;
 }
 
+static size_t *taker_of(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet, int64_t number) {
+    char kind[sizeof "taker -9223372036854775808"];
+    (void)snprintf(kind, sizeof kind, "taker %lld", (long long)number);
+    return evd_sheet_position(reader, kind, &sheet->name, 1);
+}
+
+void evd_sheet_note_taken_rows(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet) {
+    for (size_t at = sheet->first_data_row; at < sheet->row_count; at++)
+        if (!sheet->rows[at].is_filtered) *taker_of(reader, sheet, sheet->rows[at].number) = 0;
+}
+
+static bool is_read_several_times(const struct evd_sheet_reader *reader) {
+    return reader->sheet_count > reader->table_count;
+}
+
 static void list_filtered(struct evd_sheet_reader *reader, const struct evd_result_sheet *sheet, size_t count,
                           int64_t first) {
     if (count == 0) return;
-    const struct evd_text reason =
-        evd_text_print(reader->arena, "Rows that recipe %zu does not take: %zu, from row %lld on.",
-                       sheet->recipe->number + 1, count, (long long)first);
+    const struct evd_text who =
+        is_read_several_times(reader)
+            ? EVD_TEXT("no recipe takes")
+            : evd_text_print(reader->arena, "recipe %zu does not take", sheet->recipe->number + 1);
+    const struct evd_text reason = evd_text_print(reader->arena, "Rows that " EVD_TEXT_FMT ": %zu, from row %lld on.",
+                                                  EVD_TEXT_ARG(who), count, (long long)first);
     evd_sheet_omit(reader, sheet, NULL, reason.bytes);
 }
 
@@ -338,7 +356,10 @@ void evd_sheet_read_rows(struct evd_sheet_reader *reader, struct evd_result_shee
     for (size_t at = sheet->first_data_row; at < sheet->row_count && !reader->source->failed; at++) {
         place.row = &sheet->rows[at];
         if (place.row->is_filtered) {
-            if (pass_over(reader, &place) && filtered++ == 0) first_filtered = place.row->number;
+            const bool is_lost =
+                pass_over(reader, &place) &&
+                (!is_read_several_times(reader) || *taker_of(reader, sheet, place.row->number) == EVD_IMPORTED_NONE);
+            if (is_lost && filtered++ == 0) first_filtered = place.row->number;
             continue;
         }
         const char *skipped = at < end || place.row->filled > 1 ? skip_reason(sheet, place.row) : "The row is a note.";
