@@ -280,6 +280,17 @@ test('arms that are pooled with the controls are the study’s controls', async 
   assert.deepEqual([report.ready, totals], [true, [['MD', 1, -2]]]);
 });
 
+test('an estimate in a recipe is never passed over unasked', async () => {
+  const file = rowsOf('Lund 2020,4,2,50,5,2,50,0.7,0.1');
+  const slots = ofPain({ estimate: 'H', variance: 'I' });
+  const answers = { direction: 'lower', measure: 'SMD' };
+  for (const recipe of [{ slots, arms }, { slots: { ...slots, ...arms[0] } }]) {
+    const { report } = await totalsOf(file, [recipe], answers);
+    assert.ok(report.questions.find(({ id }) => id === 'both:Pain')!.open);
+    assert.deepEqual((await totalsOf(file, [recipe], { ...answers, both: 'estimates' })).totals, [['SMD', 1, 0.7]]);
+  }
+});
+
 test('a full list of omissions still says what a plot lacks', async () => {
   const empty = Array.from({ length: 1100 }, () => 'Lund 2020,,,,,,,x');
   const file = rowsOf('Lund 2020,4,2,50,5,2,50', 'Berg 2019,4,,50,5,,50', ...empty, 'Moe 2021,4,2,50,,,');

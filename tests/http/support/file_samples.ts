@@ -82,7 +82,7 @@ export const REVIEW_EXCESSES: Excess[] = [
   [/100000 rows/, () => LONG + 'Ek,a\n'.repeat(100_000)],
   [/1000000 cells/, () => `${'1,'.repeat(100)}1\n`.repeat(9901)],
   [/column limit. At most: 500/, () => `Study${',x'.repeat(500)}\nEk${',1'.repeat(500)}\n`],
-  [/400 arms/, () => LONG + times(401, (at) => `Ek,${word(at)},Death,1,9\n`)],
+  [/1000 arms/, () => LONG + times(1001, (at) => `Ek,${word(at)},Death,1,9\n`)],
   [/2000 outcomes/, () => LONG + times(2001, (at) => `Ek,Drug,${word(at)},1,9\n`)],
   [/40000 results/, () => LONG + times(40_001, (at) => `${word(at >> 4)},Drug,${word(at % 16)},1,9\n`)],
   [/64 MiB/, () => declaring(REVIEWS['package.zip']!, 64 * MIB + 1)],

@@ -58,8 +58,9 @@ export function ColumnDoubt({ preview, selection, recipes, question, difference 
   return (
     <li class={asked && 'open-question'} data-question={asked?.id}>
       {difference ? (
-        <div class="column-values" title={valuesText(difference, recipes?.length === 1)}>
-          <strong>{asked ? `What does “${name}” hold?` : name}</strong> <small>{valuesText(difference)}</small>
+        <div class="column-values" title={valuesText(difference, (recipes ?? preview.recipes).length === 1)}>
+          <strong>{asked ? `What does “${name}” hold?` : name}</strong>{' '}
+          <small>{valuesText(difference, (recipes ?? preview.recipes).length === 1)}</small>
         </div>
       ) : (
         <div>{question?.text}</div>

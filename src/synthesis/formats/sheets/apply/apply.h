@@ -320,6 +320,10 @@ bool evd_sheet_read_estimate(struct evd_sheet_reader *reader, const struct evd_s
 bool evd_sheet_prefers_estimate(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                                 const struct evd_sheet_block *block, const struct evd_sheet_result arms[2]);
 
+/** The same for a row that has the numbers of only one group. Only a sent recipe is asked about. */
+bool evd_sheet_prefers_estimate_to_group(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                                         const struct evd_sheet_numbers *numbers, struct evd_text outcome);
+
 /** Does the recipe itself say what the estimates are? */
 bool evd_sheet_states_measure(const struct evd_sheet_block *block);
 

@@ -128,31 +128,45 @@ static bool disagrees(const struct evd_sheet_reader *reader, const struct evd_sh
                                      numbers) > 0;
 }
 
-bool evd_sheet_prefers_estimate(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
-                                const struct evd_sheet_block *block, const struct evd_sheet_result arms[2]) {
+/* `what` follows the row's label. */
+static bool ask_for_estimate(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                             struct evd_text outcome, bool is_needed, const char *what) {
     static struct evd_imported_option options[] = {OPTION("arms", "The arms’ numbers"),
                                                    OPTION("estimates", "The estimates")};
-    if (evd_sheet_cell_is_missing(evd_sheet_text(place->row, block->columns[0][EVD_HOLDS_ESTIMATE]))) return false;
-    const struct evd_text id = evd_sheet_question_id(reader, "both", arms->outcome.name),
-                          *asked = evd_sheet_asked(reader, id);
+    const struct evd_text id = evd_sheet_question_id(reader, "both", outcome), *asked = evd_sheet_asked(reader, id);
     if (asked != NULL) return equals(*asked, "estimates");
-    const bool differs = disagrees(reader, place, block, arms);
-    if (!differs && evd_sheet_choice(reader, id).size_bytes == 0) return false;
+    if (!is_needed && evd_sheet_choice(reader, id).size_bytes == 0) return false;
     const struct evd_imported_question question = {
         .id = id,
         .topic = EVD_IMPORTED_ASKS_OTHER,
-        .text = evd_text_print(reader->arena,
-                               EVD_TEXT_FMT
-                               ": " EVD_TEXT_FMT
-                               " has both arms’ numbers and an estimate%s. Which are pooled where a row has both?",
-                               EVD_TEXT_ARG(evd_sheet_where(reader, place->sheet, place->row, NULL)),
-                               EVD_TEXT_ARG(place->label), differs ? " that does not follow from them" : ""),
+        .text = evd_text_print(
+            reader->arena, EVD_TEXT_FMT ": " EVD_TEXT_FMT " has %s. Which are pooled where a row has both?",
+            EVD_TEXT_ARG(evd_sheet_where(reader, place->sheet, place->row, NULL)), EVD_TEXT_ARG(place->label), what),
         .options = options,
         .option_count = EVD_COUNT_OF(options),
         .answer = options[0].value,
         .is_doubt = true,
-        .outcome = arms->outcome.name};
+        .outcome = outcome};
     return equals(evd_sheet_ask(reader, question), "estimates");
+}
+
+bool evd_sheet_prefers_estimate(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                                const struct evd_sheet_block *block, const struct evd_sheet_result arms[2]) {
+    if (evd_sheet_cell_is_missing(evd_sheet_text(place->row, block->columns[0][EVD_HOLDS_ESTIMATE]))) return false;
+    const bool differs = disagrees(reader, place, block, arms);
+    /* Without its measure, nothing shows that a person's estimate follows from the arms. */
+    const bool is_unchecked =
+        evd_sheet_has_sent_recipes(reader) &&
+        evd_scale_named(evd_sheet_first_text(place, block->slots[0]->of[EVD_HOLDS_MEASURE])).measure == 0;
+    return ask_for_estimate(reader, place, arms->outcome.name, differs || is_unchecked,
+                            differs ? "both arms’ numbers and an estimate that does not follow from them"
+                                    : "both arms’ numbers and an estimate");
+}
+
+bool evd_sheet_prefers_estimate_to_group(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
+                                         const struct evd_sheet_numbers *numbers, struct evd_text outcome) {
+    return evd_sheet_has_sent_recipes(reader) && numbers->of[EVD_HOLDS_ESTIMATE].size_bytes > 0 &&
+           ask_for_estimate(reader, place, outcome, true, "one group’s numbers and an estimate");
 }
 
 /* Papers give a ratio's SE on either scale. Empty while the question is open. */

@@ -424,7 +424,8 @@ static size_t read_groups(struct evd_sheet_reader *reader, const struct evd_shee
     /* The cases and participants beside an odds ratio describe the study. */
     bool is_ratio = numbers.of[EVD_HOLDS_ESTIMATE].size_bytes > 0 && evd_sheet_states_measure(block);
     if (!is_ratio || place->arm.size_bytes > 0) name_arm(reader, place, block, 0, result);
-    if ((is_ratio && result->arm.size_bytes == 0) || !take_raw_numbers(reader, columns, &numbers, result)) {
+    if ((is_ratio && result->arm.size_bytes == 0) || !take_raw_numbers(reader, columns, &numbers, result) ||
+        evd_sheet_prefers_estimate_to_group(reader, place, &numbers, common.outcome.name)) {
         *result = common;
         if (numbers.of[EVD_HOLDS_ESTIMATE].size_bytes == 0 ||
             !evd_sheet_read_estimate(reader, place, block, &numbers, result)) {

@@ -382,11 +382,12 @@ START_TEST(recipes_that_are_too_long_to_keep_are_named) {
     struct evd_arena arena;
     struct evd_buffer recipes = {.arena = &arena};
     evd_arena_init(&arena, 192 * EVD_MIB);
-    for (int i = 0; i < 1900; i++)
-        evd_buffer_print(&recipes,
-                         "%c{'slots':{'study':'A','events':'B','participants':'C','unit':{'text':'%0300d'},'outcome':{'"
-                         "text':'%0300d'}}}",
-                         i == 0 ? '[' : ',', i, i);
+    for (int i = 0; i < 100; i++) {
+        evd_buffer_print(&recipes, "%c{'slots':{'study':'A','events':'B','participants':'C'},", i == 0 ? '[' : ',');
+        for (int at = 0; at < 40; at++)
+            evd_buffer_print(&recipes, "%s'%0300d'", at == 0 ? "'where':[{'column':'A','not':[" : ",", at);
+        evd_buffer_print(&recipes, "]}]}");
+    }
     evd_buffer_print(&recipes, "]");
     const struct example example = {.file = "Study,Cases,N\nA,1,9",
                                     .recipes = evd_text_copy(&arena, evd_buffer_text(&recipes)).bytes};
