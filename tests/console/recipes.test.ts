@@ -242,8 +242,8 @@ story('a card names the numbers that it does not use, and a baseline gives chang
   await click(page, 'Add its baseline');
   for (const [heading, name] of Object.entries({ v1: 'Mean', v2: 'SD', v3: 'Mean', v4: 'SD' }))
     await setSlot(page, heading, name);
-  await click(page, 'Group 2, with v3');
   await page.getByRole('radio', { name: /^The changes/ }).check();
   await sees(card(page, 'Pain'), /−3\.00 .*from 2 studies/);
   await sees(card(page, 'Pain'), 'Changes are calculated from the values before and after, with a correlation of 0.5.');
+  await sees(card(page, 'Pain'), /The baselines are “v1” for .*, “v3” for Control/);
 });

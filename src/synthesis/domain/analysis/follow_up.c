@@ -1,5 +1,6 @@
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
 
+#include "evidenced/base/arena.h"
 #include "evidenced/base/array.h"
 #include "synthesis/domain/results/vocabulary.h"
 #include "vocabulary.inc"

@@ -12,9 +12,10 @@ export function ResultNeeds() {
         <li>a correlation or a proportion, with its n</li>
       </ul>
       <p>
-        Nothing is calculated from t, F or p, from one group’s values before and after, or across sheets. Estimates per
-        5 and per 10 units are not rescaled. If your sheet needs any of that, add two columns to it: <b>an estimate</b>{' '}
-        and <b>its standard error</b>. Then choose the file again.
+        Nothing is calculated from t, F or p, from one group’s values before and after, across sheets, or by another
+        formula, such as for an interaction or an absolute value. Estimates per 5 and per 10 units are not rescaled. If
+        your sheet needs any of that, add two columns to it: <b>an estimate</b> and <b>its standard error</b>. Then
+        choose the file again.
       </p>
     </>
   );
