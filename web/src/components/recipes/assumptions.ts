@@ -28,6 +28,12 @@ function baselineColumns(recipe: Recipe, tables: Report['tables']): string | fal
   return `The baselines are ${arms.join(', ')}.`;
 }
 
+function whyNoChange(recipes: Recipe[], isRatio = false): string {
+  if (isRatio) return 'A ratio of means is of the final scores, so a baseline changes no number.';
+  if (recipes.some(isBaseline)) return 'The final scores are pooled, so the baselines change no number.';
+  return 'No change is calculated from values before and after, unless you add each arm’s baseline.';
+}
+
 export function assumptionsOf({ recipes = [], tables }: Report, result: Pick<Result, 'recipes' | 'plots'>): string[] {
   const own = result.recipes.flatMap((at) => recipes[at] ?? []);
   const sentences = result.plots.flatMap(
@@ -35,7 +41,7 @@ export function assumptionsOf({ recipes = [], tables }: Report, result: Pick<Res
       conversions.changeCorrelation
         ? `Changes are calculated from the values before and after, with a correlation of ${conversions.changeCorrelation}.`
         : own.some(comparesMeans) &&
-          'The arms count as different participants. No change is calculated from values before and after, unless you add each arm’s baseline.',
+          `The arms count as different participants. ${whyNoChange(own, analysis.ratioOfMeans)}`,
       ...own.map((recipe) => conversions.changeCorrelation && baselineColumns(recipe, tables)),
       conversions.changeCorrelation && analysis.measure === 'SMD' && 'Each SMD is divided by the SD of the changes.',
       conversions.changeCorrelation &&
