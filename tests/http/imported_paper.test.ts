@@ -335,6 +335,13 @@ test('a chosen test that proportions were proposed without is a gap, not the aut
   assert.match(await methods(), /no funnel plot, because that needs an overall estimate/);
 });
 
+test('the paper says that a total outside its rows is unreliable', async () => {
+  const rows = ['Lund', 'Berg', 'Moe'].flatMap((name) => [`${name} 2020,Pain,1,0.1`, `${name} 2020,Pain,1.1,1`]);
+  const sheet = ['Study,Outcome,Mean difference,SE', ...rows].join('\n');
+  const { review } = await importFile(daemon, sheet, { direction: 'lower', repeats: 'effects' });
+  assert.match(textOf(await manuscriptOf(review), 'analysis-'), /is unreliable: it lay outside the range/);
+});
+
 test('estimates of one study’s experiments are not said to be counts', async () => {
   const rows = ['Lee 2020,A,Falls,0.5,0.3,0.9', 'Lee 2020,B,Falls,0.7,0.4,1.2', 'Kim 2021,A,Falls,0.6,0.3,1.2'];
   const sheet = ['Study,Experiment,Outcome,OR,Lower,Upper', ...rows].join('\n');

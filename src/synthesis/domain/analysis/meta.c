@@ -7,6 +7,7 @@
 #include "synthesis/domain/correlated/total.h"
 
 #include <assert.h>
+#include <math.h>
 
 struct evd_meta_settings evd_meta_settings_for_total(const struct evd_meta_settings *settings) {
     return (struct evd_meta_settings){.measure = settings->measure,
@@ -192,4 +193,17 @@ struct evd_meta_result evd_meta_analyse(struct evd_meta_settings settings, const
     assert(by_glmm.subgroup_count == result.subgroup_count);
     result.by_glmm = evd_arena_copy(arena, &by_glmm, sizeof by_glmm);
     return result;
+}
+
+bool evd_meta_total_is_outside_rows(const struct evd_meta_result *meta) {
+    bool has_lower = false, has_higher = false;
+    if (!meta->has_shared_samples || meta->overall.status != EVD_META_FITTED) return false;
+    const double rounding = 1e-9 * (1 + fabs(meta->overall.estimate));
+    for (size_t i = 0; i < meta->total_row_count; i++) {
+        const struct evd_meta_effect effect = meta->total_row_results[i].effect;
+        if (effect.estimability != EVD_META_ESTIMABLE) continue;
+        has_lower |= effect.estimate <= meta->overall.estimate + rounding;
+        has_higher |= effect.estimate >= meta->overall.estimate - rounding;
+    }
+    return !has_lower || !has_higher;
 }

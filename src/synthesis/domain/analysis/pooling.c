@@ -343,20 +343,6 @@ static bool has_no_events(const struct evd_meta_result *meta) {
     return meta->row_count > 0;
 }
 
-/* Correlated rows can get negative weights, above all where an effect's variance grows with its size. */
-static bool is_outside_its_rows(const struct evd_meta_result *meta) {
-    bool has_lower = false, has_higher = false;
-    if (!meta->has_shared_samples || meta->overall.status != EVD_META_FITTED) return false;
-    const double rounding = 1e-9 * (1 + fabs(meta->overall.estimate));
-    for (size_t i = 0; i < meta->total_row_count; i++) {
-        const struct evd_meta_effect effect = meta->total_row_results[i].effect;
-        if (effect.estimability != EVD_META_ESTIMABLE) continue;
-        has_lower |= effect.estimate <= meta->overall.estimate + rounding;
-        has_higher |= effect.estimate >= meta->overall.estimate - rounding;
-    }
-    return !has_lower || !has_higher;
-}
-
 static struct evd_text warning_of(const struct run *run) {
     const struct evd_analysis_definition *definition = run->rules.definition;
     const struct evd_pooling *pooling = run->pooling;
@@ -375,7 +361,7 @@ static struct evd_text warning_of(const struct run *run) {
                                         : EVD_TEXT("The model did not converge. Choose DerSimonian-Laird instead.");
     if (meta->overall.status == EVD_META_NOT_ESTIMABLE || !has_effect(meta))
         return EVD_TEXT("No study gives an effect that can be pooled.");
-    if (is_outside_its_rows(meta))
+    if (evd_meta_total_is_outside_rows(meta))
         return EVD_TEXT("The total lies outside the range of its rows, because the correlation gives some of them "
                         "negative weights. Do not rely on it. Try a lower correlation, or fewer rows of each study.");
     if (meta->is_model_replaced)

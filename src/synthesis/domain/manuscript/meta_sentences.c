@@ -244,6 +244,10 @@ void evd_meta_add_total_fragility(const struct evd_meta_report *report, struct e
     const struct evd_meta_fit *fit = &report->result->overall;
     const struct evd_meta_fragility *fragility = &fit->fragility;
     if (!evd_meta_fit_pools(fit)) return;
+    evd_meta_add_if(evd_meta_total_is_outside_rows(report->result),
+                    "The pooled estimate is unreliable: it lay outside the range of the results, because the assumed "
+                    "correlation gave some of them negative weights.",
+                    out);
     if (fragility->models_disagree)
         evd_meta_add(EVD_META_PRINT(out->arena, "Statistical significance depended on the model: a %s gave %s.",
                                     evd_meta_model_name(fragility->other_model, format->measure),

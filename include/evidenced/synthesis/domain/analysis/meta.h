@@ -223,4 +223,7 @@ struct evd_meta_result {
 struct evd_meta_result evd_meta_analyse(struct evd_meta_settings settings, const struct evd_meta_row *rows,
                                         size_t count, struct evd_arena *arena);
 
+/** Correlated rows can get negative weights, above all where an effect's variance grows with its size. */
+bool evd_meta_total_is_outside_rows(const struct evd_meta_result *meta);
+
 #endif

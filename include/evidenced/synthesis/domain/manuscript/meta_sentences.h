@@ -43,7 +43,7 @@ void evd_meta_write_cautions(const struct evd_meta_report *report, struct evd_bu
 /** Its parts in the words of a paper. Those about the model have no numbers, so it says them once for all analyses. */
 void evd_meta_add_total_cautions(const struct evd_meta_report *report, struct evd_buffer *out);
 
-/** Of those, only what another model or interval gave. */
+/** Of those, only whether the total depends on its model or interval. */
 void evd_meta_add_total_fragility(const struct evd_meta_report *report, struct evd_buffer *out);
 void evd_meta_add_model_cautions(const struct evd_meta_report *report, struct evd_buffer *out);
 

@@ -367,7 +367,7 @@ static void write_shared_sensitivity(const struct evd_meta_result *result, const
     if (!(result->is_within_subgroups ? survey->has_subtotal : survey->has_total)) return;
     const char *unit = evd_meta_left_out_unit(result);
     evd_meta_add(result->is_too_large_to_leave_out
-                     ? "The studies had too many correlated results for a leave-one-out analysis."
+                     ? "The studies had too many results for a leave-one-out analysis."
                      : "We assessed the influence of each study in a leave-one-out analysis.",
                  out);
     if (!result->is_too_large_to_leave_out && strcmp(unit, "study") != 0)

@@ -12,7 +12,7 @@ const char *evd_bubble_key(struct evd_review_scope scope, size_t moderator_count
 
 const char *evd_leave_one_out_note(const struct evd_meta_result *result, bool has_lines, struct evd_arena *arena) {
     if (result->is_too_large_to_leave_out)
-        return "No study was left out in turn, because the studies have too many correlated results for that.";
+        return "No study was left out in turn, because the studies have too many results for that.";
     if (!has_lines) return "A leave-one-out plot needs a pooled estimate from at least two studies.";
     bool has_inconclusive = false;
     for (size_t i = 0; i < result->row_count; i++)
