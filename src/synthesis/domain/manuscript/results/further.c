@@ -6,6 +6,7 @@
 #include "evidenced/synthesis/domain/manuscript/results/analysis_section.h"
 #include "evidenced/synthesis/domain/manuscript/results/subgroup_table.h"
 #include "evidenced/synthesis/domain/wording/lists.h"
+#include "evidenced/synthesis/domain/wording/names.h"
 
 #include <string.h>
 
