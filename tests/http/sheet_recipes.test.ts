@@ -248,6 +248,44 @@ test('more times than an analysis holds stop the import', async () => {
   assert.match(report.obstacle!, /“Pain” has more than 500 times/);
 });
 
+const LONG = [{ arm: 'B', mean: 'C', sd: 'D', participants: 'E' }];
+
+test('the effects of further controls count among those times', async () => {
+  const rows = Array.from({ length: 260 }, (_, at) =>
+    ['Yoga,4', 'Control,5', 'Control diary,7'].map(
+      (arm) => `Lund ${2000 + (at % 4)},${arm}.${at},2,50,${at + 1} weeks`,
+    ),
+  );
+  const recipes = [{ slots: ofPain({ time: 'F' }), arms: LONG, pool: 'MD', repeats: 'effects' }];
+  const answers = { direction: 'lower', arms: 'together', 'arm:Control diary': 'Control', controls: 'each' };
+  const { report } = await totalsOf(rowsOf(...rows.flat()), recipes, answers);
+  assert.match(report.obstacle!, /“Pain” has more than 500 times/);
+});
+
+test('the answer about other studies’ controls leaves a study its only treatment', async () => {
+  const file = rowsOf(
+    'Lund 2020,Yoga,4,2,50',
+    'Lund 2020,Control diary,6,2,50',
+    'Lund 2020,Control call,6,2,50',
+    'Berg 2019,Rest,6,2,50',
+    'Berg 2019,Yoga,4,2,50',
+  );
+  const answers = {
+    direction: 'lower',
+    arms: 'together',
+    'arm:Control diary': 'Control',
+    'arm:Control call': 'Control',
+    control: '(first)',
+  };
+  assert.deepEqual((await totalsOf(file, [{ slots: ofPain(), arms: LONG }], answers)).totals, [['MD', 2, -2]]);
+});
+
+test('an estimate in an arm’s row does not become a comparison of that arm alone', async () => {
+  const file = rowsOf('Lund 2020,Yoga,4,2,50,-0.5,0.2', 'Lund 2020,Control,5,2,50,-0.5,0.2');
+  const recipes = [{ slots: ofPain({ estimate: 'F', se: 'G', measure: { text: 'SMD' } }), arms: LONG }];
+  assert.deepEqual((await totalsOf(file, recipes, { direction: 'lower', both: 'estimates' })).totals, [['MD', 1, -1]]);
+});
+
 test('an answer that nothing asked for is named', async () => {
   const answers = {
     direction: 'lower',

@@ -320,7 +320,7 @@ bool evd_sheet_read_estimate(struct evd_sheet_reader *reader, const struct evd_s
 bool evd_sheet_prefers_estimate(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                                 const struct evd_sheet_block *block, const struct evd_sheet_result arms[2]);
 
-/** The same for a row that has the numbers of only one group. Only a sent recipe is asked about. */
+/** The same for a row that has the numbers of one group, and names no arm. Only a sent recipe is asked about. */
 bool evd_sheet_prefers_estimate_to_group(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                                          const struct evd_sheet_numbers *numbers, struct evd_text outcome);
 
@@ -383,5 +383,8 @@ void evd_sheet_check_variance(struct evd_sheet_reader *reader, const struct evd_
                               const struct evd_sheet_numbers *numbers, const struct evd_sheet_result *result);
 
 void evd_sheet_list_bad_variances(struct evd_sheet_reader *reader);
+
+/** An analysis lists each effect as a time. Fails the import at the limit, beyond which it would lose effects. */
+void evd_sheet_count_time(struct evd_sheet_reader *reader, struct evd_text outcome, struct evd_text time);
 
 #endif

@@ -177,12 +177,11 @@ static bool may_repeat(struct evd_sheet_reader *reader, const struct evd_sheet_p
                             EVD_TEXT_ARG(place->label), MOST_REPEATS);
 }
 
-/* An analysis lists each effect as a time, and would lose the studies whose times do not fit. */
-static void count_time(struct evd_sheet_reader *reader, const struct evd_sheet_result *result) {
-    const struct evd_text names[] = {result->outcome.name, result->result.time};
+void evd_sheet_count_time(struct evd_sheet_reader *reader, struct evd_text outcome, struct evd_text time) {
+    const struct evd_text names[] = {outcome, time};
     size_t *seen = evd_sheet_position(reader, "effectTime", names, 2),
            *count = evd_sheet_position(reader, "effectTimes", names, 1);
-    if (*seen != EVD_IMPORTED_NONE || evd_time_is_baseline(result->result.time)) return;
+    if (*seen != EVD_IMPORTED_NONE || evd_time_is_baseline(time)) return;
     *seen = *count = *count == EVD_IMPORTED_NONE ? 1 : *count + 1;
     if (*count > EVD_LIMIT_ANALYSIS_NAMES)
         (void)evd_source_failf(reader->source, EVD_ERROR_TOO_MANY_ROWS,
@@ -340,7 +339,7 @@ static bool number_effect(struct evd_sheet_reader *reader, const struct evd_shee
         (void)evd_sheet_ask_about_repeats(reader, place, results->arm.size_bytes > 0); /* it stays listed */
     for (size_t i = 0; i < count && (*number > 1 || time.size_bytes == 0); i++)
         results[i].result.time = evd_time_with_effect(time, *number, reader->arena);
-    count_time(reader, results);
+    evd_sheet_count_time(reader, results->outcome.name, results->result.time);
     return true;
 }
 
@@ -427,15 +426,24 @@ static void take_stated_controls(struct evd_imported_study *study, const struct 
         study->arms[i].is_control = evd_text_equal_ignoring_case(arms[i].name, arms[last].name);
 }
 
-/* A person who has pooled an arm with the controls is not asked which arm is the control. */
+static bool is_grouped_as_control(struct evd_sheet_reader *reader, const struct evd_sheet_arm *arm) {
+    const struct evd_text id = evd_sheet_question_id(reader, "arm", evd_arm_without_dose(arm->name, reader->arena));
+    return equals(evd_sheet_choice(reader, id), "Control");
+}
+
+/*
+ * A person who has pooled an arm with the controls is not asked which arm is the control. An answer to that question
+ * may name a further one, but not the only arm that is left.
+ */
 static void take_grouped_controls(struct evd_sheet_reader *reader, struct evd_imported_study *study,
                                   const struct evd_sheet_arm *arms) {
-    if (!lacks_control(study) || evd_sheet_choice(reader, EVD_TEXT("control")).size_bytes > 0) return;
-    for (size_t i = 0; i < study->arm_count; i++) {
-        const struct evd_text id =
-            evd_sheet_question_id(reader, "arm", evd_arm_without_dose(arms[i].name, reader->arena));
-        study->arms[i].is_control = equals(evd_sheet_choice(reader, id), "Control");
-    }
+    if (!lacks_control(study)) return;
+    size_t others = 0;
+    for (size_t i = 0; i < study->arm_count; i++)
+        others += !is_grouped_as_control(reader, &arms[i]);
+    if (others != 1 && evd_sheet_choice(reader, EVD_TEXT("control")).size_bytes > 0) return;
+    for (size_t i = 0; i < study->arm_count; i++)
+        study->arms[i].is_control = is_grouped_as_control(reader, &arms[i]);
 }
 
 /* Offers the arms of the studies that have no control yet. Empty if there are none, or no answer. */
@@ -460,7 +468,8 @@ static struct evd_text ask_for_control(struct evd_sheet_reader *reader, size_t r
         }
     }
     if (lacking == 0) return EVD_TEXT("");
-    if (question.option_count > 2) {
+    const struct evd_text given = evd_sheet_choice(reader, question.id);
+    if (question.option_count > 2 || equals(given, "(first)") || equals(given, "(last)")) {
         *EVD_SHEET_APPEND(reader, question.options, question.option_count) =
             (struct evd_imported_option){EVD_TEXT("(first)"), EVD_TEXT("The first arm of each study")};
         *EVD_SHEET_APPEND(reader, question.options, question.option_count) =

@@ -64,6 +64,7 @@ static void add_effect(struct evd_sheet_reader *reader, struct evd_imported_stud
                        size_t count, size_t at) {
     const struct evd_imported_arm *control = &study->arms[study->results[at].arm];
     const struct evd_text time = study->results[at].time = unused_time(reader, study, at);
+    evd_sheet_count_time(reader, reader->review.outcomes[study->results[at].outcome].name, time);
     for (size_t i = effects[at]; i < count; i++) {
         if (effects[i] != effects[at]) continue;
         struct evd_imported_result copy = study->results[i];

@@ -165,7 +165,8 @@ bool evd_sheet_prefers_estimate(struct evd_sheet_reader *reader, const struct ev
 
 bool evd_sheet_prefers_estimate_to_group(struct evd_sheet_reader *reader, const struct evd_sheet_place *place,
                                          const struct evd_sheet_numbers *numbers, struct evd_text outcome) {
-    return evd_sheet_has_sent_recipes(reader) && numbers->of[EVD_HOLDS_ESTIMATE].size_bytes > 0 &&
+    return evd_sheet_has_sent_recipes(reader) && place->arm.size_bytes == 0 &&
+           numbers->of[EVD_HOLDS_ESTIMATE].size_bytes > 0 &&
            ask_for_estimate(reader, place, outcome, true, "one group’s numbers and an estimate");
 }
 
