@@ -57,7 +57,8 @@ export function assumptionsOf({ recipes = [], tables }: Report, result: Pick<Res
         own.some(hasBareEstimate) &&
         'No column is chosen for the estimates’ SE or variance. Unless their cells have it, it is calculated from n.',
       combinedRows.length > 0 && `Several arms of one side are combined in: ${someOf(combinedRows)}.`,
-      conversions.otherMeasures && 'Counts become SMDs by way of their odds ratios.',
+      conversions.otherMeasures &&
+        'Counts become SMDs by way of their odds ratios. 0.5 is added to a row’s cells only if one of them is 0.',
       rowCorrelation && `The effects of one study are taken to have a correlation of ${rowCorrelation}.`,
       modelNote,
     ],
