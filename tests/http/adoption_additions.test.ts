@@ -5,6 +5,7 @@ import { External, idle } from './support/adoption.js';
 import { pooled } from './support/analyses.js';
 import { fileOf } from './support/bulk.js';
 import { Caller, type Schemas } from './support/caller.js';
+import { by, cellsOf, Charted, CHARTED } from './support/counts.js';
 import { Daemon } from './support/daemon.js';
 import { approve } from './support/gold.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
@@ -176,25 +177,38 @@ test('a load with only some of the late outcomes gets a caution', async () => {
     'So 2010,Sleep,events,None',
   ]);
   assert.equal(refusals, undefined);
-  assert.match(omissions![0]!.what, /will count as not reported/);
+  assert.match(omissions![0]!.what, /counts as not sought/);
   assert.deepEqual(
     omissions!.map(({ count, firstRow }) => [count, firstRow]),
     [[1, 4]],
   );
 });
 
-test('a load without an optional question that was added later gets a caution', async () => {
-  const { review, load, questions } = await setUp();
-  const funder = { id: 'funder', label: 'Funder', kind: 'text' } as const;
-  await republish(review, [...questions, ...TOOL, funder], {
-    policy: { completed: 'keepCounted', askAdditions: true },
-  });
-  const { omissions } = await load(['Study,sel,comp,funder', 'Bor 2015,1,1,None', 'So 2010,1,0,'], 'dryRun=true');
-  assert.match(omissions![0]!.what, /without an optional question that was added later/);
-  assert.deepEqual(
-    omissions!.map(({ count, firstRow }) => [count, firstRow]),
-    [[1, 3]],
-  );
+test('a late question that a load lacks is not sought, until a load answers it or the reviewer completes the form', async () => {
+  const made = await Charted.of(daemon, [{ design: 'trial' }, { design: 'trial' }, { design: 'trial' }]);
+  const { review, reviewer } = made;
+  const late = ['funded', 'masked'].map((id) => ({ id, label: id, kind: 'boolean' }) as const);
+  await republish(review, [...CHARTED, ...late], { policy: { completed: 'keepCounted', askAdditions: true } });
+  const load = async (...lines: string[]) => {
+    const external = await External.ofForm(review);
+    const { omissions } = await external.load(lines, `reviewer=${reviewer.id}`);
+    assert.equal((await external.adopt()).status, 'succeeded');
+    return omissions?.map(({ count, what }) => [count, /counts as not sought/.test(what)]);
+  };
+  const masked = async () => {
+    await approve(review);
+    return cellsOf(await made.count(by('masked')));
+  };
+  assert.deepEqual(await load('studyId,funded', ...review.studies.map((id) => `${id},yes`)), [[3, true]]);
+  assert.deepEqual(await masked(), ['Not sought: A0 A1 A2']);
+
+  assert.equal(await load('studyId,masked', `${review.studies[0]},no`), undefined);
+  const session = review.session(review.studies[1]);
+  const { versionId } = await body(reviewer.get(session));
+  const unchanged = { stage: review.stage, formVersion: 2, baseVersion: versionId, draft: null, answers: [] };
+  await body(reviewer.post(`${session}/complete`, unchanged));
+  assert.deepEqual(await masked(), ['No: A0', 'Not reported: A1', 'Not sought: A2']);
+  await verified(review);
 });
 
 test('an outcome that was typed before it was listed is not missing', async () => {

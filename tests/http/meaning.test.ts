@@ -88,6 +88,17 @@ test('the analysis holds the event of an outcome that is not listed, and a clien
   assert.equal((await pooled(made.review, id)).unconfirmed, true);
 });
 
+test('an update that omits that neither side is better is refused, unless it names a side', async () => {
+  const made = await Meanings.of(daemon, [cure], [trial(counts({ outcome: 'Referral' }, 20, 30))]);
+  await made.sortArms(['Drug'], ['Placebo']);
+  const id = await made.analyse('Referral', 'RR', { neitherBetter: true });
+  const definition = { ...(await pooled(made.review, id)).analysis.definition, neitherBetter: undefined };
+  const { json } = await made.review.admin.post(`${made.review.path}/analyses/${id}`, { baseVersion: 1, definition });
+  assert.equal(json.errors[0].pointer, '/definition/neitherBetter');
+  await made.post(`analyses/${id}`, { baseVersion: 1, definition: { ...definition, better: 'lower' } });
+  assert.equal((await pooled(made.review, id)).better, 'lower');
+});
+
 test('an omitted event stays with its outcome when names are swapped', async () => {
   const listed = (...labels: string[]): Listed[] =>
     labels.map((label, at) => ({ id: `o${at}`, label, outcome: { type: 'estimate' } }));

@@ -34,7 +34,7 @@ struct evd_adopted_session {
     const struct evd_form_session_version *base; /* the stored session's current version, which the values add to */
     struct evd_answers own;                      /* of `base` */
     struct evd_text late_outcome_refusal;        /* set by evd_adopted_late_outcomes_read */
-    const char *late_outcome_caution;            /* instead, if they add outcomes or lack only a question */
+    int64_t sought_seq;                          /* likewise; for the new version */
     struct evd_adopted_session *next;
 };
 
@@ -63,7 +63,7 @@ struct evd_adopted_study *evd_adopted_studies_read(const struct evd_adoption *ad
 /** The reviewer's own answers, which must be whole, and then the loaded ones. */
 struct evd_answer_set evd_adopted_session_answers(const struct evd_adopted_session *session, struct evd_arena *arena);
 
-/** Finds the sessions that their values would complete without an outcome that was listed later. Fetches. */
+/** Finds the sessions that their values would complete without something that was added later. Fetches. */
 void evd_adopted_late_outcomes_read(const struct evd_adoption *adoption, const struct evd_adopted_study *adopted);
 
 /** The problem of the first such session, or NULL. */

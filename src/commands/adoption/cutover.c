@@ -76,6 +76,8 @@ static struct batch *read_batch(struct evd_call *call, struct evd_phase_step *st
         EVD_WANT(call, PROFILE_VERSION, evd_profile_version_id(adoption->profile, state->profile_seq),
                  &adoption->criteria);
     batch->adopted = evd_adopted_studies_read(adoption, batch->studies, step->count);
+    for (size_t i = 0; i < step->count; i++)
+        evd_adopted_late_outcomes_read(adoption, &batch->adopted[i]);
     return batch;
 }
 
@@ -90,8 +92,6 @@ static void check_read(struct evd_call *call, struct evd_phase_step *step) {
     evd_sweep_read(call, step, (struct evd_scan){.index = EVD_INDEX_studies, .limit = EVD_BULK_BATCH});
     struct batch *batch = read_batch(call, step);
     batch->project = evd_head_read(call, call->ids.project);
-    for (size_t i = 0; i < step->count; i++)
-        evd_adopted_late_outcomes_read(&batch->adoption, &batch->adopted[i]);
     batch->obstacles = evd_bulk_lock_obstacles(call, batch->studies, step->count);
 }
 

@@ -1,12 +1,13 @@
 /*
- * Adding to a form completes it on the newest version. An outcome that the review has listed meanwhile would then count
- * as sought and not reported, although nobody looked for it. So would a new optional question.
+ * Adding to a form completes it on the newest version. A file does not say that anybody looked for what it lacks, so
+ * the new version records up to which version of the form everything was sought.
  */
 #include "commands/adoption/adoption.h"
 #include "evidenced/domain/forms/late_items.h"
 #include "evidenced/domain/forms/measure.h"
 #include "evidenced/domain/sessions/standing.h"
 #include "evidenced/domain/studies/external_additions.h"
+#include "evidenced/records/keys.h"
 
 enum addition { ADDS_NOTHING, ADDS_OTHER_ANSWERS, ADDS_OUTCOMES };
 
@@ -31,7 +32,9 @@ struct missing {
 static struct missing read_missing(const struct evd_adoption *adoption, const struct evd_adopted_session *session) {
     struct evd_arena *arena = evd_call_arena(adoption->call);
     const struct evd_form_version *completed;
-    EVD_WANT(adoption->call, FORM_VERSION, session->base->form_version, &completed);
+    EVD_WANT(adoption->call, FORM_VERSION,
+             evd_form_version_id(adoption->call->ids.project, adoption->state->form, evd_sought_seq(session->base)),
+             &completed);
     evd_reader_fetch(adoption->call);
     if (completed == NULL || session->own.map == NULL || !evd_answers_are_whole(&session->own))
         return (struct missing){.outcome = EVD_TEXT("")};
@@ -50,28 +53,24 @@ void evd_adopted_late_outcomes_read(const struct evd_adoption *adoption, const s
     struct evd_call *call = adoption->call;
     if (adoption->definition == NULL) return;
     for (struct evd_adopted_session *session = adopted->sessions; session != NULL; session = session->next) {
-        if (session->base == NULL ||
-            evd_session_standing(session->stored, adoption->form) != EVD_STANDING_PINNED_OLDER_COUNTED)
-            continue;
+        if (session->base == NULL) continue;
+        const bool is_older =
+            evd_session_standing(session->stored, adoption->form) == EVD_STANDING_PINNED_OLDER_COUNTED;
+        if (!is_older && session->base->sought_seq == 0) continue;
         const enum addition addition = addition_of(adoption, session);
         if (addition == ADDS_NOTHING) continue;
         const struct missing missing = read_missing(adoption, session);
-        if (missing.has_question)
-            session->late_outcome_caution = "Rows that complete a form without an optional question that was added "
-                                            "later, which will count as not reported where it applies";
         const struct evd_text name = evd_text_cut(missing.outcome, NAME_BYTES);
-        if (name.size_bytes == 0) continue;
-        if (addition == ADDS_OUTCOMES) { /* the file's author may have looked for all of them */
-            session->late_outcome_caution =
-                "Rows that complete a form without an outcome that was listed later, which will count as not reported";
-            continue;
-        }
-        session->late_outcome_refusal =
-            evd_text_print(evd_call_arena(call),
-                           "“" EVD_TEXT_FMT "” was listed after this form was completed, and would count as not "
-                           "reported. If no study has it yet, remove it from the Protocol, and add it again after "
-                           "these answers are final. Otherwise give these questions a form of their own.",
-                           EVD_TEXT_ARG(name));
+        if (name.size_bytes == 0 && !missing.has_question) continue;
+        session->sought_seq = evd_sought_seq(session->base);
+        /* Otherwise the load would end the task of adding the outcome, without anybody having begun it. */
+        if (name.size_bytes == 0 || addition == ADDS_OUTCOMES || !is_older) continue;
+        session->late_outcome_refusal = evd_text_print(
+            evd_call_arena(call),
+            "“" EVD_TEXT_FMT "” was listed after this form was completed, and nobody would be asked for it. "
+            "If no study has it yet, remove it from the Protocol, and add it again after "
+            "these answers are final. Otherwise give these questions a form of their own.",
+            EVD_TEXT_ARG(name));
     }
 }
 

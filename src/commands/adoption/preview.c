@@ -73,7 +73,9 @@ static const char *check_answers(const struct evd_adoption *adoption, const stru
         if (!adds_for(patch, session->values->reviewer)) continue;
         struct evd_adoption_fit fit = {.refusal = session->late_outcome_refusal};
         if (fit.refusal.size_bytes == 0) fit = evd_adopted_session_fit(adoption, loaded, session);
-        if (fit.refusal.size_bytes == 0 && fit.caution == NULL) fit.caution = session->late_outcome_caution;
+        if (fit.refusal.size_bytes == 0 && fit.caution == NULL && session->sought_seq > 0)
+            fit.caution = "Rows that lack an outcome or question that was added later, which counts as not sought "
+                          "until the reviewer completes the form again";
         if (fit.caution != NULL) caution = fit.caution;
         if (fit.refusal.size_bytes > 0 && fit.caution == NULL)
             (void)snprintf(message, EVD_PROBLEM_BYTES + 1, EVD_TEXT_FMT, EVD_TEXT_ARG(fit.refusal));

@@ -220,7 +220,8 @@ static void write_version(const struct evd_adoption *adoption, const struct evd_
         .pin_count = (int64_t)content->all.count,
         .changed_count = (int64_t)content->count,
         .saved_at = call->now_ms,
-        .adopted_by = call->ids.operation};
+        .adopted_by = call->ids.operation,
+        .sought_seq = session->sought_seq};
     if (session->base != NULL) { /* what is known of the earlier answers' independence stays */
         version.base_version = session->base->base.id;
         version.access = session->base->access;

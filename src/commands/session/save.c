@@ -7,6 +7,7 @@
 #include "commands/session/session.h"
 #include "commands/session/taken_back.h"
 #include "evidenced/commands/table.h"
+#include "evidenced/domain/forms/late_items.h"
 #include "evidenced/domain/forms/sharing.h"
 #include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/sessions/session_size.h"
@@ -368,7 +369,7 @@ static void write_answer(struct evd_call *call, struct evd_revision_writer *writ
 
 static const struct evd_form_session_version *restored_version(struct evd_call *call, const struct save *state) {
     const struct evd_form_session_version *version = state->accepted.version;
-    if (version == NULL || version->form_version_seq != state->options.request->form_version) return NULL;
+    if (version == NULL || evd_sought_seq(version) != state->options.request->form_version) return NULL;
     size_t count;
     const struct evd_answer *answers = whole_set(call, state, &count);
     return evd_accepted_version_has(&state->accepted, answers, count) ? version : NULL;

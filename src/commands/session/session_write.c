@@ -22,6 +22,7 @@ static struct evd_form_session *write_session(struct evd_call *call, const struc
     if (read->admitted_under != NULL) session->admitted_under = read->admitted_under;
     evd_session_note_repeat(session, outcome->kind == EVD_VERSION_WITHDRAW ||
                                          session->pinned_form_version != outcome->form_version ||
+                                         (read->base_version != NULL && read->base_version->sought_seq > 0) ||
                                          evd_pins_changed(read->base_pins, outcome->pins) > 0);
     if (outcome->restores != NULL) {
         session->repeats = outcome->restores->base.id;

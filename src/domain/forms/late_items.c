@@ -5,6 +5,10 @@
 
 #include <assert.h>
 
+int64_t evd_sought_seq(const struct evd_form_session_version *version) {
+    return version->sought_seq > 0 ? version->sought_seq : version->form_version_seq;
+}
+
 void evd_late_items_count(struct evd_late_items *by_seq, int64_t newest_seq,
                           const struct evd_answered_versions *study) {
     assert(study->of_reviewers.count > 0 || study->imported > 0);

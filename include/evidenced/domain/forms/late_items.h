@@ -22,6 +22,9 @@ struct evd_answered_versions {
     int64_t reconciled;           /* the one whose additions were left to its reconciler, or 0 */
 };
 
+/** The newest version of the form whose every outcome and question was sought for these answers. */
+int64_t evd_sought_seq(const struct evd_form_session_version *version);
+
 /** Count one study under each later version up to `newest_seq`. by_seq: indexed by the version's number. */
 void evd_late_items_count(struct evd_late_items *by_seq, int64_t newest_seq, const struct evd_answered_versions *study);
 

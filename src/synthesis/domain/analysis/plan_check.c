@@ -402,6 +402,9 @@ void evd_analysis_update_check(const struct evd_analysis_definition *stored, con
     if (stored->freeman_tukey && !next->freeman_tukey)
         note(errors, EVD_TEXT("/definition/freemanTukey"),
              "This would drop the stored freemanTukey. Send that too, or confirm with resetsOmitted.");
+    if (stored->neither_better && !next->neither_better && next->better.value == 0 && next->event == NULL)
+        note(errors, EVD_TEXT("/definition/neitherBetter"),
+             "This would drop the stored neitherBetter. Send that too, or confirm with resetsOmitted.");
     if (evd_analysis_has_ranges(stored) && !evd_analysis_has_ranges(next))
         note(errors, EVD_TEXT("/definition/subgroups"),
              "This would drop the stored ranges. Send them too, or confirm with resetsOmitted.");

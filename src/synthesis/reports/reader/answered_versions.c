@@ -23,7 +23,9 @@ void evd_gold_batch_add_answered_versions(struct evd_call *call, const struct ev
     evd_reader_fetch(call);
     for (size_t i = 0; i < count; i++) {
         struct evd_result_study *study = &batch->studies[i / EVD_PREFETCHED_PEOPLE];
-        const int64_t seq = inputs[i] == NULL ? 0 : seq_of(call, study->gold, inputs[i]->form_version);
+        if (inputs[i] == NULL) continue;
+        const int64_t seq =
+            inputs[i]->sought_seq > 0 ? inputs[i]->sought_seq : seq_of(call, study->gold, inputs[i]->form_version);
         if (seq > study->answered_seq) study->answered_seq = seq;
     }
 }
