@@ -39,10 +39,11 @@ lint-clang-analyzer: $(GENERATED)
 lint-analyzer: $(GENERATED)
 	@$(MAKE) -k -j $(JOBS) --no-print-directory $(ANALYZED_SRCS:%.c=$(LINT)/analyzer/%.o)
 
+# When GCC splits a returned struct into its members, the analyzer takes them for uninitialized.
 $(LINT)/analyzer/%.o: %.c mk/lint.mk | $(GENERATED)
 	@mkdir -p $(@D)
 	@echo '  ANALYZE $<'
-	@$(CC) -O2 -Werror -fanalyzer $(LINT_FLAGS) -MMD -MP -c -o $@ $<
+	@$(CC) -O2 -Werror -fanalyzer -fno-tree-sra $(LINT_FLAGS) -MMD -MP -c -o $@ $<
 
 -include $(wildcard $(ANALYZED_SRCS:%.c=$(LINT)/analyzer/%.d))
 
