@@ -2,6 +2,7 @@
 
 #include <assert.h>
 #include <math.h>
+#include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -12,8 +13,14 @@ static double to_ten_digits(double number) {
     return strtod(digits, NULL);
 }
 
+/* Only then can the digits beyond the tenth decide. Printing them is slow. True for NaN and infinity. */
+static bool is_near_half(double scaled) {
+    return !(fabs(fabs(scaled - trunc(scaled)) - 0.5) > fabs(scaled) * 1e-8);
+}
+
 double evd_round(double number, int decimals) {
-    double scale = pow(10, decimals), rounded = round(to_ten_digits(to_ten_digits(number) * scale)) / scale;
+    const double scale = pow(10, decimals), scaled = number * scale,
+                 rounded = round(is_near_half(scaled) ? to_ten_digits(to_ten_digits(number) * scale) : scaled) / scale;
     if (!isfinite(rounded)) return number;
     return rounded == 0 ? 0 : rounded;
 }

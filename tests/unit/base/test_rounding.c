@@ -29,4 +29,20 @@ START_TEST(halves_go_away_from_zero_as_in_the_console) {
 }
 END_TEST
 
-EVD_TEST_MAIN("base: rounding", halves_go_away_from_zero_as_in_the_console)
+START_TEST(only_the_first_ten_digits_decide) {
+    static const struct {
+        double number, rounded;
+    } rows[] = {{0.12499999996, 0.13},
+                {0.1249999999, 0.12},
+                {0.124999, 0.12},
+                {-0.12499999996, -0.13},
+                {1234.5649999, 1234.57},
+                {1234.564999, 1234.56},
+                {123456789.123, 123456789.1},
+                {1e-320, 0}};
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
+        ck_assert_double_eq(evd_round(rows[i].number, 2), rows[i].rounded);
+}
+END_TEST
+
+EVD_TEST_MAIN("base: rounding", halves_go_away_from_zero_as_in_the_console, only_the_first_ten_digits_decide)

@@ -44,6 +44,10 @@ void evd_svg_add_with_marks(struct evd_text markup, struct evd_buffer *out) {
     bool follows_name = false;
     size_t start = 0;
     for (size_t at = 0; at < markup.size_bytes;) {
+        if (!follows_name && (uint8_t)markup.bytes[at] < 0x80) { /* nearly all of a figure */
+            at++;
+            continue;
+        }
         struct evd_character next = evd_character_at(markup, at);
         if (follows_name && next.code >= '0' && next.code <= '9') {
             evd_buffer_add(out, markup.bytes + start, at - start);

@@ -73,9 +73,9 @@ export const poolsOf = (recipe: Recipe): NonNullable<Recipe['pool']>[] => [
   ]),
 ];
 
-/** It has two arms' means after the intervention, so a copy can have those before. */
 export const isBaseline = ({ slots }: Recipe): boolean => textOf(slots?.['score']) === 'baseline';
 
+/** It has two arms' means after the intervention, so a copy can have those before. */
 export const canHaveBaseline = (recipe: Recipe): boolean =>
   hasSlot(recipe, 'mean') && layoutOf(recipe) !== 'none' && !isBaseline(recipe);
 
