@@ -8,7 +8,7 @@
 struct evd_source_import evd_source_import_of(const struct evd_operation *import,
                                               const struct evd_import_source *source, const struct evd_operation *undo,
                                               int64_t end_ms) {
-    struct evd_operation past = import == NULL ? (struct evd_operation){0} : *import;
+    struct evd_operation past = import == NULL ? ((struct evd_operation){0}) : *import;
     if (undo != NULL && undo->requested_at > end_ms) past.undone_by = evd_uuid_nil();
     const bool is_undone = !evd_flow_counts_import(&past);
     const struct evd_operation *remover = evd_uuid_is_nil(past.undone_by) ? import : undo;
