@@ -201,6 +201,10 @@ test('a late question that a load lacks is not sought, until a load answers it o
   };
   assert.deepEqual(await load('studyId,funded', ...review.studies.map((id) => `${id},yes`)), [[3, true]]);
   assert.deepEqual(await masked(), ['Not sought: A0 A1 A2']);
+  assert.match(
+    textOf(await manuscriptOf(review), 'collection'),
+    /\(funded; masked\)\. For 3 studies, they were taken from an earlier extraction where that had an answer, and otherwise not collected\./,
+  );
 
   assert.equal(await load('studyId,masked', `${review.studies[0]},no`), undefined);
   const session = review.session(review.studies[1]);
@@ -209,6 +213,24 @@ test('a late question that a load lacks is not sought, until a load answers it o
   await body(reviewer.post(`${session}/complete`, unchanged));
   assert.deepEqual(await masked(), ['No: A0', 'Not reported: A1', 'Not sought: A2']);
   await verified(review);
+});
+
+test('an outcome that one load has left unsought does not stop the next', async () => {
+  const { review, questions } = await setUp({ addsTool: false });
+  const policy = { completed: 'keepCounted', askAdditions: true } as const;
+  const anna = `reviewer=${(await review.member('reviewer')).id}`;
+  const adopt = async (...lines: string[]) => {
+    const external = await External.ofForm(review);
+    assert.equal((await external.load(lines, anna, 'answer=layout=questions')).refusals, undefined);
+    assert.equal((await external.adopt()).completedSessions, 1);
+  };
+  await adopt('Study,arm,control', 'Bor 2015,Drug,no');
+  const outcomes = questions.find(({ id }) => id === 'listed')!.options!;
+  outcomes.unshift(...['Sleep', 'Falls'].map((label) => ({ ...outcomes[0]!, id: label.toLowerCase(), label })));
+  await republish(review, questions, { policy });
+  await adopt('Study,outcome,format', 'Bor 2015,Sleep,events');
+  await republish(review, [...questions, { id: 'funder', label: 'Funder', kind: 'text' }], { policy });
+  await adopt('Study,funder', 'Bor 2015,None');
 });
 
 test('an outcome that was typed before it was listed is not missing', async () => {

@@ -262,6 +262,14 @@ test('a question that joined the form later was not sought', async () => {
   assert.deepEqual(cellsOf(await made.count(by('funded'))), ['Yes: A1', 'Not reported: A2', 'Not sought: A0']);
 });
 
+test('a question was not sought while it had another kind', async () => {
+  const made = await Charted.of(daemon, [{ design: 'trial' }]);
+  const changed = CHARTED.map((each) => (each.id === 'size' ? { id: 'size', label: 'Large', kind: 'boolean' } : each));
+  await republish(made.review, changed, { policy: { completed: 'keepCounted' } });
+  await made.add([{ size: true }, { design: 'trial' }], 2);
+  assert.deepEqual(cellsOf(await made.count(by('size'))), ['Yes: A1', 'Not reported: A2', 'Not sought: A0']);
+});
+
 test('a count is the same whatever a colleague answered, until the answers are final', async () => {
   const seen = [];
   for (const design of ['trial', 'survey']) {

@@ -29,12 +29,12 @@ struct missing {
     bool has_question;
 };
 
-static struct missing read_missing(const struct evd_adoption *adoption, const struct evd_adopted_session *session) {
+static struct missing read_missing(const struct evd_adoption *adoption, const struct evd_adopted_session *session,
+                                   int64_t since_seq) {
     struct evd_arena *arena = evd_call_arena(adoption->call);
     const struct evd_form_version *completed;
     EVD_WANT(adoption->call, FORM_VERSION,
-             evd_form_version_id(adoption->call->ids.project, adoption->state->form, evd_sought_seq(session->base)),
-             &completed);
+             evd_form_version_id(adoption->call->ids.project, adoption->state->form, since_seq), &completed);
     evd_reader_fetch(adoption->call);
     if (completed == NULL || session->own.map == NULL || !evd_answers_are_whole(&session->own))
         return (struct missing){.outcome = EVD_TEXT("")};
@@ -59,12 +59,14 @@ void evd_adopted_late_outcomes_read(const struct evd_adoption *adoption, const s
         if (!is_older && session->base->sought_seq == 0) continue;
         const enum addition addition = addition_of(adoption, session);
         if (addition == ADDS_NOTHING) continue;
-        const struct missing missing = read_missing(adoption, session);
-        const struct evd_text name = evd_text_cut(missing.outcome, NAME_BYTES);
-        if (name.size_bytes == 0 && !missing.has_question) continue;
+        const struct missing unsought = read_missing(adoption, session, evd_sought_seq(session->base));
+        if (unsought.outcome.size_bytes == 0 && !unsought.has_question) continue;
         session->sought_seq = evd_sought_seq(session->base);
-        /* Otherwise the load would end the task of adding the outcome, without anybody having begun it. */
-        if (name.size_bytes == 0 || addition == ADDS_OUTCOMES || !is_older) continue;
+        if (addition == ADDS_OUTCOMES || !is_older) continue;
+        /* The load would end the task of adding this outcome, which nobody has begun. */
+        const struct evd_text name =
+            evd_text_cut(read_missing(adoption, session, session->base->form_version_seq).outcome, NAME_BYTES);
+        if (name.size_bytes == 0) continue;
         session->late_outcome_refusal = evd_text_print(
             evd_call_arena(call),
             "“" EVD_TEXT_FMT "” was listed after this form was completed, and nobody would be asked for it. "

@@ -19,6 +19,8 @@ void evd_late_items_count(struct evd_late_items *by_seq, int64_t newest_seq,
         if (study->imported >= seq || (study->imported == 0 && answered == study->of_reviewers.count)) continue;
         if (answered > 1)
             by_seq[seq].by_several++;
+        else if (answered == 0 && seq <= study->loaded_in_part)
+            by_seq[seq].by_file_in_part++;
         else if (study->loaded_after < seq && seq <= study->loaded)
             by_seq[seq].by_file++;
         else if (answered == 1)
@@ -31,11 +33,11 @@ void evd_late_items_count(struct evd_late_items *by_seq, int64_t newest_seq,
 }
 
 int64_t evd_late_items_study_count(const struct evd_late_items *items) {
-    return items->by_several + items->by_one + items->by_file + items->by_reconciler + items->by_nobody;
+    return items->by_several + items->by_one + items->by_file + items->by_file_in_part + items->by_reconciler +
+           items->by_nobody;
 }
 
-/* A question of another shape cannot take over the earlier answers. */
-static bool is_added(const struct evd_form_version *before, const struct evd_question *question) {
+bool evd_question_is_added(const struct evd_form_version *before, const struct evd_question *question) {
     const struct evd_question *old = evd_form_version_question(before, question->id);
     return old == NULL || old->kind.value != question->kind.value || old->split != question->split ||
            !evd_text_equal(old->target, question->target) || !evd_text_equal(old->unit, question->unit);
@@ -78,8 +80,8 @@ struct evd_texts evd_late_items_between(const struct evd_form_version *before, c
         const struct evd_question *question = &after->questions.items[i],
                                   *now = evd_form_version_question(newest, question->id),
                                   *group = evd_form_version_question(after, question->unit);
-        if (now == NULL || (group != NULL && is_added(before, group))) continue;
-        if (is_added(before, question))
+        if (now == NULL || (group != NULL && evd_question_is_added(before, group))) continue;
+        if (evd_question_is_added(before, question))
             add_label(&labels, now->label, arena);
         else if (evd_question_measure(question) == EVD_MEASURE_LISTED_OUTCOME)
             add_outcomes(&labels, evd_form_version_question(before, question->id), question, now, arena);
@@ -92,7 +94,7 @@ struct evd_texts evd_late_items_required(const struct evd_form_version *before, 
     struct evd_texts labels = {0};
     for (size_t i = 0; i < after->questions.count; i++) {
         const struct evd_question *question = &after->questions.items[i];
-        if (!question->required || is_added(before, question) ||
+        if (!question->required || evd_question_is_added(before, question) ||
             evd_form_version_question(before, question->id)->required)
             continue;
         const struct evd_question *now = evd_form_version_question(newest, question->id);

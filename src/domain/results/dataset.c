@@ -132,6 +132,9 @@ bool evd_dataset_add(struct evd_dataset *dataset, const struct evd_form_version 
         if (question == NULL) question = insert(dataset, from);
         add_options(dataset, question, from);
         dataset->measures |= EVD_MEASURE_BIT(question->measure);
+        if (question->kind_seq == question->first_seq && (int)question->kind == from->kind.value &&
+            question->split == from->split)
+            question->kind_seq = version->seq;
         question->first_seq = version->seq;
         if (question->last_seq == 0) question->last_seq = version->seq;
         if (question->last_measure != EVD_NONE_OF_measure || from->measures.value == EVD_NONE_OF_measure) continue;

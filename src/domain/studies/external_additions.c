@@ -1,6 +1,7 @@
 #include "evidenced/domain/studies/external_additions.h"
 
 #include "evidenced/base/uuid_map.h"
+#include "evidenced/domain/forms/late_items.h"
 #include "evidenced/domain/forms/measure.h"
 #include "evidenced/domain/forms/result_name.h"
 #include "evidenced/domain/studies/external.h"
@@ -89,8 +90,8 @@ bool evd_answers_lack_late_question(const struct evd_definition *form, const str
     const struct evd_form_version *version = evd_definition_version(form);
     for (size_t i = 0; i < version->questions.count; i++) {
         const struct evd_question *question = &version->questions.items[i];
-        if (!question->required && question->tool_id.size_bytes == 0 &&
-            evd_form_version_question(completed, question->id) == NULL && !has_answer(answers, question->id))
+        if (!question->required && question->tool_id.size_bytes == 0 && evd_question_is_added(completed, question) &&
+            !has_answer(answers, question->id))
             return true;
     }
     return false;

@@ -8,7 +8,7 @@
 struct evd_late_items {
     struct evd_texts labels;
     struct evd_texts required; /* the labels of earlier questions that it made required */
-    int64_t by_several, by_one, by_file, by_reconciler, by_nobody;
+    int64_t by_several, by_one, by_file, by_file_in_part, by_reconciler, by_nobody;
 };
 
 /* The versions of the form that a study's final answers rest on. */
@@ -19,6 +19,7 @@ struct evd_answered_versions {
     } of_reviewers;               /* one for each */
     int64_t imported;             /* that of its imported answers, or 0 */
     int64_t loaded_after, loaded; /* a file added the answers of the versions after the first, up to the second */
+    int64_t loaded_in_part;       /* the newest on which a file completed a form without some of the additions, or 0 */
     int64_t reconciled;           /* the one whose additions were left to its reconciler, or 0 */
 };
 
@@ -29,6 +30,9 @@ int64_t evd_sought_seq(const struct evd_form_session_version *version);
 void evd_late_items_count(struct evd_late_items *by_seq, int64_t newest_seq, const struct evd_answered_versions *study);
 
 int64_t evd_late_items_study_count(const struct evd_late_items *items);
+
+/** Is it missing in `before`, or of a shape that cannot take over the answers to that? */
+bool evd_question_is_added(const struct evd_form_version *before, const struct evd_question *question);
 
 /**
  * The labels of the listed outcomes, subgroups and questions that `after` adds or changes in kind, if `newest` still

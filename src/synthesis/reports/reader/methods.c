@@ -325,8 +325,11 @@ static void add_author(struct evd_call *call, const struct evd_report_methods *d
                        const struct evd_form_session_version *version, struct evd_methods_authors *authors) {
     const struct evd_form_session_version *import = read_import(call, study, version);
     if (import == NULL && evd_uuids_contain(authors->ids, version->author)) return;
-    if (import == NULL || version->form_version_seq > import->form_version_seq)
-        EVD_LIST_PUT(evd_call_arena(call), authors->versions.of_reviewers, NULL, &version->form_version_seq);
+    const int64_t sought_seq = evd_sought_seq(version);
+    if (import == NULL || sought_seq > import->form_version_seq)
+        EVD_LIST_PUT(evd_call_arena(call), authors->versions.of_reviewers, NULL, &sought_seq);
+    if (sought_seq < version->form_version_seq && version->form_version_seq > authors->versions.loaded_in_part)
+        authors->versions.loaded_in_part = version->form_version_seq;
     if (import != NULL) {
         authors->has_import = true;
         authors->versions.imported = import->form_version_seq;

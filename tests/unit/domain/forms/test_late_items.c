@@ -23,6 +23,10 @@ START_TEST(an_import_holds_nothing_that_was_added_after_it) {
     ck_assert_int_eq(evd_late_items_study_count(&by_seq[2]), 0);
     ck_assert_int_eq(by_seq[3].by_one, 1);
     ck_assert_int_eq(by_seq[4].by_nobody, 1);
+    evd_late_items_count(
+        by_seq, 4, &(struct evd_answered_versions){.imported = 2, .loaded_after = 2, .loaded = 3, .loaded_in_part = 3});
+    ck_assert_int_eq(by_seq[3].by_file_in_part, 1);
+    ck_assert_int_eq(by_seq[4].by_nobody, 2);
 }
 END_TEST
 

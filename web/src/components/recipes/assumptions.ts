@@ -30,7 +30,7 @@ function baselineColumns(recipe: Recipe, tables: Report['tables']): string | fal
 
 function whyNoChange(recipes: Recipe[], isRatio = false): string {
   if (isRatio) return 'A ratio of means is of the final scores, so a baseline changes no number.';
-  if (recipes.some(isBaseline)) return 'The final scores are pooled, so the baselines change no number.';
+  if (recipes.some(isBaseline)) return 'No change is calculated, so the baselines affect no number.';
   return 'No change is calculated from values before and after, unless you add each arm’s baseline.';
 }
 
