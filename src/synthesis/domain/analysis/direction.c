@@ -23,7 +23,7 @@ static struct evd_term own_name(const struct evd_analysis_rules *rules, struct e
 static struct evd_event_meaning event_of(const struct evd_analysis_rules *rules, struct evd_term outcome) {
     const struct evd_outcome_event *stated = rules->definition->event;
     const struct evd_event_meaning own =
-        stated == NULL ? (struct evd_event_meaning){0}
+        stated == NULL ? ((struct evd_event_meaning){0})
                        : (struct evd_event_meaning){.name = evd_text_trim(stated->name), .value = stated->is.value};
     const struct evd_term names[] = {outcome, own_name(rules, outcome)};
     for (size_t at = 0; at < EVD_COUNT_OF(names); at++)
