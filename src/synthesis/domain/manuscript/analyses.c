@@ -49,6 +49,7 @@ static const struct evd_written_analysis *original_of(struct evd_written_analyse
                                                       const struct evd_written_analysis *analysis) {
     for (size_t i = 0; analysis->role == EVD_ANALYSIS_OTHER && i < analyses.count; i++)
         if (analyses.items[i].role == EVD_ANALYSIS_MAIN && is_copy_of(analysis, &analyses.items[i]))
+            // cppcheck-suppress returnDanglingLifetime ; items points outside the struct
             return &analyses.items[i];
     return NULL;
 }

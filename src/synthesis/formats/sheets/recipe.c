@@ -184,6 +184,7 @@ bool evd_recipe_filter_holds(const struct evd_recipe_filter *filter, struct evd_
 
 const struct evd_recipe_part *evd_recipe_part_of(struct evd_recipe_source source, enum evd_part_kind kind) {
     for (size_t i = 0; i < source.count; i++)
+        // cppcheck-suppress returnDanglingLifetime ; parts points outside the struct
         if (source.parts[i].kind == kind) return &source.parts[i];
     return NULL;
 }

@@ -191,7 +191,7 @@ static const struct evd_picture *picture_of(const struct evd_synthesis_reading *
 static struct evd_text reason_to_leave_out(const struct evd_synthesis_reading *reading,
                                            const struct evd_picture *picture) {
     if (!has_room(reading, picture->bytes.size_bytes)) return EVD_TEXT(EVD_FIGURES_ARE_FULL);
-    return picture->fault == EVD_PICTURE_SOUND ? (struct evd_text){0}
+    return picture->fault == EVD_PICTURE_SOUND ? ((struct evd_text){0})
                                                : evd_picture_fault_sentence(picture, reading->arena);
 }
 

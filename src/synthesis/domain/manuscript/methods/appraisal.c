@@ -22,7 +22,7 @@ static struct origin origin_of(const struct evd_bias_tool *tool, const struct ev
         const bool lacks_edition = has_work && evd_prose_is_blank(tool->about->edition);
         return (struct origin){.about = tool->about,
                                .edition = lacks_edition ? shipped->tool->edition : tool->about->edition,
-                               .work = has_work ? shipped->work : NULL,
+                               .work = shipped != NULL && has_work ? shipped->work : NULL,
                                .is_adapted = shipped != NULL && !evd_tool_has_shipped_items(tool, shipped)};
     }
     if (shipped == NULL) return (struct origin){0};

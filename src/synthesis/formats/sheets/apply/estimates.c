@@ -12,7 +12,7 @@ static bool is_ratio(struct evd_scale scale) {
 /* What the recipe says of all rows. */
 static struct evd_scale stated_scale(const struct evd_sheet_block *block) {
     const struct evd_recipe_part *part = evd_recipe_part_of(block->slots[0]->of[EVD_HOLDS_MEASURE], EVD_PART_TEXT);
-    return part == NULL ? (struct evd_scale){0} : evd_scale_named(part->text);
+    return part == NULL ? ((struct evd_scale){0}) : evd_scale_named(part->text);
 }
 
 /* Does it say that all of its ratios are logarithms, whatever their measure? */

@@ -11,8 +11,8 @@ struct example {
 static struct evd_review_file file_of(const struct example *example, struct evd_arena *arena) {
     char *json =
         example->recipes == NULL ? NULL : evd_arena_copy(arena, example->recipes, strlen(example->recipes) + 1);
-    for (char *at = json; at != NULL && (at = strchr(at, '\'')) != NULL;)
-        *at = '"';
+    for (size_t i = 0; json != NULL && json[i] != '\0'; i++)
+        if (json[i] == '\'') json[i] = '"';
     const char *answers =
         evd_text_print(arena, "%s%sdirection=lower|outcome=Pain", example->answers != NULL ? example->answers : "",
                        example->answers != NULL ? "|" : "")
