@@ -105,8 +105,8 @@ test('plots past the limit are left out, while their results stay and the checks
     await body(ada.post(`${path}/analyses`, { definition: { ...definition, name: `Copy ${at}` } }));
 
   const { text } = await ada.get(`${path}/exports/manuscript.md`);
-  assert.match(text, /(?<!the figure “)Forest plot of analysis 1\b/);
-  assert.match(text, new RegExp(`Left out: the figure “Forest plot of analysis ${COPIES}: Copy ${COPIES - 1}”`));
+  assert.match(text, /\} Death\\\. Forest plot of analysis 1\./);
+  assert.match(text, new RegExp(`Left out: the figure “Copy ${COPIES - 1}\\. Forest plot of analysis ${COPIES}”`));
   assert.match(text, /# References/);
   const { findings }: Schemas['ReviewChecks'] = await body(ada.get(`${path}/checks`));
   assert.match(findings.find(({ kind }) => kind === 'reviewTooLarge')!.detail!, /too large for a manuscript/);
