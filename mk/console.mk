@@ -94,13 +94,15 @@ check-console-full: CONSOLE_TESTS = $(wildcard tests/console/full/*.test.ts)
 check-console-full: CONSOLE_CHECK = $(BUILD)/console-full
 check-example check-console check-console-full check-console-firefox check-caddy: console $(PROGRAMS) $(NPM_PACKAGES)
 	@rm -rf $(CONSOLE_CHECK)/tests
-	@$(ESBUILD) --platform=node --packages=external --splitting --sourcemap --outdir=$(CONSOLE_CHECK)/tests $(CONSOLE_TESTS)
+	@$(ESBUILD) --platform=node --packages=external --splitting --sourcemap '--entry-names=[name]' --outdir=$(CONSOLE_CHECK)/tests $(CONSOLE_TESTS)
 	@$(RUN_NODE) $(CONSOLE_CHECK)/tests
+
+PICTURED = analyses example ranking reader_page versions full/grid full/outcome_tables full/recipes
 
 # guide-pictures: take the pictures in docs/guide from the main story, with the sample studies; needs pngquant
 guide-pictures:
 	@rm -rf $(BUILD)/pictures && mkdir -p $(BUILD)/pictures
 	@$(MAKE) --no-print-directory check-console EVIDENCED_TEST_DATA= PICTURES=$(BUILD)/pictures \
-	    CONSOLE_TESTS='$(MAIN_STORY) $(addprefix tests/console/,analyses.test.ts example.test.ts grid.test.ts ranking.test.ts reader_page.test.ts recipes.test.ts table.test.ts versions.test.ts)'
+	    CONSOLE_TESTS='$(MAIN_STORY) $(PICTURED:%=tests/console/%.test.ts)'
 	@cd $(BUILD)/pictures && for picture in *.png; do \
 	    pngquant --force --strip --nofs --output $(CURDIR)/docs/guide/$$picture 48 $$picture || exit; done

@@ -1,13 +1,13 @@
 // Outcome tables, from the reviewers' keys to the effect table.
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
-import { upload } from '../http/support/full_texts.js';
-import { body } from '../http/support/screening.js';
-import { audit, click, picture, question, sees } from './browser.js';
-import { setUpStories, story } from './stories.js';
-import { cell, countActions, LAPTOP, listing, nameArms, numbers, paste, submit, trial } from './tables.js';
-import { studyTab } from './study_page.js';
-import { giveReason, submitCorrection } from './reasons.js';
+import { upload } from '../../http/support/full_texts.js';
+import { body } from '../../http/support/screening.js';
+import { audit, click, picture, question, sees } from '../browser.js';
+import { setUpStories, story } from '../stories.js';
+import { cell, countActions, LAPTOP, listing, nameArms, numbers, paste, submit, trial } from '../tables.js';
+import { studyTab } from '../study_page.js';
+import { giveReason, submitCorrection } from '../reasons.js';
 
 setUpStories();
 

@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
-import { Caller } from '../http/support/caller.js';
-import { pooled } from './analyses.js';
-import { attach, audit, card, click, MARKUP, reloadDuring, sees, visit } from './browser.js';
-import { giveReason } from './reasons.js';
-import { setSlot, slot, startPage } from './recipes.js';
-import { daemon, open, setUpStories, story } from './stories.js';
+import { Caller } from '../../http/support/caller.js';
+import { pooled } from '../analyses.js';
+import { attach, audit, card, click, MARKUP, reloadDuring, sees, visit } from '../browser.js';
+import { giveReason } from '../reasons.js';
+import { setSlot, slot, startPage } from '../recipes.js';
+import { daemon, open, setUpStories, story } from '../stories.js';
 
 setUpStories();
 

@@ -8,10 +8,10 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { test, type TestContext } from 'node:test';
 import { strFromU8, unzipSync } from 'fflate';
-import type { Schemas } from '../http/support/caller.js';
-import { parseRecords } from '../http/support/csv.js';
-import { audit, faults, launch, newProfile, skip } from './browser.js';
-import { filesIn, paragraphsOf, savedFile } from './word_file.js';
+import type { Schemas } from '../../http/support/caller.js';
+import { parseRecords } from '../../http/support/csv.js';
+import { audit, faults, launch, newProfile, skip } from '../browser.js';
+import { filesIn, paragraphsOf, savedFile } from '../word_file.js';
 
 async function startExample(t: TestContext) {
   const directory = mkdtempSync(join(tmpdir(), 'evidenced-numbers-'));

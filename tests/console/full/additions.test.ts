@@ -1,19 +1,19 @@
 // A finished review gains an outcome and a question, and corrects a unit.
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
-import type { Caller, Schemas } from '../http/support/caller.js';
-import { approve } from '../http/support/gold.js';
-import { analyseAll } from '../http/support/grade.js';
-import { read, republish, settled } from '../http/support/publishing.js';
-import { cells, complete, exported, outcomeTables, type OutcomeTable } from '../http/support/results.js';
-import { Review } from '../http/support/review.js';
-import { body, Screening } from '../http/support/screening.js';
-import { plotRow } from './analyses.js';
-import { audit, card, click, question, sees, textbox } from './browser.js';
-import { giveReason } from './reasons.js';
-import { daemon, open, setUpStories, story } from './stories.js';
-import { cell, LAPTOP, listing } from './tables.js';
-import { followTodo } from './todo.js';
+import type { Caller, Schemas } from '../../http/support/caller.js';
+import { approve } from '../../http/support/gold.js';
+import { analyseAll } from '../../http/support/grade.js';
+import { read, republish, settled } from '../../http/support/publishing.js';
+import { cells, complete, exported, outcomeTables, type OutcomeTable } from '../../http/support/results.js';
+import { Review } from '../../http/support/review.js';
+import { body, Screening } from '../../http/support/screening.js';
+import { plotRow } from '../analyses.js';
+import { audit, card, click, question, sees, textbox } from '../browser.js';
+import { giveReason } from '../reasons.js';
+import { daemon, open, setUpStories, story } from '../stories.js';
+import { cell, LAPTOP, listing } from '../tables.js';
+import { followTodo } from '../todo.js';
 
 setUpStories();
 

@@ -1,11 +1,11 @@
 // From two reviewers' clicks on a bar chart to the forest plot, and back to their marks.
 import assert from 'node:assert/strict';
-import { confirm } from '../http/support/analyses.js';
-import { plotRow } from './analyses.js';
-import { audit, click, question, sees } from './browser.js';
-import { addTable, assertNear, calibrate, chartTrial, mark, panel, pointOf, readBars, type Chart } from './charts.js';
-import { open, setUpStories, story } from './stories.js';
-import { cell, countActions, listing, numbers, submit } from './tables.js';
+import { confirm } from '../../http/support/analyses.js';
+import { plotRow } from '../analyses.js';
+import { audit, click, question, sees } from '../browser.js';
+import { addTable, assertNear, calibrate, chartTrial, mark, panel, pointOf, readBars, type Chart } from '../charts.js';
+import { open, setUpStories, story } from '../stories.js';
+import { cell, countActions, listing, numbers, submit } from '../tables.js';
 
 setUpStories();
 

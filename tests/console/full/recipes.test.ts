@@ -1,10 +1,10 @@
 // Saying which columns of a sheet make a result.
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
-import { pooled } from './analyses.js';
-import { attach, audit, boxOf, card, click, download, picture, reloadDuring, sees } from './browser.js';
-import { setSlot, slot, startPage } from './recipes.js';
-import { setUpStories, story } from './stories.js';
+import { pooled } from '../analyses.js';
+import { attach, audit, boxOf, card, click, download, picture, reloadDuring, sees } from '../browser.js';
+import { setSlot, slot, startPage } from '../recipes.js';
+import { setUpStories, story } from '../stories.js';
 
 setUpStories();
 

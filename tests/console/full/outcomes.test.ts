@@ -1,15 +1,15 @@
 // The review's outcomes are edited in the Protocol, and an analysis asks once for what they lack.
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
-import type { Schemas } from '../http/support/caller.js';
-import { counts, hazardRatio, Meanings, sidesOf, type Listed } from '../http/support/meaning.js';
-import { edit, read, republish } from '../http/support/publishing.js';
-import { Review } from '../http/support/review.js';
-import { body } from '../http/support/screening.js';
-import { addTool } from './appraisal.js';
-import { audit, card, click, question, reloadDuring, sees, textbox, visit } from './browser.js';
-import { daemon, open, setUpStories, story } from './stories.js';
-import { LAPTOP, listing } from './tables.js';
+import type { Schemas } from '../../http/support/caller.js';
+import { counts, hazardRatio, Meanings, sidesOf, type Listed } from '../../http/support/meaning.js';
+import { edit, read, republish } from '../../http/support/publishing.js';
+import { Review } from '../../http/support/review.js';
+import { body } from '../../http/support/screening.js';
+import { addTool } from '../appraisal.js';
+import { audit, card, click, question, reloadDuring, sees, textbox, visit } from '../browser.js';
+import { daemon, open, setUpStories, story } from '../stories.js';
+import { LAPTOP, listing } from '../tables.js';
 
 setUpStories();
 

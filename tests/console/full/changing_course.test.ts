@@ -1,17 +1,17 @@
 // A finished review changes course, and its team needs only the to-do list to finish it again.
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
-import { askForAdditions } from '../http/support/additions.js';
-import { idle } from '../http/support/adoption.js';
-import type { Caller } from '../http/support/caller.js';
-import { approve } from '../http/support/gold.js';
-import { Review } from '../http/support/review.js';
-import { body, Screening } from '../http/support/screening.js';
-import { verified } from '../http/support/upgrade.js';
-import { audit, click, sees, textbox, visit } from './browser.js';
-import { voteByKeys } from './keyboard.js';
-import { daemon, open, setUpStories, story } from './stories.js';
-import { followTodo, todoKinds, type Remedies } from './todo.js';
+import { askForAdditions } from '../../http/support/additions.js';
+import { idle } from '../../http/support/adoption.js';
+import type { Caller } from '../../http/support/caller.js';
+import { approve } from '../../http/support/gold.js';
+import { Review } from '../../http/support/review.js';
+import { body, Screening } from '../../http/support/screening.js';
+import { verified } from '../../http/support/upgrade.js';
+import { audit, click, sees, textbox, visit } from '../browser.js';
+import { voteByKeys } from '../keyboard.js';
+import { daemon, open, setUpStories, story } from '../stories.js';
+import { followTodo, todoKinds, type Remedies } from '../todo.js';
 
 setUpStories();
 

@@ -1,10 +1,10 @@
 // Fills that used to go wrong, the doubts that stay with a cell, and an arm's n: each with a generated PDF.
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
-import { audit, click, question, sees } from './browser.js';
-import { beside } from './selections.js';
-import { setUpStories, story } from './stories.js';
-import { cell, LAPTOP, nameArms, numbers, submit } from './tables.js';
+import { audit, click, question, sees } from '../browser.js';
+import { beside } from '../selections.js';
+import { setUpStories, story } from '../stories.js';
+import { cell, LAPTOP, nameArms, numbers, submit } from '../tables.js';
 
 setUpStories();
 

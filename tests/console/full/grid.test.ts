@@ -1,13 +1,13 @@
 // A whole table goes into the form through its grid: boxed with the mouse, the keys or two taps, or pasted.
 import assert from 'node:assert/strict';
-import { upload } from '../http/support/full_texts.js';
-import { complete } from '../http/support/results.js';
-import { body } from '../http/support/screening.js';
-import { audit, click, picture, sees, textbox } from './browser.js';
-import { drawBox, gridOf, rowsInForm } from './grid.js';
-import { misnamedPdf } from './pdfs/misnamed.js';
-import { setUpStories, story } from './stories.js';
-import { cell, LAPTOP, listing, nameArms, paste, submit, trial } from './tables.js';
+import { upload } from '../../http/support/full_texts.js';
+import { complete } from '../../http/support/results.js';
+import { body } from '../../http/support/screening.js';
+import { audit, click, picture, sees, textbox } from '../browser.js';
+import { drawBox, gridOf, rowsInForm } from '../grid.js';
+import { misnamedPdf } from '../pdfs/misnamed.js';
+import { setUpStories, story } from '../stories.js';
+import { cell, LAPTOP, listing, nameArms, paste, submit, trial } from '../tables.js';
 
 setUpStories();
 
