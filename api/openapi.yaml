@@ -22352,8 +22352,7 @@ paths:
       description: |-
         Counted from one snapshot of the project. Unfinished work has counts of its own, so the numbers always add up.
 
-        This is a long read. With `asOf`, a future time is `Malformed`, one that cannot be sealed is `StoreUnavailable`, and the
-        matches of an import that was undone later are `unlisted` duplicates.
+        This is a long read. With `asOf`, a future time is `Malformed`, and one that cannot be sealed is `StoreUnavailable`.
 
         Needs the role `admin` or `reconciler`.
       parameters:

@@ -10,6 +10,7 @@
 #include "evidenced/workflow/batch.h"
 #include "evidenced/workflow/flow_cache.h"
 #include "evidenced/workflow/flow_profiles.h"
+#include "evidenced/workflow/import_rows.h"
 #include "evidenced/workflow/screening_history.h"
 
 #define NOW UINT64_MAX
@@ -32,7 +33,6 @@ static void rewind_operation(struct evd_flow_walk *walk, struct evd_operation *o
     evd_reader_fetch(walk->call);
     if (undo == NULL || had_happened(walk, undo->requested_at)) return;
     operation->undone_by = evd_uuid_nil();
-    operation->report = NULL; /* its matched rows are then counted from its total */
     EVD_LIST_PUT(walk->arena, walk->undone_since, NULL, &operation->base.id);
 }
 
@@ -62,10 +62,11 @@ void evd_flow_walk_add_citation(struct evd_flow_walk *walk, const struct evd_cit
     struct evd_citation past = *citation;
     if (!had_happened(walk, citation->added_at)) return;
     if (citation->split_at > evd_stamp_ms(walk->time.studies)) past.study = citation->split_from;
-    if (!evd_uuids_contain(walk->undone_since, citation->import))
-        evd_flow_add_citation(walk->tally, &past);
-    else if (citation->split_at != 0 && evd_uuid_equal(past.study, past.base.id))
-        evd_flow_drop_match(walk->tally, citation);
+    evd_flow_add_citation(walk->tally, &past);
+}
+
+static void visit_deleted_citation(void *walk, const struct evd_citation *citation) {
+    evd_flow_walk_add_citation(walk, citation);
 }
 
 static void visit_citation(struct evd_flow_walk *walk, const void *record) {
@@ -158,6 +159,8 @@ struct evd_outcome evd_flow_walk_begin(struct evd_flow_walk *walk) {
 
 struct evd_flow_reads evd_flow_walk_finish(struct evd_flow_walk *walk) {
     struct evd_flow_reads reads = {.previous_end_ms = walk->previous_end_ms};
+    for (size_t i = 0; i < walk->undone_since.count; i++)
+        evd_deleted_citations_visit(walk->call, walk->undone_since.items[i], visit_deleted_citation, walk);
     visit_all(walk, EVD_INDEX_external_steps, visit_step);
     reads.flow = evd_flow_finish(walk->tally, walk->rules, &reads.entries);
     evd_flow_cache_put(walk->call, walk->time, &reads, walk->arena);

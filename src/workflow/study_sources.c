@@ -5,6 +5,7 @@
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/batch.h"
+#include "evidenced/workflow/import_rows.h"
 
 enum { USUAL_CITATIONS = 8, SHORT_READ_CALLS = 50 };
 enum { EXPECTED_STUDIES = 32768 };
@@ -78,6 +79,14 @@ struct evd_source_import *evd_source_imports_get(const struct evd_source_imports
     return import == NULL ? &imports->items[0] : import;
 }
 
+static void add_searched(void *searched, const struct evd_citation *citation) {
+    evd_uuid_map_put(searched, citation->study, searched);
+}
+
+static bool is_search_undone_since(const struct evd_source_import *import) {
+    return import->is_search && import->is_undone_since;
+}
+
 struct evd_uuid_map *evd_source_imports_survey(struct evd_call *call, struct evd_source_imports *imports,
                                                evd_uuid import, struct evd_arena *kept) {
     evd_reader_begin_long(call);
@@ -88,10 +97,12 @@ struct evd_uuid_map *evd_source_imports_survey(struct evd_call *call, struct evd
         for (size_t i = 0; i < batch.count; i++) {
             const struct evd_citation *citation = batch.records[i];
             if (citation->added_at > imports->end_ms) continue;
-            if (evd_source_imports_of(imports, citation)->is_search)
-                evd_uuid_map_put(searched, citation->study, searched);
+            if (evd_source_imports_of(imports, citation)->is_search) add_searched(searched, citation);
             if (evd_citation_is_other_match(citation, import)) evd_uuid_map_put(matched, citation->study, matched);
         }
+    for (size_t i = 0; i < imports->count; i++)
+        if (is_search_undone_since(&imports->items[i]))
+            evd_deleted_citations_visit(call, imports->items[i].id, add_searched, searched);
     imports->searched = searched;
     return matched;
 }
@@ -179,6 +190,10 @@ bool evd_undone_import_counts(struct evd_call *call, struct evd_source_imports *
     const struct evd_operation *undo = import->kept_by;
     if (undo == NULL) return false;
     if (undo->status.value == EVD_OPERATION_RUNNING) return true; /* it has not reached every study yet */
+    /* Only a survey knows the citations that were deleted since. */
+    for (size_t i = 0; i < imports->count && imports->searched == NULL; i++)
+        if (is_search_undone_since(&imports->items[i]))
+            (void)evd_source_imports_survey(call, imports, import->id, kept);
     bool counts = false;
     size_t calls = 0;
     for (int64_t number = 0; number < undo->batch_count && !counts; number++) {

@@ -99,6 +99,28 @@ for (const [name, undoesScopus] of [
     await verified(review);
   });
 
+test('no undo changes the flow or the methods of an earlier time', async () => {
+  const review = await Review.create(daemon);
+  const embase = await search(review, 'Embase', [1, 2, 2, 3]);
+  const scopus = await search(review, 'Scopus', [1, 2, 2, 4]);
+  const asOf = async (time: string) => ({
+    flow: (await read(review, `prisma?asOf=${time}`)).flow as Schemas['Flow'],
+    methods: (await review.admin.get(`${review.path}/exports/methods.txt?asOf=${time}`)).text,
+  });
+  const seen = new Map<string, Awaited<ReturnType<typeof asOf>>>();
+  for (const undone of [embase, scopus, embase]) {
+    const time: string = (await read(review, 'operations')).items[0].finishedAt;
+    await until('a later millisecond', async () => Date.now() > Date.parse(time));
+    seen.set(time, await asOf(time));
+    await undoAsPreviewed(review, undone);
+    for (const [earlier, cited] of seen) assert.deepEqual(await asOf(earlier), cited);
+  }
+  const counts = (key: string) => [...seen.values()].map(({ flow }) => flow.counts.find((each) => each.key === key)?.n);
+  assert.deepEqual(counts('database_results'), [8, 4, 2]);
+  assert.deepEqual(counts('duplicates'), [4, 1, 0]);
+  await verified(review);
+});
+
 test('an undone search that kept a study is replaced by a later import of its name, not an earlier one', async () => {
   const review = await Review.create(daemon);
   const screening = await Screening.add(review, single);

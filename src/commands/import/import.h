@@ -15,6 +15,7 @@
 #include "commands/support.h"
 #include "evidenced/domain/references/import_undo.h"
 #include "evidenced/operation/plan.h"
+#include "evidenced/workflow/import_rows.h"
 #include "evidenced/workflow/study_rows.h"
 
 /* The steps. Those that go on for whoever asked, and may find that they may not any more: */
@@ -59,10 +60,6 @@ void evd_step_write(struct evd_call *call, const struct evd_batch_reads *reads, 
 /** The operation is at its end, with this status. */
 void evd_operation_settle(const struct evd_call *call, struct evd_operation *operation,
                           enum evd_operation_status status);
-
-/** The key of a row's citation, and of its study if it adds one. */
-evd_uuid evd_import_row_id(const struct evd_call *call, const struct evd_import_batch *batch,
-                           const struct evd_import_row *row);
 
 /** A changeable copy of the batch for the report, without the records' content. */
 struct evd_import_batch *evd_batch_results(struct evd_call *call, const struct evd_import_batch *batch);

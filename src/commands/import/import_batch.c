@@ -12,11 +12,6 @@ void evd_batch_read(struct evd_call *call, struct evd_batch_reads *reads, evd_uu
     evd_reader_fetch(call);
 }
 
-evd_uuid evd_import_row_id(const struct evd_call *call, const struct evd_import_batch *batch,
-                           const struct evd_import_row *row) {
-    return evd_made_id("study", call->ids.project, batch->operation, (uint64_t)row->place);
-}
-
 struct evd_import_batch *evd_batch_results(struct evd_call *call, const struct evd_import_batch *batch) {
     struct evd_import_batch *results = EVD_CHANGE(call, import_batch, batch);
     results->rows.items =

@@ -263,10 +263,6 @@ void evd_flow_add_citation(struct evd_flow_tally *tally, const struct evd_citati
         evd_tally_add_record(tally, study, source);
 }
 
-void evd_flow_drop_match(struct evd_flow_tally *tally, const struct evd_citation *citation) {
-    if (!is_previous(tally, citation->added_at)) add_unlisted(tally, source_of(tally, citation->import), duplicate, -1);
-}
-
 void evd_flow_add_step(struct evd_flow_tally *tally, const struct evd_external_step *step, int64_t begun_ms) {
     static const struct {
         enum evd_flow_key key;

@@ -9,7 +9,8 @@ struct evd_source_import evd_source_import_of(const struct evd_operation *import
                                               const struct evd_import_source *source, const struct evd_operation *undo,
                                               int64_t end_ms) {
     struct evd_operation past = import == NULL ? ((struct evd_operation){0}) : *import;
-    if (undo != NULL && undo->requested_at > end_ms) past.undone_by = evd_uuid_nil();
+    const bool is_undone_since = undo != NULL && undo->requested_at > end_ms;
+    if (is_undone_since) past.undone_by = evd_uuid_nil();
     const bool is_undone = !evd_flow_counts_import(&past);
     const struct evd_operation *remover = evd_uuid_is_nil(past.undone_by) ? import : undo;
     const bool has_kept =
@@ -23,6 +24,7 @@ struct evd_source_import evd_source_import_of(const struct evd_operation *import
                                       .is_named = evd_text_trim(name).size_bytes > 0,
                                       .is_search = !is_undone && evd_flow_counts_source(source),
                                       .is_undone = is_undone,
+                                      .is_undone_since = is_undone_since,
                                       .has_lost_records = is_undone || past.is_partly_undone,
                                       .kept_by = has_kept ? remover : NULL};
 }

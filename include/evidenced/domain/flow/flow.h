@@ -87,8 +87,6 @@ void evd_flow_add_source(struct evd_flow_tally *tally, const struct evd_import_s
 void evd_flow_add_operation(struct evd_flow_tally *tally, const struct evd_operation *operation);
 void evd_flow_add_study(struct evd_flow_tally *tally, const struct evd_study *study, struct evd_flow_result result);
 void evd_flow_add_citation(struct evd_flow_tally *tally, const struct evd_citation *citation);
-/** For a record that was split off, where its import's matches are counted from their total. */
-void evd_flow_drop_match(struct evd_flow_tally *tally, const struct evd_citation *citation);
 /** begun_ms: when the step was first recorded, before any corrections. */
 void evd_flow_add_step(struct evd_flow_tally *tally, const struct evd_external_step *step, int64_t begun_ms);
 

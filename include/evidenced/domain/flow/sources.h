@@ -18,6 +18,7 @@ struct evd_source_import {
     int64_t requested_at;
     bool is_named, is_search;
     bool is_undone;        /* or rolled back */
+    bool is_undone_since;  /* only after the time that it is read for */
     bool has_lost_records; /* an undo has deleted at least some */
     /* The undo or rollback whose rows list the studies that it kept. NULL if it kept none. */
     const struct evd_operation *kept_by;

@@ -8,8 +8,7 @@ operations:
     description: |
       Counted from one snapshot of the project. Unfinished work has counts of its own, so the numbers always add up.
 
-      This is a long read. With `asOf`, a future time is `Malformed`, one that cannot be sealed is `StoreUnavailable`, and the
-      matches of an import that was undone later are `unlisted` duplicates.
+      This is a long read. With `asOf`, a future time is `Malformed`, and one that cannot be sealed is `StoreUnavailable`.
     query: {diagram: Also return the SVG of the same count as `diagram`.}
     response: {report: null, flow: {complete: true, profiles: [], counts: [{key: database_results, label: Databases, n: 1194, unlisted: 18, parts: [{label: MEDLINE, n: 1194}]}], studiesDigest: e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855}}
   GetFlowSvg:

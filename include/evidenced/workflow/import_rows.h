@@ -1,0 +1,18 @@
+/* The rows of an import's batches. They outlast an undo, so they tell an export of an earlier time what it deleted. */
+#ifndef EVIDENCED_WORKFLOW_IMPORT_ROWS_H
+#define EVIDENCED_WORKFLOW_IMPORT_ROWS_H
+
+#include "evidenced/runtime/reader.h"
+
+/** The key of a row's citation, and of its study if it adds one. */
+evd_uuid evd_import_row_id(const struct evd_call *call, const struct evd_import_batch *batch,
+                           const struct evd_import_row *row);
+
+/**
+ * Visits each citation of the import that an undo has deleted. It has only its ids, and the time at which the import
+ * was requested. Begins a long read.
+ */
+void evd_deleted_citations_visit(struct evd_call *call, evd_uuid import,
+                                 void (*visit)(void *context, const struct evd_citation *citation), void *context);
+
+#endif

@@ -1,0 +1,53 @@
+#include "evidenced/workflow/import_rows.h"
+
+#include "evidenced/records/keys.h"
+
+evd_uuid evd_import_row_id(const struct evd_call *call, const struct evd_import_batch *batch,
+                           const struct evd_import_row *row) {
+    return evd_made_id("study", call->ids.project, batch->operation, (uint64_t)row->place);
+}
+
+/* An undo deletes only matches, and leaves those that were split off or whose study is locked. */
+static size_t read_deleted(struct evd_call *call, const struct evd_operation *import, int64_t number,
+                           struct evd_citation **ret_deleted) {
+    const struct evd_import_batch *batch;
+    EVD_WANT(call, IMPORT_BATCH, evd_import_batch_id(import->base.id, (uint64_t)number), &batch);
+    evd_reader_fetch(call);
+    const size_t row_count = batch == NULL ? 0 : batch->rows.count;
+    const struct evd_citation **stored = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_citation *, row_count);
+    struct evd_citation *matches = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_citation, row_count);
+    size_t match_count = 0, deleted_count = 0;
+    for (size_t i = 0; i < row_count; i++) {
+        const struct evd_import_row *row = &batch->rows.items[i];
+        if (row->result.value != EVD_ROW_MATCHED) continue;
+        matches[match_count] = (struct evd_citation){.base.id = evd_import_row_id(call, batch, row),
+                                                     .study = row->study,
+                                                     .import = import->base.id,
+                                                     .added_at = import->requested_at};
+        EVD_WANT(call, CITATION, matches[match_count].base.id, &stored[match_count]);
+        match_count++;
+    }
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < match_count; i++)
+        if (stored[i] == NULL) matches[deleted_count++] = matches[i];
+    *ret_deleted = matches;
+    return deleted_count;
+}
+
+void evd_deleted_citations_visit(struct evd_call *call, evd_uuid import,
+                                 void (*visit)(void *context, const struct evd_citation *citation), void *context) {
+    const struct evd_operation *operation;
+    evd_reader_begin_long(call);
+    EVD_WANT(call, OPERATION, import, &operation);
+    evd_reader_fetch(call);
+    /* The first release made no report, and stored no citations for matched rows. */
+    if (operation == NULL || operation->report == NULL || operation->matched == 0) return;
+    for (int64_t number = 0; number < operation->batch_count; number++) {
+        const struct evd_reader_scope scope = evd_reader_scope_begin(call);
+        struct evd_citation *deleted;
+        const size_t count = read_deleted(call, operation, number, &deleted);
+        for (size_t i = 0; i < count; i++)
+            visit(context, &deleted[i]);
+        evd_reader_scope_end(call, &scope);
+    }
+}
