@@ -151,7 +151,7 @@ test('three people join and vote', { skip }, async () => {
       voteByKeys(page, 'i'),
     ]);
     assert.ok(vote.ok(), await vote.text());
-    await page.getByText(title).waitFor({ state: 'detached' });
+    await page.getByRole('heading', { name: title }).waitFor({ state: 'detached' });
   }
   await visit(ada, 'Team');
   for (const name of ['Ben', 'Cleo']) await sees(ada, name);

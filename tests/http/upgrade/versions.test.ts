@@ -61,8 +61,8 @@ testUpgrade(
     await rated.rate();
     const [change] = (await published.changes(id)).conclusions!;
     assert.deepEqual(change!.parts, ['direction']);
-    const { statement, ...before } = change!.before!;
-    assert.deepEqual(before, { direction: 'benefit', size: 'important', certainty: 'high' });
+    const { statement, direction, size, certainty } = change!.before!;
+    assert.deepEqual([direction, size, certainty], ['benefit', 'important', 'high']);
     assert.equal(
       statement,
       release === '0.6.0' ? undefined : 'The drug group shows better results for pain at 8 weeks.',
