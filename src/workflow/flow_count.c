@@ -5,6 +5,7 @@
 #include "evidenced/workflow/flow_count.h"
 #include "evidenced/workflow/printed_labels.h"
 
+#include "evidenced/domain/flow/sources.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/list.h"
 #include "evidenced/workflow/batch.h"
@@ -59,14 +60,12 @@ static void visit_study(struct evd_flow_walk *walk, const void *record) {
 }
 
 void evd_flow_walk_add_citation(struct evd_flow_walk *walk, const struct evd_citation *citation) {
-    struct evd_citation past = *citation;
-    if (!had_happened(walk, citation->added_at)) return;
-    if (citation->split_at > evd_stamp_ms(walk->time.studies)) past.study = citation->split_from;
-    evd_flow_add_citation(walk->tally, &past);
+    const struct evd_citation past = evd_citation_at(citation, evd_stamp_ms(walk->time.studies));
+    if (had_happened(walk, past.added_at)) evd_flow_add_citation(walk->tally, &past);
 }
 
-static void visit_deleted_citation(void *walk, const struct evd_citation *citation) {
-    evd_flow_walk_add_citation(walk, citation);
+static void visit_deleted_citation(void *tally, const struct evd_citation *citation) {
+    evd_flow_add_citation(tally, citation);
 }
 
 static void visit_citation(struct evd_flow_walk *walk, const void *record) {
@@ -160,7 +159,8 @@ struct evd_outcome evd_flow_walk_begin(struct evd_flow_walk *walk) {
 struct evd_flow_reads evd_flow_walk_finish(struct evd_flow_walk *walk) {
     struct evd_flow_reads reads = {.previous_end_ms = walk->previous_end_ms};
     for (size_t i = 0; i < walk->undone_since.count; i++)
-        evd_deleted_citations_visit(walk->call, walk->undone_since.items[i], visit_deleted_citation, walk);
+        evd_deleted_citations_visit(walk->call, walk->undone_since.items[i], evd_stamp_ms(walk->time.searches),
+                                    visit_deleted_citation, walk->tally);
     visit_all(walk, EVD_INDEX_external_steps, visit_step);
     reads.flow = evd_flow_finish(walk->tally, walk->rules, &reads.entries);
     evd_flow_cache_put(walk->call, walk->time, &reads, walk->arena);

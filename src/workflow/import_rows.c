@@ -7,6 +7,12 @@ evd_uuid evd_import_row_id(const struct evd_call *call, const struct evd_import_
     return evd_made_id("study", call->ids.project, batch->operation, (uint64_t)row->place);
 }
 
+/* A batch is written for the last time when it is applied. Its stamp can be ahead of the clock. */
+static int64_t applied_ms(const struct evd_operation *import, const struct evd_import_batch *batch) {
+    const int64_t stamp_ms = evd_stamp_ms(batch->base.stamp);
+    return stamp_ms < import->finished_at ? stamp_ms : import->finished_at;
+}
+
 /* An undo deletes only matches, and leaves those that were split off or whose study is locked. */
 static size_t read_deleted(struct evd_call *call, const struct evd_operation *import, int64_t number,
                            struct evd_citation **ret_deleted) {
@@ -23,7 +29,7 @@ static size_t read_deleted(struct evd_call *call, const struct evd_operation *im
         matches[match_count] = (struct evd_citation){.base.id = evd_import_row_id(call, batch, row),
                                                      .study = row->study,
                                                      .import = import->base.id,
-                                                     .added_at = import->requested_at};
+                                                     .added_at = applied_ms(import, batch)};
         EVD_WANT(call, CITATION, matches[match_count].base.id, &stored[match_count]);
         match_count++;
     }
@@ -34,7 +40,7 @@ static size_t read_deleted(struct evd_call *call, const struct evd_operation *im
     return deleted_count;
 }
 
-void evd_deleted_citations_visit(struct evd_call *call, evd_uuid import,
+void evd_deleted_citations_visit(struct evd_call *call, evd_uuid import, int64_t end_ms,
                                  void (*visit)(void *context, const struct evd_citation *citation), void *context) {
     const struct evd_operation *operation;
     evd_reader_begin_long(call);
@@ -47,7 +53,7 @@ void evd_deleted_citations_visit(struct evd_call *call, evd_uuid import,
         struct evd_citation *deleted;
         const size_t count = read_deleted(call, operation, number, &deleted);
         for (size_t i = 0; i < count; i++)
-            visit(context, &deleted[i]);
+            if (deleted[i].added_at <= end_ms) visit(context, &deleted[i]);
         evd_reader_scope_end(call, &scope);
     }
 }

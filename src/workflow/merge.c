@@ -44,6 +44,16 @@ static struct evd_study state_at(struct evd_call *call, const struct evd_study *
     return state;
 }
 
+evd_uuid evd_study_primary_at(struct evd_call *call, const struct evd_study *study, evd_stamp stamp) {
+    for (size_t depth = 0; depth <= EVD_LIMIT_STUDY_ALIASES; depth++) {
+        const struct evd_study_removal *removal = state_at(call, study, stamp).removed;
+        const struct evd_study *next = removal == NULL ? NULL : read_study(call, removal->merged_into);
+        if (next == NULL) break;
+        study = next;
+    }
+    return study->base.id;
+}
+
 bool evd_study_is_listed_at(struct evd_call *call, const struct evd_study *study, evd_stamp stamp) {
     return state_at(call, study, stamp).removed == NULL;
 }

@@ -6,9 +6,20 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/workflow/batch.h"
 #include "evidenced/workflow/import_rows.h"
+#include "evidenced/workflow/merge.h"
+
+#include <assert.h>
 
 enum { USUAL_CITATIONS = 8, SHORT_READ_CALLS = 50 };
 enum { EXPECTED_STUDIES = 32768 };
+
+static bool is_past(evd_stamp cut) {
+    return cut != UINT64_MAX;
+}
+
+static int64_t end_ms_of(evd_stamp cut) {
+    return is_past(cut) ? evd_stamp_ms(cut) : INT64_MAX;
+}
 
 /* Copies what the import borrows from its records. */
 static struct evd_source_import copy_of(struct evd_source_import import, struct evd_arena *kept) {
@@ -40,7 +51,8 @@ static void add_imports(struct evd_call *call, const struct evd_batch *batch, in
     }
 }
 
-struct evd_source_imports *evd_source_imports_read_into(struct evd_call *call, int64_t end_ms, struct evd_arena *kept) {
+struct evd_source_imports *evd_source_imports_read_at(struct evd_call *call, evd_stamp cut, struct evd_arena *kept) {
+    const int64_t end_ms = end_ms_of(cut);
     const struct evd_value kind = {.kind = EVD_VALUE_TEXT,
                                    .text = evd_name_text(&evd_names_operation_kind, evd_name_of(EVD_OPERATION_IMPORT))};
     const struct evd_source_import none = evd_source_import_of(NULL, NULL, NULL, end_ms);
@@ -55,17 +67,17 @@ struct evd_source_imports *evd_source_imports_read_into(struct evd_call *call, i
     struct evd_source_imports *imports = EVD_NEW(kept, struct evd_source_imports);
     imports->items = (struct evd_source_import *)items.bytes;
     imports->count = items.size_bytes / sizeof none;
-    imports->end_ms = end_ms;
+    imports->cut = cut;
     evd_uuid_map_init(&imports->by_id, kept, imports->count);
     for (size_t i = 1; i < imports->count; i++)
         evd_uuid_map_put(&imports->by_id, imports->items[i].id, &imports->items[i]);
     return imports;
 }
 
-struct evd_source_imports *evd_source_imports_read(struct evd_call *call, int64_t end_ms) {
+struct evd_source_imports *evd_source_imports_read(struct evd_call *call) {
     struct evd_arena *kept = EVD_NEW(evd_call_arena(call), struct evd_arena);
     evd_arena_init_child(kept, evd_call_arena(call), EVD_LIMIT_CALL_ARENA_BYTES);
-    return evd_source_imports_read_into(call, end_ms, kept);
+    return evd_source_imports_read_at(call, UINT64_MAX, kept);
 }
 
 const struct evd_source_import *evd_source_imports_of(const struct evd_source_imports *imports,
@@ -83,8 +95,18 @@ static void add_searched(void *searched, const struct evd_citation *citation) {
     evd_uuid_map_put(searched, citation->study, searched);
 }
 
-static bool is_search_undone_since(const struct evd_source_import *import) {
-    return import->is_search && import->is_undone_since;
+/* What a later undo deleted, and the studies into which the searched ones had been merged. */
+static void survey_past(struct evd_call *call, const struct evd_source_imports *imports,
+                        struct evd_uuid_map *searched) {
+    for (size_t i = 0; i < imports->count; i++)
+        if (imports->items[i].is_search && imports->items[i].is_undone_since)
+            evd_deleted_citations_visit(call, imports->items[i].id, evd_stamp_ms(imports->cut), add_searched, searched);
+    for (struct evd_batch batch = evd_batch_of(EVD_INDEX_all_studies); evd_batch_next(call, &batch);)
+        for (size_t i = 0; i < batch.count; i++) {
+            const struct evd_study *study = batch.records[i];
+            if (evd_uuid_map_get(searched, study->base.id) != NULL)
+                evd_uuid_map_put(searched, evd_study_primary_at(call, study, imports->cut), searched);
+        }
 }
 
 struct evd_uuid_map *evd_source_imports_survey(struct evd_call *call, struct evd_source_imports *imports,
@@ -93,16 +115,15 @@ struct evd_uuid_map *evd_source_imports_survey(struct evd_call *call, struct evd
     struct evd_uuid_map *searched = EVD_NEW(kept, struct evd_uuid_map), *matched = EVD_NEW(kept, struct evd_uuid_map);
     evd_uuid_map_init(searched, kept, EXPECTED_STUDIES);
     evd_uuid_map_init(matched, kept, EXPECTED_STUDIES);
+    const int64_t end_ms = end_ms_of(imports->cut);
     for (struct evd_batch batch = evd_batch_of(EVD_INDEX_citations_of_study); evd_batch_next(call, &batch);)
         for (size_t i = 0; i < batch.count; i++) {
-            const struct evd_citation *citation = batch.records[i];
-            if (citation->added_at > imports->end_ms) continue;
-            if (evd_source_imports_of(imports, citation)->is_search) add_searched(searched, citation);
-            if (evd_citation_is_other_match(citation, import)) evd_uuid_map_put(matched, citation->study, matched);
+            const struct evd_citation citation = evd_citation_at(batch.records[i], end_ms);
+            if (citation.added_at > end_ms) continue;
+            if (evd_source_imports_of(imports, &citation)->is_search) add_searched(searched, &citation);
+            if (evd_citation_is_other_match(&citation, import)) evd_uuid_map_put(matched, citation.study, matched);
         }
-    for (size_t i = 0; i < imports->count; i++)
-        if (is_search_undone_since(&imports->items[i]))
-            evd_deleted_citations_visit(call, imports->items[i].id, add_searched, searched);
+    if (is_past(imports->cut)) survey_past(call, imports, searched);
     imports->searched = searched;
     return matched;
 }
@@ -118,53 +139,36 @@ static void add_records(struct evd_call *call, const struct evd_source_imports *
         EVD_NEW_ARRAY(evd_call_arena(call), struct evd_found_record, records->count + count);
     if (records->count > 0) memcpy(items, records->items, records->count * sizeof *items);
     records->items = items;
-    for (size_t i = 0; i < count && citations[i]->added_at <= imports->end_ms; i++)
+    for (size_t i = 0; i < count; i++)
         items[records->count++] =
             (struct evd_found_record){.citation = citations[i], .import = evd_source_imports_of(imports, citations[i])};
 }
 
-static bool was_merged(const struct evd_study *study, int64_t end_ms) {
-    return evd_study_is_merged(study) && study->removed->at <= end_ms;
+struct evd_found_records evd_found_records_read(struct evd_call *call, const struct evd_source_imports *imports,
+                                                const struct evd_study *study) {
+    assert(!is_past(imports->cut));
+    struct evd_found_records records = {0};
+    add_records(call, imports, study->base.id, &records);
+    for (size_t i = 0; i < study->aliases.count; i++)
+        add_records(call, imports, study->aliases.items[i], &records);
+    evd_found_records_mark(records, study->base.id);
+    return records;
 }
 
 static bool existed(const struct evd_study *study, int64_t end_ms) {
     return evd_study_exists(study) || (study != NULL && study->removed->at > end_ms);
 }
 
-/* The study and the aliases that it had then. */
-static struct evd_uuids covered_read(struct evd_call *call, const struct evd_study *study, int64_t end_ms) {
-    struct evd_arena *arena = evd_call_arena(call);
-    const bool is_past = end_ms != INT64_MAX;
-    const struct evd_study **aliases = EVD_NEW_ARRAY(arena, const struct evd_study *, study->aliases.count);
-    struct evd_uuids ids = {.items = EVD_NEW_ARRAY(arena, evd_uuid, study->aliases.count + 1)};
-    for (size_t i = 0; is_past && i < study->aliases.count; i++)
-        EVD_WANT(call, STUDY, study->aliases.items[i], &aliases[i]);
-    evd_reader_fetch(call);
-    ids.items[ids.count++] = study->base.id;
-    for (size_t i = 0; i < study->aliases.count; i++)
-        if (!is_past || was_merged(aliases[i], end_ms)) ids.items[ids.count++] = study->aliases.items[i];
-    return ids;
-}
-
-struct evd_found_records evd_found_records_read(struct evd_call *call, const struct evd_source_imports *imports,
-                                                const struct evd_study *study) {
-    const struct evd_uuids covered = covered_read(call, study, imports->end_ms);
-    struct evd_found_records records = {0};
-    for (size_t i = 0; i < covered.count; i++)
-        add_records(call, imports, covered.items[i], &records);
-    evd_found_records_mark(records, study->base.id);
-    return records;
-}
-
 bool evd_study_rests_on_import(struct evd_call *call, const struct evd_source_imports *imports,
                                const struct evd_study *study, evd_uuid import) {
-    if (!existed(study, imports->end_ms) || was_merged(study, imports->end_ms)) return false;
+    if (!existed(study, end_ms_of(imports->cut)) ||
+        !evd_uuid_equal(evd_study_primary_at(call, study, imports->cut), study->base.id))
+        return false;
     if (imports->searched == NULL)
         return evd_found_records_rest_on(evd_found_records_read(call, imports, study), import);
-    const struct evd_uuids covered = covered_read(call, study, imports->end_ms);
-    for (size_t i = 0; i < covered.count; i++)
-        if (evd_uuid_map_get(imports->searched, covered.items[i]) != NULL) return false;
-    return evd_uuid_equal(study->imported_by, import);
+    for (size_t i = 0; !is_past(imports->cut) && i < study->aliases.count; i++)
+        if (evd_uuid_map_get(imports->searched, study->aliases.items[i]) != NULL) return false;
+    return evd_uuid_map_get(imports->searched, study->base.id) == NULL && evd_uuid_equal(study->imported_by, import);
 }
 
 static bool batch_counts(struct evd_call *call, struct evd_source_imports *imports,
@@ -178,7 +182,7 @@ static bool batch_counts(struct evd_call *call, struct evd_source_imports *impor
     }
     evd_reader_fetch(call);
     for (size_t i = 0; i < count; i++) {
-        if (++*calls > SHORT_READ_CALLS && imports->searched == NULL)
+        if ((++*calls > SHORT_READ_CALLS || is_past(imports->cut)) && imports->searched == NULL)
             (void)evd_source_imports_survey(call, imports, import, kept);
         if (evd_study_rests_on_import(call, imports, studies[i], import)) return true;
     }
@@ -190,10 +194,6 @@ bool evd_undone_import_counts(struct evd_call *call, struct evd_source_imports *
     const struct evd_operation *undo = import->kept_by;
     if (undo == NULL) return false;
     if (undo->status.value == EVD_OPERATION_RUNNING) return true; /* it has not reached every study yet */
-    /* Only a survey knows the citations that were deleted since. */
-    for (size_t i = 0; i < imports->count && imports->searched == NULL; i++)
-        if (is_search_undone_since(&imports->items[i]))
-            (void)evd_source_imports_survey(call, imports, import->id, kept);
     bool counts = false;
     size_t calls = 0;
     for (int64_t number = 0; number < undo->batch_count && !counts; number++) {

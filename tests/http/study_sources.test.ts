@@ -121,6 +121,27 @@ test('no undo changes the flow or the methods of an earlier time', async () => {
   await verified(review);
 });
 
+for (const kind of ['match', 'merge'])
+  test(`splitting a ${kind} adds no search to the methods of an earlier time`, async () => {
+    const review = await Review.create(daemon);
+    const embase = await search(review, 'Embase', [1]);
+    await search(review, 'Scopus', [kind === 'match' ? 1 : 2]);
+    const id = await studyIds(review);
+    if (kind === 'merge') await merge(review, id(2), id(1));
+    await undoAsPreviewed(review, embase);
+    const time: string = (await read(review, 'operations')).items[0].finishedAt;
+    await until('a later millisecond', async () => Date.now() > Date.parse(time));
+    const methods = async (query = '') => (await review.admin.get(`${review.path}/exports/methods.txt${query}`)).text;
+    const cited = await methods(`?asOf=${time}`);
+    assert.doesNotMatch(cited, /Embase/);
+    const { items }: Schemas['CitationPage'] = await read(review, `studies/${id(1)}/citations`);
+    const citationId = items.find(({ result }) => result === 'matched')?.id;
+    if (kind === 'merge') await split(review, id(2));
+    else await body(review.admin.post(`${review.path}/citations/split`, { citationId }));
+    assert.match(await methods(), /Embase/);
+    assert.equal(await methods(`?asOf=${time}`), cited);
+  });
+
 test('an undone search that kept a study is replaced by a later import of its name, not an earlier one', async () => {
   const review = await Review.create(daemon);
   const screening = await Screening.add(review, single);

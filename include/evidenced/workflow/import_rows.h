@@ -9,10 +9,10 @@ evd_uuid evd_import_row_id(const struct evd_call *call, const struct evd_import_
                            const struct evd_import_row *row);
 
 /**
- * Visits each citation of the import that an undo has deleted. It has only its ids, and the time at which the import
- * was requested. Begins a long read.
+ * Visits each citation that the import had made by `end_ms`, and an undo has deleted. It has only its ids and its time.
+ * Begins a long read.
  */
-void evd_deleted_citations_visit(struct evd_call *call, evd_uuid import,
+void evd_deleted_citations_visit(struct evd_call *call, evd_uuid import, int64_t end_ms,
                                  void (*visit)(void *context, const struct evd_citation *citation), void *context);
 
 #endif

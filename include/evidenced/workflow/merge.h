@@ -11,6 +11,9 @@
 /** The study at the end of this one's chain of merges, which may be itself. NULL for NULL or a broken chain. */
 const struct evd_study *evd_study_primary_read(struct evd_call *call, const struct evd_study *study);
 
+/** The same at a stamp, as an id. A broken chain ends at its last study. */
+evd_uuid evd_study_primary_at(struct evd_call *call, const struct evd_study *study, evd_stamp stamp);
+
 /** Was the study removed at that stamp, other than by a merge? */
 bool evd_study_is_removed_at(struct evd_call *call, const struct evd_study *study, evd_stamp stamp);
 

@@ -11,15 +11,15 @@ struct evd_source_imports {
     struct evd_source_import *items; /* oldest first, after one for the studies added without an import */
     size_t count;
     struct evd_uuid_map by_id;
-    int64_t end_ms;
+    evd_stamp cut;                 /* UINT64_MAX: now */
     struct evd_uuid_map *searched; /* after a survey: the studies that have a record of a search */
 };
 
-/** Without dry runs. One scan and one get for each batch. end_ms: INT64_MAX for now. Not inside a reader scope. */
-struct evd_source_imports *evd_source_imports_read(struct evd_call *call, int64_t end_ms);
+/** As they are now, without dry runs. One scan and one get for each batch. Not inside a reader scope. */
+struct evd_source_imports *evd_source_imports_read(struct evd_call *call);
 
-/** The same, also inside a reader scope. The result is in `kept`, which must not be the attempt's arena. */
-struct evd_source_imports *evd_source_imports_read_into(struct evd_call *call, int64_t end_ms, struct evd_arena *kept);
+/** The same at a cut, also inside a reader scope. The result is in `kept`, which must not be the attempt's arena. */
+struct evd_source_imports *evd_source_imports_read_at(struct evd_call *call, evd_stamp cut, struct evd_arena *kept);
 
 /** The import of a record. One that came with the project has an unnamed one, which is no search. */
 const struct evd_source_import *evd_source_imports_of(const struct evd_source_imports *imports,
@@ -36,11 +36,14 @@ struct evd_source_import *evd_source_imports_get(const struct evd_source_imports
 struct evd_uuid_map *evd_source_imports_survey(struct evd_call *call, struct evd_source_imports *imports,
                                                evd_uuid import, struct evd_arena *kept);
 
-/** The records of a study that is not merged into another, then those of its aliases. One scan for each study. */
+/** The present records of a study that is not merged into another, then those of its aliases. One scan for each. */
 struct evd_found_records evd_found_records_read(struct evd_call *call, const struct evd_source_imports *imports,
                                                 const struct evd_study *study);
 
-/** Does the flow count the study (NULL is fine) under this import, only because no search found it? */
+/**
+ * Does the flow count the study (NULL is fine) under this import, only because no search found it? An earlier time
+ * needs a survey, because citations and aliases move.
+ */
 bool evd_study_rests_on_import(struct evd_call *call, const struct evd_source_imports *imports,
                                const struct evd_study *study, evd_uuid import);
 

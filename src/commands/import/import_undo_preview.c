@@ -58,7 +58,7 @@ static void preview_read(struct evd_call *call) {
                                                                                : evd_outcome_of(EVD_REFUSED);
     if (state->refusal.code != EVD_OK) return;
     evd_reader_begin_long(call);
-    struct evd_source_imports *imports = evd_source_imports_read(call, INT64_MAX);
+    struct evd_source_imports *imports = evd_source_imports_read(call);
     struct evd_source_import *own = evd_source_imports_get(imports, call->ids.operation);
     own->is_search = false; /* as after the undo */
     state->view.source = own->name;

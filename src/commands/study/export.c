@@ -29,7 +29,7 @@ static void choose(struct evd_call *call, const struct evd_study_filter *filter,
     const struct evd_study **studies = evd_study_filter_read(call, filter, ids);
     const struct evd_tags *tags = evd_tags_read(call, studies, rows.count);
     const struct evd_source_imports *imports = filter->imports;
-    if (rows.has_sources && imports == NULL) imports = evd_source_imports_read(call, INT64_MAX);
+    if (rows.has_sources && imports == NULL) imports = evd_source_imports_read(call);
     for (size_t i = 0; i < rows.count; i++) {
         if (studies[i] == NULL) continue;
         if (rows.has_sources)

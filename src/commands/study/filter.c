@@ -135,7 +135,7 @@ struct evd_outcome evd_study_filter_of(struct evd_call *call, const struct evd_w
         add(&filter, evd_facet_outcome(stage, (enum evd_screening_result)result));
     }
     if (vote.count > 0) add_vote(call, &filter, vote.number);
-    if (import.count > 0 || filter.by_source) filter.imports = evd_source_imports_read(call, INT64_MAX);
+    if (import.count > 0 || filter.by_source) filter.imports = evd_source_imports_read(call);
     if (import.count > 0) add_import(&filter, import.id);
     if (filter.by_source) add_source(call, &filter, source.texts[0]);
     if (filter.rules != NULL) add(&filter, evd_facet_stage(stage));

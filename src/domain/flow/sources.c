@@ -42,6 +42,12 @@ bool evd_source_names_agree(struct evd_text a, struct evd_text b, struct evd_are
     return evd_text_equal(a, b) || evd_uuid_equal(key_of(a, scratch), key_of(b, scratch));
 }
 
+struct evd_citation evd_citation_at(const struct evd_citation *citation, int64_t end_ms) {
+    struct evd_citation past = *citation;
+    if (citation->split_at > end_ms) past.study = citation->split_from;
+    return past;
+}
+
 void evd_found_records_mark(struct evd_found_records records, evd_uuid study) {
     bool is_found = false;
     for (size_t i = 0; i < records.count; i++)

@@ -60,7 +60,7 @@ static void sources_read(struct evd_call *call, const struct evd_export_stream *
     const struct evd_citation *const *citations;
     page->count = read_citations(call, stream->part.after.id, page, &citations);
     if (page->count == 0) return;
-    const struct evd_source_imports *imports = evd_source_imports_read(call, INT64_MAX);
+    const struct evd_source_imports *imports = evd_source_imports_read(call);
     page->rows = EVD_NEW_ARRAY(evd_call_arena(call), struct row, page->count);
     for (size_t i = 0; i < page->count; i++) {
         page->rows[i].record.citation = citations[i];

@@ -41,6 +41,9 @@ bool evd_source_import_may_count(const struct evd_source_import *import);
 /** Do two names mean one source? Case and spacing are ignored. */
 bool evd_source_names_agree(struct evd_text a, struct evd_text b, struct evd_arena *scratch);
 
+/** The citation with the study that it belonged to at `end_ms`. */
+struct evd_citation evd_citation_at(const struct evd_citation *citation, int64_t end_ms);
+
 /* One imported record of a study, or of a duplicate that was merged into it. */
 struct evd_found_record {
     const struct evd_citation *citation;

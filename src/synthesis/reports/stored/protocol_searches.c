@@ -53,8 +53,7 @@ static bool is_listed(const struct evd_protocol_reading *reading, struct evd_sou
 
 static void read_imports(struct evd_protocol_reading *reading, struct evd_buffer *items) {
     const struct evd_reader_scope scope = evd_reader_scope_begin(reading->call);
-    struct evd_source_imports *imports = evd_source_imports_read_into(
-        reading->call, reading->cut == UINT64_MAX ? INT64_MAX : evd_stamp_ms(reading->cut), reading->kept);
+    struct evd_source_imports *imports = evd_source_imports_read_at(reading->call, reading->cut, reading->kept);
     evd_protocol_count(reading, imports->count);
     for (size_t i = 1; i < imports->count; i++)
         if (is_listed(reading, imports, &imports->items[i])) add_import(reading, &imports->items[i], items);
