@@ -59567,6 +59567,12 @@ components:
         needsAdditions:
           type: boolean
           description: It counts, and a publication asks for what was added to the form since. Complete it on the published version.
+        soughtFormVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: A load completed it without all that the form gained after this version. Ask for that too before the next
+            Complete.
     SetHighlightsRequest:
       type: object
       description: All of the project's highlighted terms.

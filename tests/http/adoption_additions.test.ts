@@ -86,7 +86,7 @@ test('the importer’s appraisal is added to her forms, and the results stay', a
   assert.doesNotMatch(methods, /We revised/);
   assert.match(
     methods,
-    /we added 2 data items \(Item sel; Item comp\)\. For 2 studies, they were taken from an earlier extraction\./,
+    /we added 2 data items \(Item sel; Item comp\)\. For 2 studies, they were taken from an imported file\./,
   );
 
   const again = await External.ofForm(review);
@@ -203,7 +203,7 @@ test('a late question that a load lacks is not sought, until a load answers it o
   assert.deepEqual(await masked(), ['Not sought: A0 A1 A2']);
   assert.match(
     textOf(await manuscriptOf(review), 'collection'),
-    /\(funded; masked\)\. For 3 studies, they were taken from an earlier extraction where that had an answer, and otherwise not collected\./,
+    /\(funded; masked\)\. For 3 studies, they were taken from an imported file where that had an answer, and otherwise not collected\./,
   );
 
   assert.equal(await load('studyId,masked', `${review.studies[0]},no`), undefined);
@@ -213,6 +213,47 @@ test('a late question that a load lacks is not sought, until a load answers it o
   await body(reviewer.post(`${session}/complete`, unchanged));
   assert.deepEqual(await masked(), ['No: A0', 'Not reported: A1', 'Not sought: A2']);
   await verified(review);
+});
+
+test('a load lacks no late question that does not apply, and a blank cell lacks one that does', async () => {
+  const { review, reviewer } = await Charted.of(daemon, [{ design: 'trial' }, { design: 'cohort' }]);
+  const late: Schemas['QuestionInput'][] = [
+    { id: 'funded', label: 'funded', kind: 'boolean' },
+    { id: 'matched', label: 'matched', kind: 'boolean', parent: { questionId: 'design', anyOf: ['cohort'] } },
+    { id: 'masked', label: 'masked', kind: 'boolean', unit: 'arm' },
+  ];
+  await republish(review, [...CHARTED, ...late], { policy: { completed: 'keepCounted', askAdditions: true } });
+  const external = await External.ofForm(review);
+  const lacking = async (trial: string, cohort: string) => {
+    const lines = ['studyId,funded,matched', `${review.studies[0]},${trial}`, `${review.studies[1]},${cohort}`];
+    const { omissions } = await external.load(lines, `reviewer=${reviewer.id}`, 'dryRun=true');
+    return omissions?.map(({ count, firstRow }) => [count, firstRow]);
+  };
+  assert.equal(await lacking('yes,', 'yes,no'), undefined);
+  assert.deepEqual(await lacking('yes,', 'yes,'), [[1, 3]]);
+});
+
+test('a question that has moved into a group was not sought before', async () => {
+  const made = await Charted.of(daemon, [{ design: 'trial' }]);
+  const moved = CHARTED.map((each) => (each.id === 'country' ? { ...each, unit: 'arm' } : each));
+  await republish(made.review, moved, { policy: { completed: 'keepCounted' } });
+  assert.deepEqual(cellsOf(await made.count(by('country'))), ['Not sought: A0']);
+});
+
+test('a load that would add an outcome beside others is told so', async () => {
+  const check = await listAfter(['Study,outcome,format', 'Bor 2015,Pain,events', 'So 2010,Pain,events'], ['Falls']);
+  const { refusals } = await check(['Study,outcome,format', 'Bor 2015,Falls,events']);
+  assert.match(refusals![0]!.message, /This reviewer has entered some of these, and a file cannot add another/);
+});
+
+test('a late outcome that nobody is asked for does not stop a load', async () => {
+  const { review, load, questions } = await setUp({ addsTool: false });
+  const outcomes = questions.find(({ id }) => id === 'listed')!.options!;
+  outcomes.unshift({ ...outcomes[0]!, id: 'falls', label: 'Falls' });
+  await republish(review, [...questions, ...TOOL], { policy: { completed: 'keepCounted' } });
+  const { refusals, omissions } = await load(SHEET, 'dryRun=true');
+  assert.equal(refusals, undefined);
+  assert.match(omissions![0]!.what, /counts as not sought/);
 });
 
 test('an outcome that one load has left unsought does not stop the next', async () => {

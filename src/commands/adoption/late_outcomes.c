@@ -5,6 +5,7 @@
 #include "commands/adoption/adoption.h"
 #include "evidenced/domain/forms/late_items.h"
 #include "evidenced/domain/forms/measure.h"
+#include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/sessions/standing.h"
 #include "evidenced/domain/studies/external_additions.h"
 #include "evidenced/records/keys.h"
@@ -62,17 +63,19 @@ void evd_adopted_late_outcomes_read(const struct evd_adoption *adoption, const s
         const struct missing unsought = read_missing(adoption, session, evd_sought_seq(session->base));
         if (unsought.outcome.size_bytes == 0 && !unsought.has_question) continue;
         session->sought_seq = evd_sought_seq(session->base);
-        if (addition == ADDS_OUTCOMES || !is_older) continue;
+        const bool is_asked = evd_additions_are_owed(evd_session_lacked_additions(adoption->form, session->stored));
+        if (addition == ADDS_OUTCOMES || !is_asked) continue;
         /* The load would end the task of adding this outcome, which nobody has begun. */
         const struct evd_text name =
             evd_text_cut(read_missing(adoption, session, session->base->form_version_seq).outcome, NAME_BYTES);
         if (name.size_bytes == 0) continue;
-        session->late_outcome_refusal = evd_text_print(
-            evd_call_arena(call),
-            "“" EVD_TEXT_FMT "” was listed after this form was completed, and nobody would be asked for it. "
-            "If no study has it yet, remove it from the Protocol, and add it again after "
-            "these answers are final. Otherwise give these questions a form of their own.",
-            EVD_TEXT_ARG(name));
+        session->late_outcome_refusal =
+            evd_text_print(evd_call_arena(call),
+                           "“" EVD_TEXT_FMT
+                           "” was listed after this form was completed, and this load would end the task of adding it. "
+                           "If no study has it yet, remove it from the Protocol, and add it again after "
+                           "these answers are final. Otherwise give these questions a form of their own.",
+                           EVD_TEXT_ARG(name));
     }
 }
 

@@ -101,6 +101,10 @@ struct evd_adoption_fit evd_adopted_session_fit(const struct evd_adoption *adopt
         evd_adopted_own_answers(session, EVD_NEW_ARRAY(arena, struct evd_answer, session->own.pins.count)),
         session->own.pins.count};
     const struct evd_answer *change = evd_loaded_change_find(own, evd_adopted_loaded_answers(session, arena), arena);
+    if (change != NULL && evd_answer_is_element(change->question, change->path, change->path_count))
+        return refused_at(adoption, change->question,
+                          "This reviewer has entered some of these, and a file cannot add another. "
+                          "Leave this out, and add it in the form.");
     if (change != NULL)
         return refused_at(adoption, change->question,
                           "This reviewer has answered this differently here. A file can only add to their answers. "

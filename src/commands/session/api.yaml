@@ -373,6 +373,7 @@ types:
     members:
       exposureClass: "What the reviewer knew of others' answers at the newest version; null before the first."
       needsAdditions: "It counts, and a publication asks for what was added to the form since. Complete it on the published version."
+      soughtFormVersion: "A load completed it without all that the form gained after this version. Ask for that too before the next Complete."
       draftEtag: The draft's etag; null when there is no draft.
       formVersion: The version of the form the newest version was made with; null before the first.
       state: Null before the first version.

@@ -118,8 +118,10 @@ static void get_derive(struct evd_call *call) {
                                     .draft_etag = state->draft == NULL ? 0 : state->draft->etag};
     view.needs_additions =
         state->form != NULL && evd_additions_are_owed(evd_session_lacked_additions(state->form, session));
-    if (state->version != NULL)
+    if (state->version != NULL) {
         view.exposure_class = class_of(state->version, state->first_exposed, state->untracked_from);
+        view.sought_form_version = state->version->sought_seq;
+    }
     view.answers.items = evd_answers_show(call, &state->answers);
     view.answers.count = state->answers.pins.count;
     evd_call_receipt(call, &evd_type_session_view, &view);

@@ -37,10 +37,14 @@ int64_t evd_late_items_study_count(const struct evd_late_items *items) {
            items->by_nobody;
 }
 
+bool evd_questions_share_shape(const struct evd_question *a, const struct evd_question *b) {
+    return a->kind.value == b->kind.value && a->split == b->split && evd_text_equal(a->target, b->target) &&
+           evd_text_equal(a->unit, b->unit);
+}
+
 bool evd_question_is_added(const struct evd_form_version *before, const struct evd_question *question) {
     const struct evd_question *old = evd_form_version_question(before, question->id);
-    return old == NULL || old->kind.value != question->kind.value || old->split != question->split ||
-           !evd_text_equal(old->target, question->target) || !evd_text_equal(old->unit, question->unit);
+    return old == NULL || !evd_questions_share_shape(old, question);
 }
 
 static bool has_subgroup(const struct evd_listed_outcome *outcome, struct evd_text name) {

@@ -2,6 +2,7 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/domain/forms/answer.h"
+#include "evidenced/domain/forms/late_items.h"
 #include "evidenced/domain/forms/measure.h"
 
 #include <assert.h>
@@ -65,7 +66,9 @@ static struct evd_dataset_question *insert(struct evd_dataset *dataset, const st
                                                                .label = evd_text_copy(dataset->arena, from->label),
                                                                .kind = (enum evd_question_kind)from->kind.value,
                                                                .measure = evd_question_measure(from),
-                                                               .split = from->split};
+                                                               .split = from->split,
+                                                               .unit = evd_text_copy(dataset->arena, from->unit),
+                                                               .target = evd_text_copy(dataset->arena, from->target)};
     return &dataset->questions[number];
 }
 
@@ -132,9 +135,12 @@ bool evd_dataset_add(struct evd_dataset *dataset, const struct evd_form_version 
         if (question == NULL) question = insert(dataset, from);
         add_options(dataset, question, from);
         dataset->measures |= EVD_MEASURE_BIT(question->measure);
-        if (question->kind_seq == question->first_seq && (int)question->kind == from->kind.value &&
-            question->split == from->split)
-            question->kind_seq = version->seq;
+        const struct evd_question newest = {.kind.value = (int)question->kind,
+                                            .split = question->split,
+                                            .unit = question->unit,
+                                            .target = question->target};
+        if (question->shape_seq == question->first_seq && evd_questions_share_shape(&newest, from))
+            question->shape_seq = version->seq;
         question->first_seq = version->seq;
         if (question->last_seq == 0) question->last_seq = version->seq;
         if (question->last_measure != EVD_NONE_OF_measure || from->measures.value == EVD_NONE_OF_measure) continue;

@@ -1,5 +1,6 @@
 #include "evidenced/domain/studies/external_additions.h"
 
+#include "domain/forms/condition.h"
 #include "evidenced/base/uuid_map.h"
 #include "evidenced/domain/forms/late_items.h"
 #include "evidenced/domain/forms/measure.h"
@@ -85,13 +86,22 @@ static bool has_answer(struct evd_answer_set answers, struct evd_text question) 
     return false;
 }
 
+static bool is_asked(const struct evd_question *question, struct evd_answer_set answers) {
+    if (question->unit.size_bytes > 0 && !has_answer(answers, question->unit)) return false;
+    for (size_t i = 0; question->parent != NULL && i < answers.count; i++)
+        if (evd_text_equal(answers.items[i].question, question->parent->question) &&
+            evd_condition_is_met(question->parent, answers.items[i].value))
+            return true;
+    return question->parent == NULL;
+}
+
 bool evd_answers_lack_late_question(const struct evd_definition *form, const struct evd_form_version *completed,
                                     struct evd_answer_set answers) {
     const struct evd_form_version *version = evd_definition_version(form);
     for (size_t i = 0; i < version->questions.count; i++) {
         const struct evd_question *question = &version->questions.items[i];
         if (!question->required && question->tool_id.size_bytes == 0 && evd_question_is_added(completed, question) &&
-            !has_answer(answers, question->id))
+            !has_answer(answers, question->id) && is_asked(question, answers))
             return true;
     }
     return false;

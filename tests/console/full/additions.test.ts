@@ -1,7 +1,9 @@
 // A finished review gains an outcome and a question, and corrects a unit.
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
+import { External } from '../../http/support/adoption.js';
 import type { Caller, Schemas } from '../../http/support/caller.js';
+import { Charted, CHARTED } from '../../http/support/counts.js';
 import { approve } from '../../http/support/gold.js';
 import { analyseAll } from '../../http/support/grade.js';
 import { read, republish, settled } from '../../http/support/publishing.js';
@@ -170,6 +172,23 @@ story('after late changes, the to-do list leads to the numbers of a review that 
   const { review: direct } = await finishedReview(questions, { withDeaths: true });
   assert.deepEqual(await effects(review), await effects(direct));
   assert.deepEqual(await plots(await analyseAll(review)), await plots(direct));
+});
+
+story('the next additions also ask for a question that a load left open', async () => {
+  const { review, reviewer } = await Charted.of(daemon, [{ design: 'trial' }]);
+  const policy = { completed: 'keepCounted', askAdditions: true } as const;
+  const late = ['Funded', 'Masked', 'Registered'].map(
+    (label) => ({ id: label.toLowerCase(), label, kind: 'boolean' }) as const,
+  );
+  await republish(review, [...CHARTED, ...late.slice(0, 2)], { policy });
+  const external = await External.ofForm(review);
+  await external.load(['studyId,funded', `${review.studies[0]},yes`], `reviewer=${reviewer.id}`);
+  assert.equal((await external.adopt()).completedSessions, 1);
+  await republish(review, [...CHARTED, ...late], { policy });
+  const page = await show(review, reviewer, `extract/${review.stage}/${review.studies[0]}`);
+  await sees(page, 'Added to the form: “Funded”, “Masked” and “Registered”.');
+  await question(page, 'Masked').waitFor();
+  assert.equal(await question(page, 'Country').count(), 0);
 });
 
 story('after a late outcome, an old number is corrected at once, and agreeing additions take one step', async () => {

@@ -31,7 +31,10 @@ void evd_late_items_count(struct evd_late_items *by_seq, int64_t newest_seq, con
 
 int64_t evd_late_items_study_count(const struct evd_late_items *items);
 
-/** Is it missing in `before`, or of a shape that cannot take over the answers to that? */
+/** Can one take over the answers to the other? Compares their kinds, splitting, groups and targets. */
+bool evd_questions_share_shape(const struct evd_question *a, const struct evd_question *b);
+
+/** Is it missing in `before`, or of another shape there? */
 bool evd_question_is_added(const struct evd_form_version *before, const struct evd_question *question);
 
 /**

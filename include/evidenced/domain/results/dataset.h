@@ -26,11 +26,12 @@ struct evd_dataset_question {
     struct evd_text id, label;
     enum evd_question_kind kind; /* as in the newest version that has it */
     bool split;
+    struct evd_text unit, target;
     enum evd_measure measure;           /* likewise */
     enum evd_measure last_measure;      /* in the newest version in which it measured anything, */
     int64_t last_measured_seq;          /* which is this one; 0: none */
     int64_t first_seq, last_seq;        /* of the versions that have it */
-    int64_t kind_seq;                   /* the oldest of those since which it has its kind */
+    int64_t shape_seq;                  /* the oldest of those since which it has its shape */
     struct evd_dataset_option *options; /* of all versions, the newest's first */
     size_t option_count;
     evd_uuid outcome; /* as of an option, where the label names a result */

@@ -23,8 +23,7 @@ bool evd_loaded_answers_are_partial(const struct evd_definition *form, struct ev
 bool evd_answers_have_outcome(const struct evd_definition *form, struct evd_answer_set answers, struct evd_text label,
                               struct evd_arena *scratch);
 
-/** Is there no answer at all to some optional question that `completed` lacks? Those of appraisal tools do not count.
- */
+/** Does an optional question that `completed` lacks apply, but have no answer? Appraisal tools do not count. */
 bool evd_answers_lack_late_question(const struct evd_definition *form, const struct evd_form_version *completed,
                                     struct evd_answer_set answers);
 

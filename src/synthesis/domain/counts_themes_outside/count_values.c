@@ -202,7 +202,7 @@ static enum evd_count_gap gap_of(struct evd_counted_axis axis, const struct evd_
                                  struct evd_arena *arena) {
     const int64_t answered_seq = study->answered_seq != 0 ? study->answered_seq : study->elements.form_seq;
     const enum evd_count_gap if_applicable =
-        axis.question->kind_seq > answered_seq ? EVD_COUNT_NOT_SOUGHT : EVD_COUNT_NOT_REPORTED;
+        axis.question->shape_seq > answered_seq ? EVD_COUNT_NOT_SOUGHT : EVD_COUNT_NOT_REPORTED;
     for (size_t depth = 0; depth < EVD_LIMIT_QUESTION_DEPTH; depth++) {
         const struct evd_question *question = evd_definition_question(axis.form->definition, axis.question->id);
         if (question == NULL) break;

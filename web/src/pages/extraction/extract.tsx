@@ -61,7 +61,9 @@ async function open(api: ProjectApi, { stage, study }: Props, signal: AbortSigna
   const pinned = await api.questions(ids.form, pinnedVersion);
   const published = pinnedVersion < publishedVersion ? await api.questions(ids.form, publishedVersion) : pinned;
   // Additions are completed on the published version at once. An upgrade would make the form unfinished.
-  const additions = session?.needsAdditions ? additionsBetween(pinned, published) : undefined;
+  const additions = session?.needsAdditions
+    ? additionsBetween(await api.questions(ids.form, session.soughtFormVersion ?? pinnedVersion), published)
+    : undefined;
   const formVersion = additions ? publishedVersion : pinnedVersion;
   const questions = additions ? published : withPublishedOutcomes(pinned, published);
   const removed = await removedQuestions(api, { form: ids.form, formVersion, questions }, session?.answers ?? []);
