@@ -5,7 +5,7 @@ import { External, idle } from './support/adoption.js';
 import { pooled } from './support/analyses.js';
 import { fileOf } from './support/bulk.js';
 import { Caller, type Schemas } from './support/caller.js';
-import { by, cellsOf, Charted, CHARTED } from './support/counts.js';
+import { by, cellsOf, Charted, CHARTED, options } from './support/counts.js';
 import { Daemon } from './support/daemon.js';
 import { approve } from './support/gold.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
@@ -231,6 +231,38 @@ test('a load lacks no late question that does not apply, and a blank cell lacks 
   };
   assert.equal(await lacking('yes,', 'yes,no'), undefined);
   assert.deepEqual(await lacking('yes,', 'yes,'), [[1, 3]]);
+});
+
+test('a late question applies under a chosen option of a split question', async () => {
+  const tools = { id: 'tools', label: 'Tools', kind: 'multichoice', split: true, options: options('Diary') } as const;
+  const made = await Charted.of(daemon, [{ tools: { instances: [{ $id: 'diary', tools: true }] } }], [tools]);
+  const late: Schemas['QuestionInput'][] = [
+    { id: 'funded', label: 'funded', kind: 'boolean' },
+    { id: 'worked', label: 'worked', kind: 'boolean', parent: { questionId: 'tools', anyOf: ['diary'] } },
+  ];
+  await republish(made.review, [tools, ...late], { policy: { completed: 'keepCounted', askAdditions: true } });
+  const external = await External.ofForm(made.review);
+  await external.load(['studyId,funded', `${made.review.studies[0]},yes`], `reviewer=${made.reviewer.id}`);
+  await external.adopt();
+  await approve(made.review);
+  assert.deepEqual(cellsOf(await made.count(by('worked'))), ['Not sought: A0']);
+});
+
+test('a load for an excused reviewer does not end the task of adding a late outcome', async () => {
+  const { review, questions } = await setUp({ addsTool: false });
+  const anna = await review.member('reviewer');
+  const asAnna = [`reviewer=${anna.id}`, 'answer=layout=questions'];
+  const external = await External.ofForm(review);
+  await external.load(['Study,arm,control', 'Bor 2015,Drug,no'], ...asAnna);
+  assert.equal((await external.adopt()).completedSessions, 1);
+  await body(review.admin.post(`${review.path}/members`, { investigatorId: anna.id, roles: ['reconciler'] }));
+  const outcomes = questions.find(({ id }) => id === 'listed')!.options!;
+  outcomes.unshift({ ...outcomes[0]!, id: 'falls', label: 'Falls' });
+  const policy = { completed: 'keepCounted', askAdditions: true } as const;
+  await republish(review, [...questions, { id: 'funder', label: 'Funder', kind: 'text' }], { policy });
+  const again = await External.ofForm(review);
+  const { refusals } = await again.load(['Study,funder', 'Bor 2015,None'], ...asAnna, 'dryRun=true');
+  assert.match(refusals![0]!.message, /would end the task of adding it/);
 });
 
 test('a question that has moved into a group was not sought before', async () => {

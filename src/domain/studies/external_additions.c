@@ -90,7 +90,8 @@ static bool is_asked(const struct evd_question *question, struct evd_answer_set 
     if (question->unit.size_bytes > 0 && !has_answer(answers, question->unit)) return false;
     for (size_t i = 0; question->parent != NULL && i < answers.count; i++)
         if (evd_text_equal(answers.items[i].question, question->parent->question) &&
-            evd_condition_is_met(question->parent, answers.items[i].value))
+            evd_condition_is_met_at(question->parent, answers.items[i].value, answers.items[i].path,
+                                    answers.items[i].path_count))
             return true;
     return question->parent == NULL;
 }

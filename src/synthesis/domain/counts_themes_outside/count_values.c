@@ -183,16 +183,10 @@ static struct evd_count_values answers_of(const struct evd_counted_axis *axis, c
                                      values.size_bytes / sizeof(struct evd_count_value)};
 }
 
-/* The option of a split question is the last step of its answer's path. */
-static bool meets(const struct evd_question_parent *condition, const struct evd_dataset_question *parent,
-                  struct evd_count_values given) {
+static bool meets(const struct evd_question_parent *condition, struct evd_count_values given) {
     for (size_t i = 0; i < given.count; i++) {
         const struct evd_annotation_revision *answer = given.items[i].answer;
-        struct evd_answer_value value = answer->value;
-        if (parent->split && value.kind == EVD_ANSWER_BOOLEAN && answer->path.count > 0)
-            value = (struct evd_answer_value){.kind = EVD_ANSWER_TEXT,
-                                              .text = answer->path.items[answer->path.count - 1].element};
-        if (evd_condition_is_met(condition, &value)) return true;
+        if (evd_condition_is_met_at(condition, &answer->value, answer->path.items, answer->path.count)) return true;
     }
     return false;
 }
@@ -212,7 +206,7 @@ static enum evd_count_gap gap_of(struct evd_counted_axis axis, const struct evd_
             condition->question.size_bytes == 0 ? NULL : evd_dataset_question(&axis.form->dataset, condition->question);
         if (axis.question == NULL) break;
         const struct evd_count_values given = answers_of(&axis, study, arena);
-        if (given.count > 0) return meets(condition, axis.question, given) ? if_applicable : EVD_COUNT_NOT_APPLICABLE;
+        if (given.count > 0) return meets(condition, given) ? if_applicable : EVD_COUNT_NOT_APPLICABLE;
     }
     return if_applicable;
 }
