@@ -25,22 +25,18 @@ describe('on 1,000 sets', { concurrency: 2 }, () => {
     },
   );
 
-  test(
-    'the further methods',
-    { skip: META_RSCRIPT === undefined && 'needs the R package meta 8, or micromamba' },
-    async (t) => {
-      const least = {
-        predictions: 700,
-        peters_tests: 750,
-        rows_without_weight: 50,
-        cook_distances: 950,
-        needed_through_infinity: 500,
-        needed_on_one_side: 500,
-        arcsine_sets: 1000,
-        arcsine_limits_at_an_end: 100,
-        scripts: 100,
-      };
-      t.diagnostic(await agree(['further.R', '1', '1000'], least, META_RSCRIPT));
-    },
-  );
+  test('the further methods', needsMeta(META_RSCRIPT), async (t) => {
+    const least = {
+      predictions: 700,
+      peters_tests: 750,
+      rows_without_weight: 50,
+      cook_distances: 950,
+      needed_through_infinity: 500,
+      needed_on_one_side: 500,
+      arcsine_sets: 1000,
+      arcsine_limits_at_an_end: 100,
+      scripts: 100,
+    };
+    t.diagnostic(await agree(['further.R', '1', '1000'], least, META_RSCRIPT));
+  });
 });

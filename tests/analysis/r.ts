@@ -31,3 +31,9 @@ export async function agree(command: string[], least: Record<string, number>, rs
     assert.ok((covered[what] ?? 0) >= count, `too few ${what}: ${summary}`);
   return summary;
 }
+
+/** The options of a suite that runs this result of `metaRscript`. */
+export const needsMeta = (rscript: string | undefined) => ({
+  skip: rscript === undefined && 'needs the R package meta 8, or micromamba',
+  concurrency: 3,
+});
