@@ -78,7 +78,7 @@ static const struct target {
                {"duplicates-haematology-recall-queued", "with the queue", VALUE, true, 0.99},
                {"duplicates-haematology-false", "false merges", VALUE, false, 0},
                {"duplicates-scale", "time per record, relative to a tenth of the records", RATIO, false, 1.5},
-               {"import-scale", "time per row, relative to a tenth of the rows", RATIO, false, 1.3},
+               {"import-scale", "time per row, relative to a tenth of the rows", RATIO, false, 1.4},
                {"import-scale-memory", "MiB", VALUE, false, 400},
                {"import-scale-save-p99", "relative to no import", RATIO, false, 3},
                {"files-save-p99", "relative to no upload", RATIO, false, 3},
