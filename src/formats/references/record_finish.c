@@ -151,6 +151,8 @@ static void remove_title_markup(struct evd_record_builder *builder, struct evd_s
     evd_markup_remove(title, &builder->decoded);
     struct evd_text plain = strip(evd_buffer_text(&builder->decoded));
     if (plain.size_bytes == 0 || plain.size_bytes == title.size_bytes) return;
+    enum evd_error_code damage;
+    if (evd_spreadsheet_is_damaged("title", plain, &damage)) return; /* our export of it would be refused */
     source->revised_fields |= EVD_FIELDS_TITLE;
     source->unrevised_title = take_value(builder, EVD_REFERENCE_TITLE, &builder->unrevised_title);
     evd_buffer_add_text(&builder->slots[EVD_REFERENCE_TITLE].value, plain);

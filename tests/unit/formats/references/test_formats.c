@@ -336,6 +336,7 @@ START_TEST(what_a_spreadsheet_damaged_is_left_out_with_a_warning) {
     expect_sample("csv", "title,journal,doi\n#MeToo!,#N/A,#BEZUG!\n#NAME?,,10.1/x\n#REF!,,\n",
                   "2 title=#MeToo! warning spreadsheetError 2 journal warning spreadsheetError 3 doi\n"
                   "3 doi=10.1/x warning spreadsheetError 1 title\n4 refused spreadsheetError 1 title\n");
+    expect_sample("csv", "title,year\n<i>#MeToo</i>!,\n#REF<sup>!,\n", "2 title=#MeToo!\n3 title=#REF<sup>!\n");
     expect_sample("csv", "title,studyId\n'-Omics,1\n", "2 title=-Omics\n");
 }
 END_TEST
