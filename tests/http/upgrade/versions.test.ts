@@ -61,8 +61,15 @@ testUpgrade(
     await rated.rate();
     const [change] = (await published.changes(id)).conclusions!;
     assert.deepEqual(change!.parts, ['direction']);
-    const { statement, direction, size, certainty } = change!.before!;
-    assert.deepEqual([direction, size, certainty], ['benefit', 'important', 'high']);
+    const { statement, resultKeys, ...before } = change!.before!;
+    const derived = { intervention: 'Drug', comparator: 'Placebo', outcome: 'Pain at 8 weeks', time: '8 weeks' };
+    assert.deepEqual(before, {
+      direction: 'benefit',
+      size: 'important',
+      certainty: 'high',
+      ...(release === '0.6.0' && derived),
+    });
+    assert.equal(resultKeys?.length, release === '0.6.0' ? 3 : undefined);
     assert.equal(
       statement,
       release === '0.6.0' ? undefined : 'The drug group shows better results for pain at 8 weeks.',
