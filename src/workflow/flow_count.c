@@ -29,10 +29,10 @@ static void visit_source(struct evd_flow_walk *walk, const void *record) {
 static void rewind_operation(struct evd_flow_walk *walk, struct evd_operation *operation) {
     const struct evd_operation *undo;
     if (!had_happened(walk, operation->finished_at)) operation->status = evd_name_of(EVD_OPERATION_RUNNING);
-    if (operation->kind.value != EVD_OPERATION_IMPORT || evd_uuid_is_nil(operation->undone_by)) return;
+    if (operation->kind.value != EVD_OPERATION_IMPORT) return;
     EVD_WANT(walk->call, OPERATION, operation->undone_by, &undo);
     evd_reader_fetch(walk->call);
-    if (undo == NULL || had_happened(walk, undo->requested_at)) return;
+    if (!evd_import_is_undone_since(operation, undo, evd_stamp_ms(walk->time.searches))) return;
     operation->undone_by = evd_uuid_nil();
     EVD_LIST_PUT(walk->arena, walk->undone_since, NULL, &operation->base.id);
 }

@@ -297,6 +297,50 @@ START_TEST(a_slow_clock_cannot_change_a_flow_and_an_unsealed_time_is_refused) {
 }
 END_TEST
 
+/* A time between two commands. */
+static int64_t note_time(void) {
+    evd_test_clock_advance(&house.clock, SKEW_MS);
+    const int64_t now_ms = house.clock.wall_ms;
+    evd_test_clock_advance(&house.clock, SKEW_MS);
+    return now_ms;
+}
+
+START_TEST(a_stopped_undo_changes_no_earlier_flow) {
+    enum { ROWS = 1100, LAST_BATCH = 100, FURNISHED = 2 };
+    struct imports imports;
+    house_open(&house, 0);
+    house_furnish(&house, 1, 2);
+    imports_open(&imports, &house);
+    char *csv = imports_csv(0, ROWS);
+    struct reply first = imports_do(&imports, 100, csv, (struct evd_options){0}),
+                 matches = imports_do(&imports, 101, csv, (struct evd_options){0});
+    const int64_t before_ms = note_time();
+
+    review_roles(&house, 1, "['admin']");
+    struct reply stopped = imports_undo(&imports, person(1), 102, imports_id(&matches, "id"));
+    ck_assert(imports_step_until(&imports, &evd_command_undo_import_batch));
+    review_roles(&house, 1, "[]");
+    imports_run(&imports);
+    const int64_t between_ms = note_time();
+    expect_flow(&house, before_ms, EVD_OK, FURNISHED + 2 * ROWS);
+    expect_flow(&house, between_ms, EVD_OK, FURNISHED + 2 * ROWS - LAST_BATCH);
+
+    struct reply rest = imports_undo(&imports, house.admin, 103, imports_id(&matches, "id"));
+    imports_run(&imports);
+    const int64_t after_ms = note_time();
+    expect_flow(&house, before_ms + 1, EVD_OK, FURNISHED + 2 * ROWS); /* other times, so that no cache answers */
+    expect_flow(&house, between_ms + 1, EVD_OK, FURNISHED + 2 * ROWS - LAST_BATCH);
+    expect_flow(&house, after_ms, EVD_OK, FURNISHED + ROWS);
+    reply_done(&rest);
+    reply_done(&stopped);
+    reply_done(&matches);
+    reply_done(&first);
+    free(csv);
+    imports_close(&imports);
+    house_close(&house);
+}
+END_TEST
+
 EVD_TEST_MAIN("commands: the report reader",
               store_calls_grow_with_neither_votes_nor_studies_and_an_unchanged_project_takes_one,
               the_paper_reads_each_record_once_and_results_read_no_unscreened_one,
@@ -305,4 +349,4 @@ EVD_TEST_MAIN("commands: the report reader",
               checks_that_were_read_under_a_wrong_date_hide_no_later_study,
               a_namesake_that_is_excluded_after_the_cut_keeps_its_letter,
               a_flow_waits_for_a_commit_that_was_stamped_before_its_time,
-              a_slow_clock_cannot_change_a_flow_and_an_unsealed_time_is_refused)
+              a_slow_clock_cannot_change_a_flow_and_an_unsealed_time_is_refused, a_stopped_undo_changes_no_earlier_flow)

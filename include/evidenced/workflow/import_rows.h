@@ -8,8 +8,11 @@
 evd_uuid evd_import_row_id(const struct evd_call *call, const struct evd_import_batch *batch,
                            const struct evd_import_row *row);
 
+/** Every undo of the import, whatever its status. One scan. */
+size_t evd_import_undos_read(struct evd_call *call, evd_uuid import, const struct evd_operation ***ret_undos);
+
 /**
- * Visits each citation that the import had made by `end_ms`, and an undo has deleted. It has only its ids and its time.
+ * Visits each citation that the import had at `end_ms`, and an undo has deleted. It has only its ids and its time.
  * Begins a long read.
  */
 void evd_deleted_citations_visit(struct evd_call *call, evd_uuid import, int64_t end_ms,

@@ -13,8 +13,6 @@
 #include "evidenced/runtime/bulk_lock.h"
 #include "evidenced/workflow/operation_view.h"
 
-enum { USUAL_UNDOS = 100 };
-
 /* What stayed may go now: whoever was matched to it may have been undone since. */
 static bool is_undone(const struct evd_operation *undo) {
     return undo != NULL && (undo->status.value == EVD_OPERATION_RUNNING || undo->stayed == 0);
@@ -23,16 +21,10 @@ static bool is_undone(const struct evd_operation *undo) {
 /* The import names only its first undo, which dates it in every export of an earlier time. */
 static const struct evd_operation *final_undo_read(struct evd_call *call, const struct evd_operation *first) {
     if (first == NULL || is_undone(first)) return first;
-    const struct evd_value kind = {.kind = EVD_VALUE_TEXT,
-                                   .text = evd_name_text(&evd_names_operation_kind, first->kind)};
-    const struct evd_scan scan = {
-        .index = EVD_INDEX_operations_of_kind, .equal = &kind, .equal_count = 1, .limit = USUAL_UNDOS};
-    const struct evd_operation *const *undos;
-    const size_t count = evd_reader_scan_all(call, scan, &undos);
+    const struct evd_operation **undos;
+    const size_t count = evd_import_undos_read(call, first->undoes, &undos);
     for (size_t i = 0; i < count; i++)
-        if (evd_uuid_equal(undos[i]->undoes, first->undoes) && undos[i]->status.value != EVD_OPERATION_REFUSED &&
-            is_undone(undos[i]))
-            return undos[i];
+        if (undos[i]->status.value != EVD_OPERATION_REFUSED && is_undone(undos[i])) return undos[i];
     return first;
 }
 

@@ -5,11 +5,16 @@
 
 #include <stdlib.h>
 
+bool evd_import_is_undone_since(const struct evd_operation *import, const struct evd_operation *undo, int64_t end_ms) {
+    if (undo != NULL) return undo->requested_at > end_ms;
+    return import->is_partly_undone && end_ms != INT64_MAX; /* an import does not name an undo that was stopped */
+}
+
 struct evd_source_import evd_source_import_of(const struct evd_operation *import,
                                               const struct evd_import_source *source, const struct evd_operation *undo,
                                               int64_t end_ms) {
     struct evd_operation past = import == NULL ? ((struct evd_operation){0}) : *import;
-    const bool is_undone_since = undo != NULL && undo->requested_at > end_ms;
+    const bool is_undone_since = evd_import_is_undone_since(&past, undo, end_ms);
     if (is_undone_since) past.undone_by = evd_uuid_nil();
     const bool is_undone = !evd_flow_counts_import(&past);
     const struct evd_operation *remover = evd_uuid_is_nil(past.undone_by) ? import : undo;

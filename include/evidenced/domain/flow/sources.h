@@ -18,11 +18,14 @@ struct evd_source_import {
     int64_t requested_at;
     bool is_named, is_search;
     bool is_undone;        /* or rolled back */
-    bool is_undone_since;  /* only after the time that it is read for */
+    bool is_undone_since;  /* see evd_import_is_undone_since */
     bool has_lost_records; /* an undo has deleted at least some */
     /* The undo or rollback whose rows list the studies that it kept. NULL if it kept none. */
     const struct evd_operation *kept_by;
 };
+
+/** Did the import count at `end_ms`, with records that an undo may have deleted since? `undo` is the one it names. */
+bool evd_import_is_undone_since(const struct evd_operation *import, const struct evd_operation *undo, int64_t end_ms);
 
 /**
  * The import as it was at `end_ms`. Borrows all three records.

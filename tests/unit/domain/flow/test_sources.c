@@ -17,6 +17,16 @@ START_TEST(an_import_is_a_search_until_its_undo_begins) {
 }
 END_TEST
 
+START_TEST(an_undo_that_was_stopped_may_be_later_than_any_earlier_time) {
+    const struct evd_operation whole = {0}, import = {.is_partly_undone = true}, rest = {.requested_at = 20};
+    ck_assert(!evd_import_is_undone_since(&whole, NULL, 19));
+    ck_assert(evd_import_is_undone_since(&import, NULL, 19));
+    ck_assert(!evd_import_is_undone_since(&import, NULL, INT64_MAX));
+    ck_assert(evd_import_is_undone_since(&import, &rest, 19));
+    ck_assert(!evd_import_is_undone_since(&import, &rest, 20));
+}
+END_TEST
+
 START_TEST(a_rolled_back_import_lists_what_it_kept_itself) {
     const struct evd_operation import = {.status.value = EVD_OPERATION_REFUSED, .stayed = 1};
     const struct evd_source_import source = evd_source_import_of(&import, NULL, NULL, INT64_MAX);
@@ -50,5 +60,6 @@ START_TEST(the_record_that_added_a_study_counts_if_no_search_found_it) {
 END_TEST
 
 EVD_TEST_MAIN("domain: sources of a study", an_import_is_a_search_until_its_undo_begins,
+              an_undo_that_was_stopped_may_be_later_than_any_earlier_time,
               a_rolled_back_import_lists_what_it_kept_itself,
               the_record_that_added_a_study_counts_if_no_search_found_it)
