@@ -46,9 +46,9 @@ const TOOL = ['sel', 'comp'].map((id, at) => ({
 })) as Schemas['QuestionInput'][];
 const SHEET = ['Study,Year,sel,comp', 'Bor,2015,1,1', 'So,2010,1,0'];
 
-async function setUp({ addsTool = true } = {}) {
+async function setUp({ addsTool = true, text = REVIEW } = {}) {
   const admin = new Caller(daemon, 'evidenced:create-project');
-  const file = { text: REVIEW, headers: { 'Content-Type': 'application/octet-stream' } };
+  const file = { text, headers: { 'Content-Type': 'application/octet-stream' } };
   const review = Review.of(daemon, admin, (await body(admin.ask('POST', '/v1/project-imports', file))).id);
   const stages: Schemas['StageView'][] = (await read(review, '/stages')).items;
   review.form = stages.find(({ formId }) => formId)!.formId!;
@@ -248,20 +248,26 @@ test('a late question applies under a chosen option of a split question', async 
   assert.deepEqual(cellsOf(await made.count(by('worked'))), ['Not sought: A0']);
 });
 
-test('a load for an excused reviewer does not end the task of adding a late outcome', async () => {
-  const { review, questions } = await setUp({ addsTool: false });
+test('a load for an excused reviewer is refused only if the late outcome is left to the reconciler', async () => {
+  const text = REVIEW.replace('</INCLUDED_STUDIES>', '<STUDY ID="c" NAME="Ek 2020"/>$&');
+  const { review, questions } = await setUp({ addsTool: false, text });
   const anna = await review.member('reviewer');
   const asAnna = [`reviewer=${anna.id}`, 'answer=layout=questions'];
   const external = await External.ofForm(review);
-  await external.load(['Study,arm,control', 'Bor 2015,Drug,no'], ...asAnna);
-  assert.equal((await external.adopt()).completedSessions, 1);
+  await external.load(['Study,arm,control', 'Bor 2015,Drug,no', 'Ek 2020,Drug,no'], ...asAnna);
+  assert.equal((await external.adopt()).completedSessions, 2);
   await body(review.admin.post(`${review.path}/members`, { investigatorId: anna.id, roles: ['reconciler'] }));
   const outcomes = questions.find(({ id }) => id === 'listed')!.options!;
   outcomes.unshift({ ...outcomes[0]!, id: 'falls', label: 'Falls' });
   const policy = { completed: 'keepCounted', askAdditions: true } as const;
   await republish(review, [...questions, { id: 'funder', label: 'Funder', kind: 'text' }], { policy });
   const again = await External.ofForm(review);
-  const { refusals } = await again.load(['Study,funder', 'Bor 2015,None'], ...asAnna, 'dryRun=true');
+  // The importer is still asked for the first study.
+  const { refusals } = await again.load(['Study,funder', 'Bor 2015,None', 'Ek 2020,None'], ...asAnna, 'dryRun=true');
+  assert.deepEqual(
+    refusals!.map(({ row }) => row),
+    [3],
+  );
   assert.match(refusals![0]!.message, /would end the task of adding it/);
 });
 

@@ -7,6 +7,7 @@
 #include "evidenced/domain/forms/measure.h"
 #include "evidenced/domain/sessions/additions.h"
 #include "evidenced/domain/sessions/standing.h"
+#include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/external_additions.h"
 #include "evidenced/records/keys.h"
 
@@ -63,8 +64,9 @@ void evd_adopted_late_outcomes_read(const struct evd_adoption *adoption, const s
         const struct missing unsought = read_missing(adoption, session, evd_sought_seq(session->base));
         if (unsought.outcome.size_bytes == 0 && !unsought.has_question) continue;
         session->sought_seq = evd_sought_seq(session->base);
-        /* In place of an excused reviewer, the reconciler is asked. */
-        const bool is_asked = evd_session_lacked_additions(adoption->form, session->stored).seq > 0;
+        const bool is_asked =
+            evd_additions_are_owed(evd_session_lacked_additions(adoption->form, session->stored)) ||
+            evd_additions_left_to_reconciler(evd_summary_find(adopted->study->summary, adoption->state->form)) > 0;
         if (addition == ADDS_OUTCOMES || !is_asked) continue;
         /* The load would end the task of adding this outcome, which nobody has begun. */
         const struct evd_text name =
