@@ -30,28 +30,52 @@ static int64_t applied_ms(const struct evd_operation *operation, const struct ev
     return stamp_ms < operation->finished_at ? stamp_ms : operation->finished_at;
 }
 
-/* An undo that was stopped has a batch of its own for each that it reached. */
-static bool was_undone(struct evd_call *call, const struct evd_operation *undo, int64_t number, int64_t end_ms) {
-    const struct evd_import_batch *batch;
-    if (undo->status.value != EVD_OPERATION_REFUSED) return false;
-    EVD_WANT(call, IMPORT_BATCH, evd_import_batch_id(undo->base.id, (uint64_t)number), &batch);
-    evd_reader_fetch(call);
-    return batch != NULL && applied_ms(undo, batch) <= end_ms;
+struct past_import {
+    const struct evd_operation *operation;
+    const struct evd_operation **undos; /* read only if one was stopped */
+    size_t undo_count;
+    int64_t end_ms;
+};
+
+/*
+ * By row: had an undo that was stopped deleted its match by then? It has a batch of its own for each that it reached,
+ * which lists the matches that it left, in the same order.
+ */
+static const bool *read_gone(struct evd_call *call, const struct past_import *past,
+                             const struct evd_import_batch *batch) {
+    bool *is_gone = EVD_NEW_ARRAY(evd_call_arena(call), bool, batch->rows.count);
+    for (size_t i = 0; i < past->undo_count; i++) {
+        const struct evd_operation *undo = past->undos[i];
+        const struct evd_import_batch *own;
+        if (undo->status.value != EVD_OPERATION_REFUSED) continue;
+        EVD_WANT(call, IMPORT_BATCH, evd_import_batch_id(undo->base.id, (uint64_t)batch->number), &own);
+        evd_reader_fetch(call);
+        if (own == NULL || applied_ms(undo, own) > past->end_ms) continue;
+        for (size_t row = 0, listed = 0; row < batch->rows.count; row++) {
+            const bool is_listed =
+                listed < own->rows.count && own->rows.items[listed].place == batch->rows.items[row].place;
+            is_gone[row] |= !is_listed;
+            listed += is_listed;
+        }
+    }
+    return is_gone;
 }
 
 /* An undo deletes only matches, and leaves those that were split off or whose study is locked. */
-static size_t read_deleted(struct evd_call *call, const struct evd_operation *import, int64_t number,
+static size_t read_deleted(struct evd_call *call, const struct past_import *past, int64_t number,
                            struct evd_citation **ret_deleted) {
+    const struct evd_operation *import = past->operation;
     const struct evd_import_batch *batch;
     EVD_WANT(call, IMPORT_BATCH, evd_import_batch_id(import->base.id, (uint64_t)number), &batch);
     evd_reader_fetch(call);
     const size_t row_count = batch == NULL ? 0 : batch->rows.count;
+    const bool *is_gone = batch == NULL ? NULL : read_gone(call, past, batch);
     const struct evd_citation **stored = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_citation *, row_count);
     struct evd_citation *matches = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_citation, row_count);
     size_t match_count = 0, deleted_count = 0;
     for (size_t i = 0; i < row_count; i++) {
         const struct evd_import_row *row = &batch->rows.items[i];
-        if (row->result.value != EVD_ROW_MATCHED) continue;
+        if (row->result.value != EVD_ROW_MATCHED || is_gone[i]) continue;
         matches[match_count] = (struct evd_citation){.base.id = evd_import_row_id(call, batch, row),
                                                      .study = row->study,
                                                      .import = import->base.id,
@@ -74,15 +98,12 @@ void evd_deleted_citations_visit(struct evd_call *call, evd_uuid import, int64_t
     evd_reader_fetch(call);
     /* The first release made no report, and stored no citations for matched rows. */
     if (operation == NULL || operation->report == NULL || operation->matched == 0) return;
-    const struct evd_operation **undos = NULL;
-    const size_t undo_count = operation->is_partly_undone ? evd_import_undos_read(call, import, &undos) : 0;
+    struct past_import past = {.operation = operation, .end_ms = end_ms};
+    if (operation->is_partly_undone) past.undo_count = evd_import_undos_read(call, import, &past.undos);
     for (int64_t number = 0; number < operation->batch_count; number++) {
         const struct evd_reader_scope scope = evd_reader_scope_begin(call);
-        bool was_gone = false;
-        for (size_t i = 0; i < undo_count && !was_gone; i++)
-            was_gone = was_undone(call, undos[i], number, end_ms);
-        struct evd_citation *deleted = NULL;
-        const size_t count = was_gone ? 0 : read_deleted(call, operation, number, &deleted);
+        struct evd_citation *deleted;
+        const size_t count = read_deleted(call, &past, number, &deleted);
         for (size_t i = 0; i < count; i++)
             if (deleted[i].added_at <= end_ms) visit(context, &deleted[i]);
         evd_reader_scope_end(call, &scope);

@@ -1,4 +1,5 @@
 /* What reports cost in store calls and records, and the seal of a flow as of a time. */
+#include "../support/behind.h"
 #include "../support/imports.h"
 #include "../support/reconciling.h"
 #include "../support/review.h"
@@ -9,6 +10,7 @@
 #include "commands/import/import.h"
 #include "evidenced/domain/as_of.h"
 #include "evidenced/domain/flow/flow.h"
+#include "evidenced/records/keys.h"
 #include "evidenced/workflow/batch.h"
 #include "runtime/private.h"
 
@@ -305,7 +307,16 @@ static int64_t note_time(void) {
     return now_ms;
 }
 
-START_TEST(a_stopped_undo_changes_no_earlier_flow) {
+static void set_lock(evd_uuid id, struct evd_bulk_lock *lock) {
+    struct evd_arena arena;
+    evd_arena_init(&arena, EVD_MIB);
+    struct evd_study *study = BEHIND_READ(&house, study, id, &arena);
+    study->bulk_lock = lock;
+    BEHIND_REPLACE(&house, study, study);
+    evd_arena_done(&arena);
+}
+
+START_TEST(flows_of_times_before_and_after_a_stopped_undo_stay) {
     enum { ROWS = 1100, LAST_BATCH = 100, FURNISHED = 2 };
     struct imports imports;
     house_open(&house, 0);
@@ -314,22 +325,25 @@ START_TEST(a_stopped_undo_changes_no_earlier_flow) {
     char *csv = imports_csv(0, ROWS);
     struct reply first = imports_do(&imports, 100, csv, (struct evd_options){0}),
                  matches = imports_do(&imports, 101, csv, (struct evd_options){0});
+    const evd_uuid last = evd_made_id("study", house.project, imports_id(&first, "id"), ROWS + 1); /* by its line */
     const int64_t before_ms = note_time();
 
     review_roles(&house, 1, "['admin']");
     struct reply stopped = imports_undo(&imports, person(1), 102, imports_id(&matches, "id"));
+    set_lock(last, &(struct evd_bulk_lock){.operation = person(9), .since = 1}); /* so its match stays */
     ck_assert(imports_step_until(&imports, &evd_command_undo_import_batch));
     review_roles(&house, 1, "[]");
     imports_run(&imports);
+    set_lock(last, NULL);
     const int64_t between_ms = note_time();
     expect_flow(&house, before_ms, EVD_OK, FURNISHED + 2 * ROWS);
-    expect_flow(&house, between_ms, EVD_OK, FURNISHED + 2 * ROWS - LAST_BATCH);
+    expect_flow(&house, between_ms, EVD_OK, FURNISHED + 2 * ROWS - LAST_BATCH + 1);
 
     struct reply rest = imports_undo(&imports, house.admin, 103, imports_id(&matches, "id"));
     imports_run(&imports);
     const int64_t after_ms = note_time();
     expect_flow(&house, before_ms + 1, EVD_OK, FURNISHED + 2 * ROWS); /* other times, so that no cache answers */
-    expect_flow(&house, between_ms + 1, EVD_OK, FURNISHED + 2 * ROWS - LAST_BATCH);
+    expect_flow(&house, between_ms + 1, EVD_OK, FURNISHED + 2 * ROWS - LAST_BATCH + 1);
     expect_flow(&house, after_ms, EVD_OK, FURNISHED + ROWS);
     reply_done(&rest);
     reply_done(&stopped);
@@ -349,4 +363,5 @@ EVD_TEST_MAIN("commands: the report reader",
               checks_that_were_read_under_a_wrong_date_hide_no_later_study,
               a_namesake_that_is_excluded_after_the_cut_keeps_its_letter,
               a_flow_waits_for_a_commit_that_was_stamped_before_its_time,
-              a_slow_clock_cannot_change_a_flow_and_an_unsealed_time_is_refused, a_stopped_undo_changes_no_earlier_flow)
+              a_slow_clock_cannot_change_a_flow_and_an_unsealed_time_is_refused,
+              flows_of_times_before_and_after_a_stopped_undo_stay)

@@ -25,7 +25,7 @@ struct evd_flow_walk {
     struct evd_arena *arena; /* outlasts the batches */
     struct evd_flow_time time;
     struct evd_flow_tally *tally;
-    struct evd_uuids undone_since; /* imports whose citations were deleted after that time */
+    struct evd_uuids undone_since; /* imports whose citations may have been deleted after that time */
     int64_t previous_end_ms;
 };
 
