@@ -248,7 +248,7 @@ test('a late question applies under a chosen option of a split question', async 
   assert.deepEqual(cellsOf(await made.count(by('worked'))), ['Not sought: A0']);
 });
 
-test('a load for an excused reviewer is refused only if the late outcome is left to the reconciler', async () => {
+test('a load for an excused reviewer is refused until a colleague has looked for the late outcome', async () => {
   const text = REVIEW.replace('</INCLUDED_STUDIES>', '<STUDY ID="c" NAME="Ek 2020"/>$&');
   const { review, questions } = await setUp({ addsTool: false, text });
   const anna = await review.member('reviewer');
@@ -262,13 +262,20 @@ test('a load for an excused reviewer is refused only if the late outcome is left
   const policy = { completed: 'keepCounted', askAdditions: true } as const;
   await republish(review, [...questions, { id: 'funder', label: 'Funder', kind: 'text' }], { policy });
   const again = await External.ofForm(review);
-  // The importer is still asked for the first study.
-  const { refusals } = await again.load(['Study,funder', 'Bor 2015,None', 'Ek 2020,None'], ...asAnna, 'dryRun=true');
-  assert.deepEqual(
-    refusals!.map(({ row }) => row),
-    [3],
-  );
-  assert.match(refusals![0]!.message, /would end the task of adding it/);
+  const check = async () =>
+    (await again.load(['Study,funder', 'Bor 2015,None', 'Ek 2020,None'], ...asAnna, 'dryRun=true')).refusals!;
+  const rowsOf = (refusals: { row?: number }[]) => refusals.map(({ row }) => row);
+  const refusals = await check();
+  assert.deepEqual(rowsOf(refusals), [2, 3]);
+  assert.match(refusals[0]!.message, /^“Falls” .* would mark the form as updated without it/);
+
+  const bor = (await read(review, '/studies')).items.find(({ title }: Schemas['StudyView']) => title === 'Bor 2015');
+  const session = review.session(bor.id);
+  const { versionId } = await body(review.admin.get(session));
+  const stage = (await read(review, '/stages')).items.find(({ formId }: Schemas['StageView']) => formId).id;
+  const unchanged = { stage, formVersion: 2, baseVersion: versionId, draft: null, answers: [] };
+  await body(review.admin.post(`${session}/complete`, unchanged));
+  assert.deepEqual(rowsOf(await check()), [3]);
 });
 
 test('a question that has moved into a group was not sought before', async () => {

@@ -64,21 +64,20 @@ void evd_adopted_late_outcomes_read(const struct evd_adoption *adoption, const s
         const struct missing unsought = read_missing(adoption, session, evd_sought_seq(session->base));
         if (unsought.outcome.size_bytes == 0 && !unsought.has_question) continue;
         session->sought_seq = evd_sought_seq(session->base);
-        const bool is_asked =
-            evd_additions_are_owed(evd_session_lacked_additions(adoption->form, session->stored)) ||
-            evd_additions_left_to_reconciler(evd_summary_find(adopted->study->summary, adoption->state->form)) > 0;
+        const bool is_asked = evd_additions_depend_on(evd_session_lacked_additions(adoption->form, session->stored),
+                                                      evd_summary_find(adopted->study->summary, adoption->state->form));
         if (addition == ADDS_OUTCOMES || !is_asked) continue;
         /* The load would end the task of adding this outcome, which nobody has begun. */
         const struct evd_text name =
             evd_text_cut(read_missing(adoption, session, session->base->form_version_seq).outcome, NAME_BYTES);
         if (name.size_bytes == 0) continue;
-        session->late_outcome_refusal =
-            evd_text_print(evd_call_arena(call),
-                           "“" EVD_TEXT_FMT
-                           "” was listed after this form was completed, and this load would end the task of adding it. "
-                           "If no study has it yet, remove it from the Protocol, and add it again after "
-                           "these answers are final. Otherwise give these questions a form of their own.",
-                           EVD_TEXT_ARG(name));
+        session->late_outcome_refusal = evd_text_print(
+            evd_call_arena(call),
+            "“" EVD_TEXT_FMT
+            "” was listed after this form was completed, and this load would mark the form as updated without it. "
+            "If no study has it yet, remove it from the Protocol, and add it again after "
+            "these answers are final. Otherwise give these questions a form of their own.",
+            EVD_TEXT_ARG(name));
     }
 }
 

@@ -76,3 +76,8 @@ int64_t evd_additions_left_to_reconciler(const struct evd_form_summary *entry) {
         if (entry->members.items[i].lacks_seq > seq) seq = entry->members.items[i].lacks_seq;
     return seq;
 }
+
+bool evd_additions_depend_on(struct evd_lacked_additions lacked, const struct evd_form_summary *entry) {
+    if (lacked.seq == 0) return false;
+    return evd_additions_are_owed(lacked) || entry == NULL || !has_updated_session(entry);
+}

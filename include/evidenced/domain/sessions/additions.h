@@ -48,4 +48,10 @@ bool evd_summary_owes_additions(const struct evd_form_summary *entry);
 /** If all reviewers whose sessions count are excused, the version whose additions fall to a reconciler. Else 0. */
 int64_t evd_additions_left_to_reconciler(const struct evd_form_summary *entry);
 
+/**
+ * Is somebody asked for the additions only while this session lacks them? An excused reviewer's session matters until
+ * a colleague has answered, because that colleague may be excused too.
+ */
+bool evd_additions_depend_on(struct evd_lacked_additions lacked, const struct evd_form_summary *entry);
+
 #endif
