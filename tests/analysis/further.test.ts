@@ -1,7 +1,7 @@
 // Correlated rows and the further methods against clubSandwich, meta and metafor. Each takes about five minutes.
 import { spawnSync } from 'node:child_process';
 import { describe, test } from 'node:test';
-import { agree, metaRscript } from './r.js';
+import { agree, metaRscript, needsMeta } from './r.js';
 
 const META_RSCRIPT = metaRscript();
 const hasClubSandwich = spawnSync('Rscript', ['-e', 'library(metafor); library(clubSandwich)']).status === 0;

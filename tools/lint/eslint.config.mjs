@@ -13,6 +13,10 @@ export default [
     languageOptions: { globals: { ...globals.node, ...globals.browser } },
     rules: { '@typescript-eslint/no-unused-vars': ['error', { argsIgnorePattern: '^_', ignoreRestSiblings: true }] },
   },
-  // Tests inspect raw JSON responses.
-  { files: ['tests/**'], rules: { '@typescript-eslint/no-explicit-any': 'off' } },
+  // Tests inspect raw JSON responses. No type checker finds a name that they forgot to import.
+  {
+    files: ['tests/**'],
+    languageOptions: { globals: { NodeJS: false, RequestInit: false, ResponseInit: false } }, // types
+    rules: { '@typescript-eslint/no-explicit-any': 'off', 'no-undef': 'error' },
+  },
 ];
