@@ -89,6 +89,7 @@ test("the README's command opens the example, and keeps a Save until the next ti
     await click(page, 'Self-management for adults with asthma (fictional example)');
     await click(page, 'See the forest plot');
     await page.locator('.plot').getByText('Elstowe 2021', { exact: true }).click();
+    await click(page, 'Open the paper');
     await sees(page.locator('.textLayer'), '1.18 (SE 0.11)');
     assert.deepEqual(faults, []);
   });
