@@ -17,13 +17,14 @@ struct origin {
 static struct origin origin_of(const struct evd_bias_tool *tool, const struct evd_tool_catalogue *catalogue) {
     const struct evd_catalogue_tool *shipped = evd_tool_origin(tool, catalogue);
     if (tool->about != NULL) {
-        const bool has_work = shipped != NULL && evd_text_equal(shipped->tool->citation, tool->about->citation);
+        struct origin origin = {.about = tool->about, .edition = tool->about->edition};
+        if (shipped == NULL) return origin;
+        origin.is_adapted = !evd_tool_has_shipped_items(tool, shipped);
+        if (!evd_text_equal(shipped->tool->citation, tool->about->citation)) return origin;
+        origin.work = shipped->work;
         /* Earlier releases stored no edition, but the shipped citation is of the shipped one. */
-        const bool lacks_edition = has_work && evd_prose_is_blank(tool->about->edition);
-        return (struct origin){.about = tool->about,
-                               .edition = lacks_edition ? shipped->tool->edition : tool->about->edition,
-                               .work = shipped != NULL && has_work ? shipped->work : NULL,
-                               .is_adapted = shipped != NULL && !evd_tool_has_shipped_items(tool, shipped)};
+        if (evd_prose_is_blank(origin.edition)) origin.edition = shipped->tool->edition;
+        return origin;
     }
     if (shipped == NULL) return (struct origin){0};
     return (struct origin){.about = shipped->tool, .work = shipped->work, .edition = shipped->tool->edition};
