@@ -32,9 +32,11 @@ static void rewind_operation(struct evd_flow_walk *walk, struct evd_operation *o
     if (operation->kind.value != EVD_OPERATION_IMPORT) return;
     EVD_WANT(walk->call, OPERATION, operation->undone_by, &undo);
     evd_reader_fetch(walk->call);
-    if (!evd_import_is_undone_since(operation, undo, evd_stamp_ms(walk->time.searches))) return;
-    operation->undone_by = evd_uuid_nil();
-    EVD_LIST_PUT(walk->arena, walk->undone_since, NULL, &operation->base.id);
+    const struct evd_undo_state state =
+        evd_undo_state_read(walk->call, operation, undo, evd_stamp_ms(walk->time.searches));
+    operation->undone_by = state.undo == NULL ? evd_uuid_nil() : state.undo->base.id;
+    operation->is_partly_undone = state.was_stopped;
+    if (state.is_undone_since) EVD_LIST_PUT(walk->arena, walk->undone_since, NULL, &operation->base.id);
 }
 
 static void visit_operation(struct evd_flow_walk *walk, const void *record) {

@@ -24,6 +24,14 @@ size_t evd_import_undos_read(struct evd_call *call, evd_uuid import, const struc
     return count;
 }
 
+struct evd_undo_state evd_undo_state_read(struct evd_call *call, const struct evd_operation *import,
+                                          const struct evd_operation *named, int64_t end_ms) {
+    const struct evd_operation **undos = &named;
+    size_t count = named != NULL;
+    if (import->is_partly_undone) count = evd_import_undos_read(call, import->base.id, &undos);
+    return evd_undo_state_at(import, undos, count, end_ms);
+}
+
 /* A batch is written for the last time when it is applied. Its stamp can be ahead of the clock. */
 static int64_t applied_ms(const struct evd_operation *operation, const struct evd_import_batch *batch) {
     const int64_t stamp_ms = evd_stamp_ms(batch->base.stamp);

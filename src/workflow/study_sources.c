@@ -25,9 +25,7 @@ static int64_t end_ms_of(evd_stamp cut) {
 static struct evd_source_import copy_of(struct evd_source_import import, struct evd_arena *kept) {
     import.name = evd_text_copy(kept, import.name);
     if (import.kept_by == NULL) return import;
-    const struct evd_operation undo = {.base.id = import.kept_by->base.id,
-                                       .status.value = import.kept_by->status.value,
-                                       .batch_count = import.kept_by->batch_count};
+    const struct evd_operation undo = {.base.id = import.kept_by->base.id, .batch_count = import.kept_by->batch_count};
     import.kept_by = evd_arena_copy(kept, &undo, sizeof undo);
     return import;
 }
@@ -45,8 +43,8 @@ static void add_imports(struct evd_call *call, const struct evd_batch *batch, in
     for (size_t i = 0; i < batch->count; i++) {
         const struct evd_operation *operation = batch->records[i];
         if (operation->dry_run || operation->requested_at > end_ms) continue;
-        const struct evd_source_import import =
-            copy_of(evd_source_import_of(operation, sources[i], undos[i], end_ms), kept);
+        const struct evd_undo_state state = evd_undo_state_read(call, operation, undos[i], end_ms);
+        const struct evd_source_import import = copy_of(evd_source_import_of(operation, sources[i], state), kept);
         evd_buffer_add(items, &import, sizeof import);
     }
 }
@@ -55,7 +53,7 @@ struct evd_source_imports *evd_source_imports_read_at(struct evd_call *call, evd
     const int64_t end_ms = end_ms_of(cut);
     const struct evd_value kind = {.kind = EVD_VALUE_TEXT,
                                    .text = evd_name_text(&evd_names_operation_kind, evd_name_of(EVD_OPERATION_IMPORT))};
-    const struct evd_source_import none = evd_source_import_of(NULL, NULL, NULL, end_ms);
+    const struct evd_source_import none = evd_source_import_of(NULL, NULL, (struct evd_undo_state){0});
     struct evd_buffer items;
     evd_buffer_init(&items, kept, EVD_KIB);
     evd_buffer_add(&items, &none, sizeof none);
@@ -193,7 +191,7 @@ bool evd_undone_import_counts(struct evd_call *call, struct evd_source_imports *
                               const struct evd_source_import *import, struct evd_arena *kept) {
     const struct evd_operation *undo = import->kept_by;
     if (undo == NULL) return false;
-    if (undo->status.value == EVD_OPERATION_RUNNING) return true; /* it has not reached every study yet */
+    if (import->is_being_undone) return true; /* the undo had not reached every study yet */
     bool counts = false;
     size_t calls = 0;
     for (int64_t number = 0; number < undo->batch_count && !counts; number++) {

@@ -233,8 +233,7 @@ END_TEST
 
 /* The flow as of a time. */
 
-static struct asked *flow_new(struct house *at, int64_t as_of_ms) {
-    const struct evd_command *command = &evd_command_get_flow;
+static struct asked *asked_as_of(struct house *at, const struct evd_command *command, int64_t as_of_ms) {
     struct asked *asked = asked_new(at, command, session_ids(at), at->admin, evd_uuid_nil(), NULL);
     struct evd_call *call = asked_call(asked);
     struct evd_argument *arguments = EVD_NEW_ARRAY(call->arena, struct evd_argument, EVD_LIMIT_QUERY_PARAMETERS);
@@ -245,6 +244,10 @@ static struct asked *flow_new(struct house *at, int64_t as_of_ms) {
             arguments[i] = (struct evd_argument){.texts = text, .count = 1};
     call->arguments = arguments;
     return asked;
+}
+
+static struct asked *flow_new(struct house *at, int64_t as_of_ms) {
+    return asked_as_of(at, &evd_command_get_flow, as_of_ms);
 }
 
 static void expect_records(struct asked *asked, enum evd_outcome_code code, json_int_t records) {
@@ -355,6 +358,58 @@ START_TEST(flows_of_times_before_and_after_a_stopped_undo_stay) {
 }
 END_TEST
 
+static struct streamed methods_as_of(int64_t as_of_ms) {
+    struct streamed file = {0};
+    struct asked *asked = asked_as_of(&house, &evd_command_export_methods, as_of_ms);
+    while (asked_piece(asked, &file)) {
+    }
+    asked_drop(asked);
+    ck_assert_int_eq(file.code, EVD_OK);
+    return file;
+}
+
+static void expect_methods(int64_t as_of_ms, const struct streamed *cited) {
+    struct streamed file = methods_as_of(as_of_ms);
+    ck_assert_str_eq(file.bytes, cited->bytes);
+    streamed_done(&file);
+}
+
+START_TEST(the_flow_and_the_methods_of_a_time_during_an_undo_stay) {
+    enum { ROWS = 1100, FURNISHED = 2 };
+    struct imports imports;
+    house_open(&house, 0);
+    house_furnish(&house, 1, 2);
+    imports_open(&imports, &house);
+    char *csv = imports_csv(0, ROWS);
+    struct reply first = imports_do(&imports, 100, csv, (struct evd_options){0}),
+                 matches = imports_do(&imports, 101, csv, (struct evd_options){.source = EVD_TEXT("Scopus")});
+    review_roles(&house, 1, "['admin']");
+    struct reply stopped = imports_undo(&imports, person(1), 102, imports_id(&matches, "id"));
+    ck_assert(imports_step_until(&imports, &evd_command_undo_import_batch));
+    const int64_t during_ms = note_time();
+    expect_flow(&house, during_ms, EVD_OK, FURNISHED + ROWS);
+    struct streamed cited = methods_as_of(during_ms);
+
+    review_roles(&house, 1, "[]");
+    imports_run(&imports);
+    expect_flow(&house, during_ms, EVD_OK, FURNISHED + ROWS);
+    expect_methods(during_ms, &cited);
+
+    struct reply rest = imports_undo(&imports, house.admin, 103, imports_id(&matches, "id"));
+    imports_run(&imports);
+    expect_flow(&house, during_ms, EVD_OK, FURNISHED + ROWS);
+    expect_methods(during_ms, &cited);
+    streamed_done(&cited);
+    reply_done(&rest);
+    reply_done(&stopped);
+    reply_done(&matches);
+    reply_done(&first);
+    free(csv);
+    imports_close(&imports);
+    house_close(&house);
+}
+END_TEST
+
 EVD_TEST_MAIN("commands: the report reader",
               store_calls_grow_with_neither_votes_nor_studies_and_an_unchanged_project_takes_one,
               the_paper_reads_each_record_once_and_results_read_no_unscreened_one,
@@ -364,4 +419,5 @@ EVD_TEST_MAIN("commands: the report reader",
               a_namesake_that_is_excluded_after_the_cut_keeps_its_letter,
               a_flow_waits_for_a_commit_that_was_stamped_before_its_time,
               a_slow_clock_cannot_change_a_flow_and_an_unsealed_time_is_refused,
-              flows_of_times_before_and_after_a_stopped_undo_stay)
+              flows_of_times_before_and_after_a_stopped_undo_stay,
+              the_flow_and_the_methods_of_a_time_during_an_undo_stay)

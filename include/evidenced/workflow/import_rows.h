@@ -2,6 +2,7 @@
 #ifndef EVIDENCED_WORKFLOW_IMPORT_ROWS_H
 #define EVIDENCED_WORKFLOW_IMPORT_ROWS_H
 
+#include "evidenced/domain/flow/sources.h"
 #include "evidenced/runtime/reader.h"
 
 /** The key of a row's citation, and of its study if it adds one. */
@@ -10,6 +11,10 @@ evd_uuid evd_import_row_id(const struct evd_call *call, const struct evd_import_
 
 /** Every undo of the import, whatever its status. One scan. */
 size_t evd_import_undos_read(struct evd_call *call, evd_uuid import, const struct evd_operation ***ret_undos);
+
+/** named: the undo that the import names now, or NULL. One scan if an undo of it was stopped. */
+struct evd_undo_state evd_undo_state_read(struct evd_call *call, const struct evd_operation *import,
+                                          const struct evd_operation *named, int64_t end_ms);
 
 /**
  * Visits each citation that the import had at `end_ms`, and an undo has deleted. It has only its ids and its time.

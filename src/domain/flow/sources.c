@@ -5,21 +5,35 @@
 
 #include <stdlib.h>
 
-bool evd_import_is_undone_since(const struct evd_operation *import, const struct evd_operation *undo, int64_t end_ms) {
-    if (undo != NULL) return undo->requested_at > end_ms;
-    return import->is_partly_undone && end_ms != INT64_MAX; /* an import does not name an undo that was stopped */
+struct evd_undo_state evd_undo_state_at(const struct evd_operation *import, const struct evd_operation *const *undos,
+                                        size_t count, int64_t end_ms) {
+    struct evd_undo_state state = {0};
+    bool has_later = false;
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_operation *undo = undos[i];
+        const bool is_stopped = undo->status.value == EVD_OPERATION_REFUSED;
+        if (undo->requested_at > end_ms)
+            has_later = true;
+        else if (evd_uuid_equal(undo->base.id, import->undone_by))
+            state.undo = undo;
+        else if (is_stopped && undo->finished_at <= end_ms)
+            state.was_stopped = true;
+        else if (is_stopped && state.undo == NULL)
+            state.undo = undo; /* the import named it until it was stopped */
+    }
+    state.is_running =
+        state.undo != NULL && (state.undo->status.value == EVD_OPERATION_RUNNING || state.undo->finished_at > end_ms);
+    state.is_undone_since = state.undo == NULL && has_later;
+    return state;
 }
 
 struct evd_source_import evd_source_import_of(const struct evd_operation *import,
-                                              const struct evd_import_source *source, const struct evd_operation *undo,
-                                              int64_t end_ms) {
+                                              const struct evd_import_source *source, struct evd_undo_state state) {
     struct evd_operation past = import == NULL ? ((struct evd_operation){0}) : *import;
-    const bool is_undone_since = evd_import_is_undone_since(&past, undo, end_ms);
-    if (is_undone_since) past.undone_by = evd_uuid_nil();
-    const bool is_undone = !evd_flow_counts_import(&past);
-    const struct evd_operation *remover = evd_uuid_is_nil(past.undone_by) ? import : undo;
-    const bool has_kept =
-        is_undone && remover != NULL && (remover->stayed > 0 || remover->status.value == EVD_OPERATION_RUNNING);
+    past.undone_by = evd_uuid_nil();
+    const bool is_undone = state.undo != NULL || !evd_flow_counts_import(&past);
+    const struct evd_operation *remover = state.undo != NULL ? state.undo : import;
+    const bool has_kept = is_undone && remover != NULL && (remover->stayed > 0 || state.is_running);
     const struct evd_text name = source != NULL && source->name.size_bytes > 0 ? source->name : past.source;
     return (struct evd_source_import){.id = past.base.id,
                                       .name = evd_flow_label(name),
@@ -29,7 +43,8 @@ struct evd_source_import evd_source_import_of(const struct evd_operation *import
                                       .is_named = evd_text_trim(name).size_bytes > 0,
                                       .is_search = !is_undone && evd_flow_counts_source(source),
                                       .is_undone = is_undone,
-                                      .is_undone_since = is_undone_since,
+                                      .is_being_undone = state.is_running,
+                                      .is_undone_since = state.is_undone_since,
                                       .has_lost_records = is_undone || past.is_partly_undone,
                                       .kept_by = has_kept ? remover : NULL};
 }

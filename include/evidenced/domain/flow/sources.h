@@ -18,25 +18,33 @@ struct evd_source_import {
     int64_t requested_at;
     bool is_named, is_search;
     bool is_undone;        /* or rolled back */
-    bool is_undone_since;  /* see evd_import_is_undone_since */
+    bool is_being_undone;  /* its undo had not ended */
+    bool is_undone_since;  /* as in evd_undo_state */
     bool has_lost_records; /* an undo has deleted at least some */
     /* The undo or rollback whose rows list the studies that it kept. NULL if it kept none. */
     const struct evd_operation *kept_by;
 };
 
-/** Did the import count at `end_ms`, with records that an undo may have deleted since? `undo` is the one it names. */
-bool evd_import_is_undone_since(const struct evd_operation *import, const struct evd_operation *undo, int64_t end_ms);
+/* How far an import was undone at a time. It is undone from the start of an undo, until that is stopped. */
+struct evd_undo_state {
+    const struct evd_operation *undo; /* the one that the import named then; NULL if it was not undone */
+    bool is_running;                  /* that undo had not ended */
+    bool was_stopped;                 /* an undo had been stopped before */
+    bool is_undone_since;             /* it was not undone then, and a later undo may have deleted its records */
+};
+
+/** undos: borrowed, in any order. The one that the import names, and each that was stopped. Others change nothing. */
+struct evd_undo_state evd_undo_state_at(const struct evd_operation *import, const struct evd_operation *const *undos,
+                                        size_t count, int64_t end_ms);
 
 /**
- * The import as it was at `end_ms`. Borrows all three records.
+ * The import in that state. Borrows all the records.
  *
  * import   NULL for the studies that were added without one
  * source   NULL unless its source was given a type or changed
- * undo     NULL unless it was undone
  */
 struct evd_source_import evd_source_import_of(const struct evd_operation *import,
-                                              const struct evd_import_source *source, const struct evd_operation *undo,
-                                              int64_t end_ms);
+                                              const struct evd_import_source *source, struct evd_undo_state state);
 
 /** False for an import whose undo has ended and kept nothing. */
 bool evd_source_import_may_count(const struct evd_source_import *import);

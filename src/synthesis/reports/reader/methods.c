@@ -11,6 +11,7 @@
 #include "evidenced/synthesis/domain/wording/dates.h"
 #include "evidenced/workflow/gold_state.h"
 #include "evidenced/workflow/history.h"
+#include "evidenced/workflow/import_rows.h"
 #include "evidenced/workflow/independence.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/ranking_rows.h"
@@ -357,8 +358,8 @@ static struct evd_methods_authors read_authors(struct evd_call *call, const stru
         evd_reader_fetch(call);
         if (version == NULL) continue;
         add_author(call, draft, subject->study, version, &authors);
-        are_all_excused &= evd_form_history_lacked(history, gold->base.stamp, version->form_version_seq,
-                                                   version->author, evd_call_arena(call))
+        are_all_excused &= evd_form_history_lacked(history, gold->base.stamp, evd_sought_seq(version), version->author,
+                                                   evd_call_arena(call))
                                .is_excused;
     }
     authors.revises_first_gold = authors.has_import && authors.ids.count == 0 && revises_first_gold(call, gold);
@@ -459,14 +460,12 @@ static void add_imports(struct evd_call *call, struct evd_report *report, const 
     }
     evd_reader_fetch(call);
     for (size_t i = 0; i < count; i++) {
-        const struct evd_operation *import = reads[i].import, *undo = reads[i].undo;
-        const struct evd_import_source *source = reads[i].source;
-        if (!evd_flow_counts_import(import) && undo == NULL) continue;
-        bool is_ignored = (undo != NULL && undo->requested_at <= end_ms) || !evd_flow_counts_source(source);
-        struct evd_text name =
-            evd_flow_label(source != NULL && source->name.size_bytes > 0 ? source->name : import->source);
-        evd_methods_add_import(&report->methods, name, evd_day_in_words(import->requested_at, report->totals),
-                               is_ignored, report->totals);
+        const struct evd_operation *import = reads[i].import;
+        if (import->dry_run || import->status.value == EVD_OPERATION_REFUSED) continue;
+        const struct evd_source_import past =
+            evd_source_import_of(import, reads[i].source, evd_undo_state_read(call, import, reads[i].undo, end_ms));
+        evd_methods_add_import(&report->methods, past.name, evd_day_in_words(import->requested_at, report->totals),
+                               !past.is_search, report->totals);
     }
 }
 

@@ -3,33 +3,64 @@
 #include "evidenced/base/array.h"
 #include "evidenced/domain/flow/sources.h"
 
+static struct evd_operation undo_of(uint8_t id, enum evd_operation_status status, int64_t from_ms, int64_t to_ms) {
+    return (struct evd_operation){
+        .base.id = {{id}}, .status = evd_name_of(status), .requested_at = from_ms, .finished_at = to_ms};
+}
+
+static struct evd_source_import source_at(const struct evd_operation *undo, int64_t end_ms) {
+    const struct evd_operation import = {.source = EVD_TEXT(" Embase "), .undone_by = undo->base.id};
+    return evd_source_import_of(&import, NULL, evd_undo_state_at(&import, &undo, 1, end_ms));
+}
+
 START_TEST(an_import_is_a_search_until_its_undo_begins) {
-    const struct evd_operation import = {.source = EVD_TEXT(" Embase "), .undone_by = {{1}}};
-    struct evd_operation undo = {.requested_at = 20, .status.value = EVD_OPERATION_SUCCEEDED};
-    const struct evd_source_import before = evd_source_import_of(&import, NULL, &undo, 19),
-                                   after = evd_source_import_of(&import, NULL, &undo, 20);
+    struct evd_operation undo = undo_of(1, EVD_OPERATION_SUCCEEDED, 20, 30);
+    const struct evd_source_import before = source_at(&undo, 19), during = source_at(&undo, 20),
+                                   after = source_at(&undo, 30);
     ck_assert(before.is_search && !before.has_lost_records);
     ck_assert(evd_text_equal(before.name, EVD_TEXT("Embase")));
+    ck_assert(!during.is_search && during.is_being_undone);
+    ck_assert(evd_source_import_may_count(&during));
     ck_assert(!after.is_search && after.has_lost_records);
     ck_assert(!evd_source_import_may_count(&after));
     undo.stayed = 1;
-    ck_assert_ptr_eq(evd_source_import_of(&import, NULL, &undo, 20).kept_by, &undo);
+    ck_assert_ptr_eq(source_at(&undo, 30).kept_by, &undo);
 }
 END_TEST
 
-START_TEST(an_undo_that_was_stopped_may_be_later_than_any_earlier_time) {
-    const struct evd_operation whole = {0}, import = {.is_partly_undone = true}, rest = {.requested_at = 20};
-    ck_assert(!evd_import_is_undone_since(&whole, NULL, 19));
-    ck_assert(evd_import_is_undone_since(&import, NULL, 19));
-    ck_assert(!evd_import_is_undone_since(&import, NULL, INT64_MAX));
-    ck_assert(evd_import_is_undone_since(&import, &rest, 19));
-    ck_assert(!evd_import_is_undone_since(&import, &rest, 20));
+START_TEST(an_import_is_undone_while_an_undo_runs_and_after_one_has_succeeded) {
+    const struct evd_operation stopped = undo_of(1, EVD_OPERATION_REFUSED, 10, 20),
+                               rest = undo_of(2, EVD_OPERATION_SUCCEEDED, 30, 40),
+                               repeat = undo_of(3, EVD_OPERATION_REFUSED, 50, 60),
+                               import = {.undone_by = rest.base.id, .is_partly_undone = true};
+    const struct evd_operation *const orders[][3] = {{&stopped, &rest, &repeat}, {&repeat, &rest, &stopped}};
+    const struct {
+        int64_t end_ms;
+        struct evd_undo_state state;
+    } rows[] = {
+        {9, {.is_undone_since = true}},
+        {10, {.undo = &stopped, .is_running = true}},
+        {19, {.undo = &stopped, .is_running = true}},
+        {20, {.was_stopped = true, .is_undone_since = true}},
+        {30, {.undo = &rest, .is_running = true, .was_stopped = true}},
+        {40, {.undo = &rest, .was_stopped = true}},
+        {55, {.undo = &rest, .was_stopped = true}},
+        {INT64_MAX, {.undo = &rest, .was_stopped = true}},
+    };
+    for (size_t order = 0; order < EVD_COUNT_OF(orders); order++)
+        for (size_t i = 0; i < EVD_COUNT_OF(rows); i++) {
+            const struct evd_undo_state state = evd_undo_state_at(&import, orders[order], 3, rows[i].end_ms);
+            ck_assert_msg(state.undo == rows[i].state.undo, "row %zu", i);
+            ck_assert_msg(state.is_running == rows[i].state.is_running, "row %zu", i);
+            ck_assert_msg(state.was_stopped == rows[i].state.was_stopped, "row %zu", i);
+            ck_assert_msg(state.is_undone_since == rows[i].state.is_undone_since, "row %zu", i);
+        }
 }
 END_TEST
 
 START_TEST(a_rolled_back_import_lists_what_it_kept_itself) {
     const struct evd_operation import = {.status.value = EVD_OPERATION_REFUSED, .stayed = 1};
-    const struct evd_source_import source = evd_source_import_of(&import, NULL, NULL, INT64_MAX);
+    const struct evd_source_import source = evd_source_import_of(&import, NULL, (struct evd_undo_state){0});
     ck_assert(!source.is_search && !source.is_named);
     ck_assert_ptr_eq(source.kept_by, &import);
 }
@@ -60,6 +91,6 @@ START_TEST(the_record_that_added_a_study_counts_if_no_search_found_it) {
 END_TEST
 
 EVD_TEST_MAIN("domain: sources of a study", an_import_is_a_search_until_its_undo_begins,
-              an_undo_that_was_stopped_may_be_later_than_any_earlier_time,
+              an_import_is_undone_while_an_undo_runs_and_after_one_has_succeeded,
               a_rolled_back_import_lists_what_it_kept_itself,
               the_record_that_added_a_study_counts_if_no_search_found_it)
