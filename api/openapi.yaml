@@ -46428,8 +46428,8 @@ components:
             type: string
             maxLength: 2000
             x-max-bytes: 2000
-          description: Entered numbers that cannot be right, files that are counted twice, links that need attention, and changes
-            to the previous version. Absent if there are none.
+          description: Entered numbers that cannot be right, files that are counted twice, records that an undo kept, undos that
+            were stopped, links that need attention, and changes to the previous version. Absent if there are none.
         previousReportId:
           type: string
           format: uuid

@@ -67,6 +67,25 @@ test('an undo keeps the studies with work on them, and their source stays on eve
   await verified(review);
 });
 
+test('the flow, the checks and the paper warn of kept records, until the file is imported again', async () => {
+  const review = await Review.create(daemon);
+  const screening = await Screening.add(review, single);
+  const ada = await review.member('reviewer');
+  const embase = await search(review, 'Embase', [1, 2, 3]);
+  const id = await studyIds(review);
+  for (const n of [1, 2]) await body(screening.decide(ada, id(n), 'include'));
+  const text = async (name: string) => (await review.admin.get(`${review.path}/${name}`)).text;
+  const pages = ['prisma', 'checks', 'exports/methods.txt', 'exports/manuscript.md'];
+
+  await undoAsPreviewed(review, embase);
+  for (const page of pages) assert.match(await text(page), /import was undone still count under “Embase”: 2\./, page);
+  assert.doesNotMatch(await text('exports/manuscript.md'), /Resolve them/);
+
+  await search(review, 'Embase', [1, 2, 3]);
+  await expectSources(review, { Embase: 3 });
+  for (const page of pages) assert.doesNotMatch(await text(page), /was undone/, page);
+});
+
 test('studies that stayed for another import count again when that is undone, until a second undo', async () => {
   const review = await Review.create(daemon);
   const embase = await search(review, 'Embase', [1, 2, 3]);

@@ -14,6 +14,8 @@
 
 enum { MAX_PARTS = 200, MAX_REPEAT_WARNINGS = 8, EXPECTED_SOURCES = 64 };
 
+#define KEPT_WARNING "Records that were kept when their import was undone"
+
 const char *const evd_flow_keys[] = {
 #define EVD_FLOW_COUNT(name, total, key, label) key,
 #include "evidenced/domain/flow/flow.def"
@@ -173,8 +175,9 @@ static struct source *source_of(struct evd_flow_tally *tally, evd_uuid import) {
 
 void evd_flow_add_source(struct evd_flow_tally *tally, const struct evd_import_source *source) {
     struct source *counted = source_of(tally, source->base.id);
-    *counted = (struct source){key_of_source(source->type), evd_text_copy(tally->arena, source->name),
-                               !evd_flow_counts_source(source)};
+    *counted = (struct source){.key = key_of_source(source->type),
+                               .name = evd_text_copy(tally->arena, source->name),
+                               .is_ignored = !evd_flow_counts_source(source)};
     if (!is_previous(tally, source->at)) add_unlisted(tally, counted, unusable, source->skipped);
 }
 
@@ -215,17 +218,23 @@ void evd_flow_add_operation(struct evd_flow_tally *tally, const struct evd_opera
     if (operation->kind.value != EVD_OPERATION_IMPORT || operation->dry_run) return;
     struct source *source = source_of(tally, operation->base.id);
     if (source->name.size_bytes == 0) source->name = evd_text_copy(tally->arena, operation->source);
-    source->is_ignored |= !evd_flow_counts_import(operation);
+    source->is_undone = !evd_flow_counts_import(operation);
+    source->is_ignored |= source->is_undone;
     tally->is_importing |= operation->status.value == EVD_OPERATION_RUNNING;
     if (is_previous(tally, operation->requested_at)) return;
     add_file(tally, source, operation);
     if (operation->skip_refused) add_unlisted(tally, source, unusable, operation->refused);
     /* The first release stored no citations for matched rows. */
     if (operation->report == NULL) add_unlisted(tally, source, duplicate, operation->matched);
+    if (source->is_ignored || !operation->is_partly_undone) return;
+    source->imported = operation->added + (operation->report == NULL ? 0 : operation->matched);
+    source->next_stopped = tally->stopped;
+    tally->stopped = source;
 }
 
-void evd_tally_add_record(struct evd_flow_tally *tally, struct counted_study *study, const struct source *source) {
+void evd_tally_add_record(struct evd_flow_tally *tally, struct counted_study *study, struct source *source) {
     evd_tally_add(tally, source->key, source->name, study->id, 1);
+    source->records++;
     study->records[column_of(source)]++;
     study->representative[column_of(source)] = study;
 }
@@ -258,7 +267,7 @@ void evd_flow_add_study(struct evd_flow_tally *tally, const struct evd_study *st
 void evd_flow_add_citation(struct evd_flow_tally *tally, const struct evd_citation *citation) {
     if (evd_uuid_equal(citation->base.id, citation->study)) return; /* counted with the study it added */
     struct counted_study *study = evd_uuid_map_get(&tally->studies_by_id, citation->study);
-    const struct source *source = source_of(tally, citation->import);
+    struct source *source = source_of(tally, citation->import);
     if (study != NULL && !source->is_ignored && !is_previous(tally, citation->added_at))
         evd_tally_add_record(tally, study, source);
 }
@@ -315,6 +324,8 @@ static void add_primary(struct evd_flow_tally *tally, struct counted_study *stud
     }
     if (study->representative[DATABASES] == NULL && study->representative[OTHER_METHODS] == NULL) {
         evd_tally_add_record(tally, study, study->source);
+        if (study->source->is_undone && study->past == 0)
+            part_of(&tally->kept, evd_flow_label(study->source->name), tally->arena)->n++;
         tally->previous.reopened += study->past != 0;
         if (study->past != 0 && study->result.key == EVD_FLOW_INCLUDED)
             evd_tally_add_name(&tally->previous.reincluded, study, tally->arena);
@@ -424,6 +435,33 @@ static int largest_first(const void *a, const void *b) {
                                : evd_text_compare(left->label, right->label);
 }
 
+/* There can be any number of these warnings, so they come last and take the room that is left. */
+static void check_undone(struct evd_flow_tally *tally) {
+    struct evd_flow_count *kept = &tally->kept;
+    for (const struct source *source = tally->stopped; source != NULL; source = source->next_stopped) {
+        if (source->records >= source->imported || tally->warning_count == MAX_WARNINGS) continue;
+        const struct evd_text name = evd_flow_label(source->name);
+        evd_tally_warn(tally,
+                       evd_text_print(tally->arena,
+                                      "The undo of an import was stopped, so “" EVD_TEXT_FMT
+                                      "” counts only %lld of that import's %lld records. Undo it again. If the "
+                                      "search belongs in the review, then import the file again.",
+                                      EVD_TEXT_ARG(name), (long long)source->records, (long long)source->imported));
+    }
+    if (kept->parts.count > 1) qsort(kept->parts.items, kept->parts.count, sizeof *kept->parts.items, largest_first);
+    for (size_t i = 0; i < kept->parts.count && tally->warning_count < MAX_WARNINGS; i++)
+        evd_tally_warn(
+            tally, evd_text_print(tally->arena,
+                                  KEPT_WARNING " still count under “" EVD_TEXT_FMT
+                                               "”: %lld. That may not be all that the search found. Import the file "
+                                               "again, or explain them in the paper.",
+                                  EVD_TEXT_ARG(kept->parts.items[i].label), (long long)kept->parts.items[i].n));
+}
+
+bool evd_flow_warning_is_of_kept_records(struct evd_text warning) {
+    return evd_text_starts_with(warning, EVD_TEXT(KEPT_WARNING));
+}
+
 static int by_bytes(const void *a, const void *b) {
     return memcmp(a, b, sizeof(struct evd_flow_entry));
 }
@@ -499,6 +537,7 @@ struct evd_flow *evd_flow_finish(struct evd_flow_tally *tally, const struct evd_
                          counts[EVD_FLOW_OTHER_UNSCREENED].n + counts[EVD_FLOW_OTHER_UNASSESSED].n;
     bool is_consistent =
         check_entered_counts(tally, linked + most) && tally->unextracted == 0 && tally->found_again == 0;
+    check_undone(tally);
     struct evd_flow flow = {.complete = unfinished == 0 && !tally->is_importing && is_consistent,
                             .warnings = {tally->warnings, tally->warning_count},
                             .profiles = {EVD_NEW_ARRAY(tally->arena, evd_uuid, rules->count), rules->count},

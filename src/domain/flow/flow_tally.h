@@ -15,6 +15,10 @@ struct source {
     enum evd_flow_key key;
     struct evd_text name;
     bool is_ignored; /* an update or an undone import: counts only for studies without another record */
+    bool is_undone;
+    int64_t records;  /* those that are counted with a study */
+    int64_t imported; /* this and the next: only if its undo was stopped */
+    struct source *next_stopped;
 };
 
 /* What the previous version of the review made of a study. */
@@ -37,7 +41,7 @@ struct counted_study {
     int origin;           /* an origin_status; 0 unless it came with the project */
     struct evd_text name; /* only if the previous version may have included it */
     struct evd_flow_result result;
-    const struct source *source;
+    struct source *source;
     uint32_t records[COLUMNS];
     struct counted_study *representative[COLUMNS]; /* itself, or else an alias, with a record in that column */
     struct counted_study *next;
@@ -59,6 +63,8 @@ struct evd_flow_tally {
     struct counted_study *studies;
     size_t study_count;
     bool is_importing;
+    struct evd_flow_count kept; /* in its parts: the records of undone imports that are counted, by source */
+    struct source *stopped;     /* the imports whose undo was stopped */
     struct {
         const struct evd_flow_report *report; /* NULL: this is no update */
         struct evd_label_register *labels;    /* with those that it printed */
@@ -106,7 +112,7 @@ static inline bool has_previous(const struct evd_flow_tally *tally) {
 
 void evd_tally_add(struct evd_flow_tally *tally, enum evd_flow_key key, struct evd_text label, evd_uuid study,
                    int64_t n);
-void evd_tally_add_record(struct evd_flow_tally *tally, struct counted_study *study, const struct source *source);
+void evd_tally_add_record(struct evd_flow_tally *tally, struct counted_study *study, struct source *source);
 void evd_tally_warn(struct evd_flow_tally *tally, struct evd_text sentence);
 
 /** The study that it was merged into, or itself. */

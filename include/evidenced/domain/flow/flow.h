@@ -125,6 +125,8 @@ struct evd_flow *evd_flow_with_pooled(const struct evd_flow *flow, struct evd_uu
 
 /** Does the warning report a change to the previous version? The counts allow for it, so nothing can be resolved. */
 bool evd_flow_warning_is_of_update(struct evd_text warning);
+/** Does it report records that an undo kept? Nothing removes them, so the authors may have to explain them. */
+bool evd_flow_warning_is_of_kept_records(struct evd_text warning);
 
 struct evd_flow_entry evd_flow_entry_of(evd_uuid study, enum evd_flow_key key, struct evd_text label);
 

@@ -58,7 +58,7 @@ types:
     description: A PRISMA 2020 flow.
     members:
       complete: No record awaits a decision, no import is running, the numbers entered as steps fit the counted ones, and each included study has an included main report.
-      warnings: Entered numbers that cannot be right, files that are counted twice, links that need attention, and changes to the previous version. Absent if there are none.
+      warnings: Entered numbers that cannot be right, files that are counted twice, records that an undo kept, undos that were stopped, links that need attention, and changes to the previous version. Absent if there are none.
       profiles: The profiles that a study must pass, in order.
       counts: Every count, including those that are zero. A flow without a previous version may lack `dropped_studies` and `dropped_reports`. Only an imported review with such studies has `awaiting_classification` and `ongoing_studies`.
       previousReportId: The frozen report that this flow updates.

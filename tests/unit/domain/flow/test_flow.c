@@ -127,6 +127,74 @@ START_TEST(a_flow_is_complete_only_if_the_entered_numbers_fit_the_two_included_r
 }
 END_TEST
 
+/* Import 1, from Embase, added studies 1 to 3. Import 2 is a search of Scopus. */
+static struct evd_flow_tally *tally_after(struct evd_operation embase, uint8_t studies_left) {
+    struct evd_flow_tally *tally = evd_flow_tally_new(&arena);
+    embase.base.id = (evd_uuid){{1}};
+    embase.kind = evd_name_of(EVD_OPERATION_IMPORT);
+    embase.source = EVD_TEXT("Embase");
+    embase.added = 3;
+    evd_flow_add_operation(tally, &embase);
+    evd_flow_add_operation(
+        tally, &(struct evd_operation){.base.id = {{2}}, .kind = embase.kind, .source = EVD_TEXT("Scopus")});
+    for (uint8_t id = 1; id <= studies_left; id++)
+        evd_flow_add_study(tally, &(struct evd_study){.base.id = {{id}}, .imported_by = embase.base.id},
+                           (struct evd_flow_result){.key = EVD_FLOW_INCLUDED});
+    return tally;
+}
+
+START_TEST(a_flow_warns_while_it_counts_what_an_undo_left) {
+    static const struct evd_operation whole = {0}, undone = {.undone_by = {{9}}}, stopped = {.is_partly_undone = true},
+                                      finished = {.undone_by = {{9}}, .is_partly_undone = true},
+                                      rolled_back = {.status.value = EVD_OPERATION_REFUSED};
+    static const struct {
+        const struct evd_operation *import;
+        uint8_t left, in_scopus;
+        const char *warning;
+    } cases[] = {
+        {&whole, 3, 0, NULL},
+        {&undone, 0, 0, NULL},
+        {&undone, 2, 0, "was undone still count under “Embase”: 2."},
+        {&undone, 2, 1, "was undone still count under “Embase”: 1."},
+        {&undone, 2, 2, NULL},
+        {&rolled_back, 1, 0, "was undone still count under “Embase”: 1."},
+        {&stopped, 3, 0, NULL},
+        {&stopped, 2, 1, "was stopped, so “Embase” counts only 2 of that import's 3 records."},
+        {&finished, 1, 0, "was undone still count under “Embase”: 1."},
+    };
+    for (size_t i = 0; i < EVD_COUNT_OF(cases); i++) {
+        struct evd_text entries;
+        evd_arena_init(&arena, 16 * EVD_MIB);
+        struct evd_flow_tally *tally = tally_after(*cases[i].import, cases[i].left);
+        for (uint8_t id = 1; id <= cases[i].in_scopus; id++)
+            evd_flow_add_citation(tally,
+                                  &(struct evd_citation){.base.id = {{id, 1}}, .study = {{id}}, .import = {{2}}});
+        const struct evd_flow *flow = evd_flow_finish(tally, &(struct evd_flow_rules){0}, &entries);
+        ck_assert_msg(flow->warnings.count == (cases[i].warning != NULL), "case %zu", i);
+        if (cases[i].warning != NULL)
+            ck_assert_msg(strstr(flow->warnings.items[0].bytes, cases[i].warning) != NULL, "case %zu", i);
+        evd_arena_done(&arena);
+    }
+}
+END_TEST
+
+START_TEST(warnings_about_many_undone_imports_fit_a_stored_flow) {
+    struct evd_text entries;
+    evd_arena_init(&arena, 16 * EVD_MIB);
+    struct evd_flow_tally *tally = evd_flow_tally_new(&arena);
+    for (uint8_t id = 1; id <= 30; id++) {
+        evd_flow_add_operation(tally, &(struct evd_operation){.base.id = {{id}},
+                                                              .kind = evd_name_of(EVD_OPERATION_IMPORT),
+                                                              .source = evd_text_print(&arena, "Source %d", id),
+                                                              .undone_by = {{99}}});
+        evd_flow_add_study(tally, &(struct evd_study){.base.id = {{id}}, .imported_by = {{id}}},
+                           (struct evd_flow_result){.key = EVD_FLOW_INCLUDED});
+    }
+    ck_assert_uint_eq(evd_flow_finish(tally, &(struct evd_flow_rules){0}, &entries)->warnings.count, 18);
+    evd_arena_done(&arena);
+}
+END_TEST
+
 START_TEST(only_an_update_file_is_no_source_of_records) {
     ck_assert(evd_flow_counts_source(NULL));
     ck_assert(evd_flow_counts_source(&(struct evd_import_source){.type = evd_name_of(EVD_FROM_REGISTER)}));
@@ -135,4 +203,5 @@ START_TEST(only_an_update_file_is_no_source_of_records) {
 END_TEST
 
 EVD_TEST_MAIN("domain: flow", only_an_update_file_is_no_source_of_records, a_study_ends_where_the_position_rule_puts_it,
-              a_flow_is_complete_only_if_the_entered_numbers_fit_the_two_included_reports)
+              a_flow_is_complete_only_if_the_entered_numbers_fit_the_two_included_reports,
+              a_flow_warns_while_it_counts_what_an_undo_left, warnings_about_many_undone_imports_fit_a_stored_flow)

@@ -172,6 +172,12 @@ static void add_gaps(struct sources sources, enum evd_methods_style style, struc
     if (style == EVD_METHODS_TEXT_FILE) ask_for("the strategy of each search of", sources, lacks_strategy, builder);
 }
 
+static void ask_about_kept_records(const struct evd_flow *flow, struct evd_builder *builder) {
+    for (size_t i = 0; i < flow->warnings.count; i++)
+        if (evd_flow_warning_is_of_kept_records(flow->warnings.items[i]))
+            evd_builder_gap(builder, EVD_PLACE_AUTHORS, EVD_TEXT_FMT " ", EVD_TEXT_ARG(flow->warnings.items[i]));
+}
+
 static void add_origin(const struct evd_project_origin *origin, struct evd_builder *builder) {
     const struct evd_share studies[] = {{"included studies", origin->included},
                                         {"excluded studies", origin->excluded},
@@ -234,6 +240,7 @@ void evd_methods_add_sources(const struct evd_methods *methods, enum evd_methods
         if (sources.count == 0) evd_builder_gap(builder, EVD_PLACE_SEARCHES, "name the sources");
         add_list(methods, counted, style, builder);
     }
+    ask_about_kept_records(methods->flow, builder);
     if (counted.count < sources.count) {
         evd_builder_print(builder, "The searches %scovered ", counted.count > 0 ? "also " : "");
         add_list(methods, (struct sources){sources.items + counted.count, sources.count - counted.count}, style,
