@@ -13079,7 +13079,8 @@ paths:
         imports have nothing to undo. Fields that the import filled in are emptied, unless they were corrected since or
         another import gave them too.
 
-        The marks that its retraction notices put on other studies are removed too.
+        The marks that its retraction notices put on other studies are removed too. A repeated undo does not count or list the
+        studies that an earlier one removed.
 
         Needs the role `admin`.
       parameters:
@@ -13382,7 +13383,7 @@ paths:
       summary: Preview undoing an import
       description: |-
         Says what UndoImport would do now, from the same plan and with the same refusals. It changes nothing, and is a long read.
-        The undo's `counts.removed` is `removed` plus `alreadyRemoved`. Its `counts.stayed` is the sum of `workedOn`, `matchedSince` and `locked`.
+        The undo's `counts.removed` is `removed`. Its `counts.stayed` is the sum of `workedOn`, `matchedSince` and `locked`.
 
         Needs the role `admin`.
       parameters:

@@ -71,7 +71,7 @@ static struct reply undone(evd_uuid import) {
     const struct evd_ids ids = {.project = house.project, .operation = import};
     struct reply plan = ask_ok(&house, &evd_command_preview_import_undo, ids, house.admin, command_id(0), NULL);
     struct reply done = run_undo(import);
-    ck_assert_int_eq(count_of(&done, "removed"), planned(&plan, "removed") + planned(&plan, "alreadyRemoved"));
+    ck_assert_int_eq(count_of(&done, "removed"), planned(&plan, "removed"));
     ck_assert_int_eq(count_of(&done, "stayed"),
                      planned(&plan, "workedOn") + planned(&plan, "matchedSince") + planned(&plan, "locked"));
     reply_done(&plan);
@@ -447,7 +447,7 @@ START_TEST(a_revoked_administrators_undo_stops_and_somebody_else_undoes_the_rest
     ck_assert_str_eq(text_of(&stopped, "refusal"), "Refused");
     ck_assert_uint_eq(studies(), 1000);
     struct reply rest = undone(import);
-    expect(&rest, "succeeded", 1200, 0);
+    expect(&rest, "succeeded", 1000, 0);
     ck_assert_uint_eq(studies(), 0);
     reply_done(&rest);
     reply_done(&stopped);
@@ -471,7 +471,10 @@ START_TEST(a_second_undo_runs_alone_and_leaves_the_import_undone_if_it_is_stoppe
     expect(&stopped, "refused", 0, 0);
     ck_assert_pstr_eq(json_string_value(json_object_get(shown.body, "undoneBy")), text_of(&first, "id"));
     struct reply third = undone(import);
-    expect(&third, "succeeded", 2, 1);
+    expect(&third, "succeeded", 0, 1);
+    json_t *rows = imports_rows(&imports, imports_id(&third, "id"), "removed");
+    ck_assert_uint_eq(json_array_size(rows), 0);
+    json_decref(rows);
     reply_done(&third);
     reply_done(&shown);
     reply_done(&stopped);

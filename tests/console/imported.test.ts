@@ -38,7 +38,7 @@ story('overlapping files promise no exact number, Undo says what it removes, and
   await sees(question, 'It also takes back 2 duplicate records');
   await audit(page, 'import-undo');
   await click(question, 'Undo');
-  await sees(page, 'Studies removed in all1');
+  await sees(page, 'Studies removed1');
 
   await visit(page, 'Full texts');
   const doi = card(page, 'Studies without a full text').getByRole('link', { name: 'DOI 10.5555/2' });

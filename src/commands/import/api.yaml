@@ -41,14 +41,15 @@ operations:
       imports have nothing to undo. Fields that the import filled in are emptied, unless they were corrected since or
       another import gave them too.
 
-      The marks that its retraction notices put on other studies are removed too.
+      The marks that its retraction notices put on other studies are removed too. A repeated undo does not count or list the
+      studies that an earlier one removed.
     response: {id: 6c7d8e9f-0011-8223-b4c5-d6e7f8091021, kind: importUndo, status: running, phase: undoing, progress: {done: 0, total: 1187}, requestedBy: 9b2f4c1e-7a3d-4a64-8f0c-2d1c4e5f6a7b, requestedAt: "2026-03-01T10:00:00.000Z", finishedAt: null, dryRun: false, skipRefused: false, source: null, counts: {rows: 1187, added: 0, matched: 0, refused: 0, removed: 0, stayed: 0}, undoes: 5b6c7d8e-9f00-8112-a3b4-c5d6e7f80910, undoneBy: null, refusal: null}
   PreviewImportUndo:
     tag: Imports
     summary: Preview undoing an import
     description: |
       Says what UndoImport would do now, from the same plan and with the same refusals. It changes nothing, and is a long read.
-      The undo's `counts.removed` is `removed` plus `alreadyRemoved`. Its `counts.stayed` is the sum of `workedOn`, `matchedSince` and `locked`.
+      The undo's `counts.removed` is `removed`. Its `counts.stayed` is the sum of `workedOn`, `matchedSince` and `locked`.
     response: {removed: 1180, alreadyRemoved: 0, workedOn: 6, matchedSince: 1, locked: 0, unmatched: 13, stillCounted: 5, source: Embase}
   ListOperationRows:
     tag: Imports

@@ -251,7 +251,8 @@ static bool report_kept(struct evd_import_row *row, enum evd_error_code reason) 
 
 bool evd_batch_undo_report(const struct evd_batch_undo *undo, size_t at, struct evd_import_row *row) {
     struct evd_undo_row planned;
-    if (!evd_batch_undo_row(undo, at, &planned) || planned.action == EVD_UNDO_UNMATCH) return false;
+    if (!evd_batch_undo_row(undo, at, &planned)) return false;
+    if (planned.action == EVD_UNDO_UNMATCH || planned.action == EVD_UNDO_ALREADY_REMOVED) return false;
     if (planned.study != NULL) row->study = planned.study->base.id;
     row->warnings.count = 0;
     if (planned.action == EVD_UNDO_KEEP_LOCKED) return report_kept(row, EVD_ERROR_STUDY_LOCKED);

@@ -25,7 +25,7 @@ export const exported = async (review: Review, name: string) =>
 export async function undoAsPreviewed(review: Review, id: string): Promise<Partial<Schemas['UndoPreview']>> {
   const plan: Schemas['UndoPreview'] = await read(review, `imports/${id}/undo-preview`);
   const { counts }: Schemas['OperationView'] = await body(review.admin.finish(`${review.path}/imports/${id}/undo`));
-  assert.equal(counts.removed, plan.removed + plan.alreadyRemoved);
+  assert.equal(counts.removed, plan.removed);
   assert.equal(counts.stayed, plan.workedOn + plan.matchedSince + plan.locked);
   return Object.fromEntries(Object.entries(plan).filter(([, value]) => typeof value === 'number' && value > 0));
 }

@@ -227,9 +227,7 @@ export function ImportReport({ operation, earlierFiles = [] }: ReportProps) {
     </PagedList>
   );
   if (kind === 'importUndo')
-    return (
-      <Totals values={{ 'Studies removed in all': counts.removed, 'Kept because they are in use': counts.stayed }} />
-    );
+    return <Totals values={{ 'Studies removed': counts.removed, 'Kept because they are in use': counts.stayed }} />;
   // Each file is checked against the project alone, so the files before it may still add some of its studies.
   const mayOverlap = operation.dryRun && earlierFiles.length > 0 && counts.added > 0;
   return (

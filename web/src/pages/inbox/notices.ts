@@ -103,8 +103,7 @@ function resultOf({ kind, source, counts, result }: OperationView): string | und
       count(counts.matched, 'duplicate') +
       (counts.refused > 0 ? `, ${counts.refused} skipped` : '')
     );
-  if (kind === 'importUndo')
-    return `An import is undone: ${studies(counts.removed)} removed in all, ${counts.stayed} kept`;
+  if (kind === 'importUndo') return `An import is undone: ${studies(counts.removed)} removed, ${counts.stayed} kept`;
   if (duplicates)
     return `The duplicate search merged ${studies(duplicates.merged)} and left ${count(duplicates.queued, 'pair')} for you`;
   if (approval)
