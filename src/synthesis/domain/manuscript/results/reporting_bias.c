@@ -106,8 +106,9 @@ static void add_missing_outcomes(struct evd_written_analyses analyses, struct om
     }
     if (most > 0)
         evd_builder_print(builder,
-                          count > 1 ? "For any one outcome, we found no result in up to %s"
-                                    : "We found no result for the outcome in %s",
+                          count <= 1  ? "We found no result for the outcome in %s"
+                          : most == 1 ? "For at least one outcome, we found no result in %s"
+                                      : "For any one outcome, we found no result in up to %s",
                           evd_prose_count(builder, most, "included study", "included studies"));
     else if (omissions.has_unsought)
         evd_builder_print(

@@ -34,7 +34,8 @@ export function ProposalRow({ proposal, sorting, arms, action, onCreate }: Props
         <dl class="analysis-facts">
           <dt>Effect</dt>
           <dd>
-            {measureOf(definition).label}, from up to {studiesText(studyCount)}
+            {measureOf(definition).label}, from {studyCount > 1 && 'up to '}
+            {studiesText(studyCount)}
           </dd>
           {comparesArms(definition) && (
             <>
