@@ -23,6 +23,7 @@ import {
   skip,
   visit,
 } from './browser.js';
+import { openExample, openPaper, showPassage } from './example_review.js';
 import { voteByKeys } from './keyboard.js';
 import { giveReason } from './reasons.js';
 
@@ -35,9 +36,8 @@ async function withExample(page: Page, directory: string, use: (commands: string
   try {
     for await (const line of createInterface(child.stdout))
       if (lines.push(line) && line.startsWith('To be her colleague')) break;
-    await page.goto(lines.find((line) => line.startsWith('http://127.0.0.1:')) ?? assert.fail('no link was printed'));
-    await click(page, 'Sign in as Ada (fictional)');
-    await click(page, 'Self-management for adults with asthma (fictional example)');
+    const link = lines.find((line) => line.startsWith('http://127.0.0.1:')) ?? assert.fail('no link was printed');
+    await openExample(page, link);
     assert.doesNotMatch(page.url(), /sign-in/);
     await use(lines.filter((line) => /^(export|curl) /.test(line)).join('\n'));
   } catch (error) {
@@ -168,15 +168,9 @@ test('the example shows a passage after four clicks, and its overview leads to a
       /probably reduces the risk of exacerbations.*Moderate certainty.*83 fewer per 1,000/,
     );
     await picture(page, 'overview', 768, 1366);
-    await page.getByRole('link', { name: /^Asthma control/ }).click();
-    await sees(page, 'Check the numbers of Elstowe 2021');
-    await page.locator('.plot').getByText('Elstowe 2021', { exact: true }).click();
-    await page.getByAltText('around “1.18 (SE 0.11)”').waitFor();
+    await showPassage(page);
     await picture(page, 'example', 768, 1366);
-    await click(page, 'Open the paper');
-    const mark = page.locator('.pdf-marks.shown > div');
-    await mark.waitFor();
-    await page.locator('.textLayer').getByText('1.18 (SE 0.11)').waitFor();
+    await openPaper(page);
     await click(page, 'Back to the plot');
     await screen(page);
     await extract(page);

@@ -5,7 +5,8 @@ import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test, type TestContext } from 'node:test';
-import { click, faults, launch, newProfile, sees, skip } from '../console/browser.js';
+import { faults, launch, newProfile, skip } from '../console/browser.js';
+import { openExample, openPaper, showPassage } from '../console/example_review.js';
 import { directory, freePort, podman, Project } from './engine.js';
 
 const FORM = { name: 'Dose', capacity: { target: 1 }, questions: [{ id: 'dose', label: 'Dose', kind: 'integer' }] };
@@ -84,13 +85,9 @@ test("the README's command opens the example, and keeps a Save until the next ti
     const browser = await launch();
     t.after(() => browser.close());
     const page = await newProfile(browser);
-    await page.goto(second.link);
-    await click(page, 'Sign in as Ada (fictional)');
-    await click(page, 'Self-management for adults with asthma (fictional example)');
-    await click(page, 'See the forest plot');
-    await page.locator('.plot').getByText('Elstowe 2021', { exact: true }).click();
-    await click(page, 'Open the paper');
-    await sees(page.locator('.textLayer'), '1.18 (SE 0.11)');
+    await openExample(page, second.link);
+    await showPassage(page);
+    await openPaper(page);
     assert.deepEqual(faults, []);
   });
   await second.pressCtrlC();
