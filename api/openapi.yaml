@@ -47297,6 +47297,12 @@ components:
           items:
             $ref: "#/components/schemas/GoldAnswer"
           description: All accepted answers.
+        soughtFormVersion:
+          type: integer
+          format: int64
+          minimum: 1
+          description: A load completed one of its candidates without all that the form gained after this version. Show that too
+            with the next additions.
     GradeCell:
       type: object
       description: A cell as it is printed.

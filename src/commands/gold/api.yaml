@@ -297,6 +297,7 @@ types:
       retractionReason: "Set if this snapshot is a retraction, which has no answers."
       correctionReason: "The `reason` that it was published with."
       answers: "All accepted answers."
+      soughtFormVersion: "A load completed one of its candidates without all that the form gained after this version. Show that too with the next additions."
   query_view:
     description: A query on a gold answer.
     members:

@@ -72,6 +72,7 @@ struct gold {
     const struct evd_gold_query *queries[EVD_LIMIT_OPEN_QUERIES];
     struct evd_answers answers;
     enum evd_gold_state state;
+    int64_t sought_seq;
 };
 
 static struct evd_outcome gold_refuse(struct evd_call *call) {
@@ -86,6 +87,22 @@ static struct evd_outcome gold_refuse(struct evd_call *call) {
                                   evd_answers_are_whole(&state->answers)
                               ? EVD_OK
                               : EVD_STORE_IS_CORRUPT);
+}
+
+/* The oldest version after which a load left something open in one of the candidates; 0: none. */
+static int64_t read_sought_seq(struct evd_call *call, const struct evd_gold_snapshot *gold) {
+    if (gold == NULL || gold->form_version <= 1) return 0;
+    const struct evd_form_session_version **inputs =
+        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_form_session_version *, gold->inputs.count);
+    for (size_t i = 0; i < gold->inputs.count; i++)
+        EVD_WANT(call, FORM_SESSION_VERSION, gold->inputs.items[i], &inputs[i]);
+    evd_reader_fetch(call);
+    int64_t oldest_seq = 0;
+    for (size_t i = 0; i < gold->inputs.count; i++) {
+        const int64_t seq = inputs[i] == NULL ? 0 : inputs[i]->sought_seq;
+        if (seq > 0 && (oldest_seq == 0 || seq < oldest_seq)) oldest_seq = seq;
+    }
+    return oldest_seq;
 }
 
 static void gold_read(struct evd_call *call) {
@@ -103,6 +120,7 @@ static void gold_read(struct evd_call *call) {
         EVD_WANT(call, GOLD_QUERY, task->queries.items[i], &state->queries[i]);
     evd_reader_fetch(call);
     evd_answers_read(call, &state->answers);
+    state->sought_seq = read_sought_seq(call, state->snapshot);
     const struct evd_gold_subject subject = {state->study, state->snapshot, state->answers.revisions};
     state->state = evd_uuid_equal(id, task->gold) && gold_refuse(call).code == EVD_OK
                        ? *evd_gold_states_read(call, call->ids.form, UINT64_MAX, &subject, 1)
@@ -116,6 +134,7 @@ static void gold_derive(struct evd_call *call) {
     struct evd_gold_view view = {.id = snapshot->base.id,
                                  .previous = snapshot->previous,
                                  .form_version = snapshot->form_version,
+                                 .sought_form_version = state->sought_seq,
                                  .published_by = snapshot->published_by,
                                  .published_at = snapshot->published_at,
                                  .completed_anyway = snapshot->completed_anyway,

@@ -53,7 +53,7 @@ async function read(api: ProjectApi, ids: { study: string; form: string }) {
   return { comparison, autosave, overtaken: draftIsCurrent ? undefined : draft };
 }
 
-/** `additions`: what the form has gained since the final answers, if a publication asked for that. */
+/** `additions`: what the form has gained since the final answers, if a publication asked for that, and what a load left open in them. */
 async function readForm(api: ProjectApi, ids: { study: string; form: string }, view: Schemas['ComparisonView']) {
   const { form } = ids;
   const { publishedVersion, policies = [] } = await api.get('/forms/{form}', { form });
@@ -65,7 +65,9 @@ async function readForm(api: ProjectApi, ids: { study: string; form: string }, v
       ? await api.get('/studies/{study}/forms/{form}/gold', ids).catch(nullIfMissing)
       : undefined;
   const earlier =
-    gold && asking.some(({ seq }) => seq > gold.formVersion) ? await api.questions(form, gold.formVersion) : undefined;
+    gold && asking.some(({ seq }) => seq > gold.formVersion)
+      ? await api.questions(form, gold.soughtFormVersion ?? gold.formVersion)
+      : undefined;
   return {
     questions: withPublishedOutcomes(compared, published),
     additions: earlier && additionsBetween(earlier, compared),
