@@ -1,5 +1,6 @@
 #include "evidenced/workflow/gold_state.h"
 
+#include "evidenced/domain/forms/late_items.h"
 #include "evidenced/domain/reconciliation/equality.h"
 #include "evidenced/domain/sessions/session.h"
 #include "evidenced/domain/stages/summary.h"
@@ -60,7 +61,7 @@ static struct sessions sessions_at(struct evd_call *call, const struct reading *
 struct candidates {
     struct evd_uuids versions;
     const struct evd_form_session **sessions; /* by version */
-    int64_t *form_version_seqs;               /* likewise */
+    int64_t *form_version_seqs, *sought_seqs; /* likewise */
 };
 
 static struct candidates candidates_at(struct evd_call *call, const struct reading *reading,
@@ -69,7 +70,8 @@ static struct candidates candidates_at(struct evd_call *call, const struct readi
     struct sessions sessions = sessions_at(call, reading, study, members, stamp);
     struct candidates found = {.versions.items = EVD_NEW_ARRAY(arena, evd_uuid, sessions.count + 1),
                                .sessions = EVD_NEW_ARRAY(arena, const struct evd_form_session *, sessions.count),
-                               .form_version_seqs = EVD_NEW_ARRAY(arena, int64_t, sessions.count)};
+                               .form_version_seqs = EVD_NEW_ARRAY(arena, int64_t, sessions.count),
+                               .sought_seqs = EVD_NEW_ARRAY(arena, int64_t, sessions.count)};
     for (size_t i = 0; i < sessions.count; i++) {
         if (sessions.items[i] == NULL) continue;
         struct evd_session_at session = evd_session_at(call, sessions.items[i], stamp);
@@ -77,6 +79,7 @@ static struct candidates candidates_at(struct evd_call *call, const struct readi
             continue;
         found.sessions[found.versions.count] = sessions.items[i];
         found.form_version_seqs[found.versions.count] = session.form_version_seq;
+        found.sought_seqs[found.versions.count] = session.sought_seq;
         found.versions.items[found.versions.count++] = session.candidate;
     }
     return found;
@@ -85,7 +88,7 @@ static struct candidates candidates_at(struct evd_call *call, const struct readi
 static bool owes_additions(struct evd_call *call, const struct reading *reading, struct candidates current) {
     for (size_t i = 0; i < current.versions.count; i++) {
         const struct evd_lacked_additions lacked =
-            evd_form_history_lacked(reading->history, reading->stamp, current.form_version_seqs[i],
+            evd_form_history_lacked(reading->history, reading->stamp, current.sought_seqs[i],
                                     current.sessions[i]->author, evd_call_arena(call));
         if (evd_additions_are_owed(lacked)) return true;
     }
@@ -106,7 +109,7 @@ static bool adds_to_input(struct evd_call *call, struct evd_uuids inputs, struct
     if (maps[inputs.count] == NULL || !evd_pins_unpack(maps[inputs.count]->pins, &after)) return false;
     for (size_t i = 0; i < inputs.count; i++)
         if (versions[i] != NULL && evd_uuid_equal(versions[i]->session, current.sessions[at]->base.id))
-            return versions[i]->form_version_seq < current.form_version_seqs[at] && maps[i] != NULL &&
+            return evd_sought_seq(versions[i]) < current.form_version_seqs[at] && maps[i] != NULL &&
                    evd_pins_unpack(maps[i]->pins, &before) && evd_additions_only_add(before, after);
     return false;
 }

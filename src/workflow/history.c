@@ -1,5 +1,6 @@
 #include "evidenced/workflow/history.h"
 
+#include "evidenced/domain/forms/late_items.h"
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/sessions/session.h"
@@ -45,6 +46,7 @@ struct evd_session_at evd_session_at(struct evd_call *call, const struct evd_for
         return (struct evd_session_at){.version = head->current_version,
                                        .candidate = evd_candidate_version(head->current_version, head->repeats),
                                        .form_version_seq = head->pinned_form_version,
+                                       .sought_seq = evd_session_sought_seq(head),
                                        .is_completed = head->state.value == EVD_SESSION_COMPLETED,
                                        .is_unfinished =
                                            head->version_seq > 0 && head->state.value == EVD_SESSION_SAVED_INCOMPLETE};
@@ -57,6 +59,7 @@ struct evd_session_at evd_session_at(struct evd_call *call, const struct evd_for
     return (struct evd_session_at){.version = version->base.id,
                                    .candidate = evd_candidate_version(version->base.id, version->repeats),
                                    .form_version_seq = version->form_version_seq,
+                                   .sought_seq = evd_sought_seq(version),
                                    .is_completed = state == EVD_SESSION_COMPLETED,
                                    .is_unfinished = state == EVD_SESSION_SAVED_INCOMPLETE};
 }

@@ -402,7 +402,10 @@ test('a row or a column for each option ticks them all, but other files, lists a
   );
   assert.deepEqual(
     omissions!.map(({ count, firstRow }) => [count, firstRow]),
-    [[3, 3]],
+    [
+      [3, 3],
+      [4, 4], // without an answer to Main
+    ],
   );
   await external.load(['title,topics', 'Elm,sleep'], `reviewer=${ada.id}`);
   await external.adopt();

@@ -7,9 +7,12 @@ import { fileOf } from './support/bulk.js';
 import { Caller, type Schemas } from './support/caller.js';
 import { by, cellsOf, Charted, CHARTED, options } from './support/counts.js';
 import { Daemon } from './support/daemon.js';
-import { approve } from './support/gold.js';
+import { approve, choose, reconcile, start, taskPath } from './support/gold.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
+import { operate } from './support/merging.js';
+import { QUESTIONS } from './support/outcome-form.js';
 import { read, republish } from './support/publishing.js';
+import { flatten } from './support/results.js';
 import { Review } from './support/review.js';
 import { Screening, body } from './support/screening.js';
 import { verified } from './support/upgrade.js';
@@ -51,7 +54,9 @@ async function setUp({ addsTool = true, text = REVIEW } = {}) {
   const file = { text, headers: { 'Content-Type': 'application/octet-stream' } };
   const review = Review.of(daemon, admin, (await body(admin.ask('POST', '/v1/project-imports', file))).id);
   const stages: Schemas['StageView'][] = (await read(review, '/stages')).items;
-  review.form = stages.find(({ formId }) => formId)!.formId!;
+  const extraction = stages.find(({ formId }) => formId)!;
+  review.stage = extraction.id;
+  review.form = extraction.formId!;
   const { publishedVersionId } = await read(review, `/forms/${review.form}`);
   const { questions } = await read(review, `/forms/${review.form}/versions/${publishedVersionId}`);
   if (addsTool)
@@ -61,6 +66,31 @@ async function setUp({ addsTool = true, text = REVIEW } = {}) {
   const rows = async () => (await pooled(review, id)).rows;
   const load = (lines: string[], ...more: string[]) => external.load(lines, `reviewer=${admin.id}`, ...more);
   return { review, external, rows, load, questions: questions as Schemas['QuestionInput'][] };
+}
+
+const ASK = { completed: 'keepCounted', askAdditions: true } as const;
+const LATE = ['funded', 'masked'].map((id) => ({ id, label: id, kind: 'boolean' }) as const);
+
+/** The number of studies whose additions are in the person's task list. */
+const owed = async (review: Review, person: Caller): Promise<number> =>
+  (await body(person.get(`${review.path}/work`))).items.filter((item: Schemas['WorkView']) => item.needsAdditions)
+    .length;
+
+const checksListAdditions = async (review: Review): Promise<boolean> =>
+  (await read(review, '/checks')).findings.some(({ kind }: Schemas['ReviewFinding']) => kind === 'additions');
+
+async function completeUnchanged(review: Review, person: Caller, study: string) {
+  const { versionId: baseVersion } = await body(person.get(review.session(study)));
+  const { publishedVersion: formVersion } = await read(review, `/forms/${review.form}`);
+  await body(person.post(`${review.session(study)}/complete`, review.body({}, { baseVersion, formVersion })));
+}
+
+/** Loads the reviewer's file and finishes. Returns the cautions. */
+async function moveIn(review: Review, reviewer: Caller, ...lines: string[]) {
+  const external = await External.ofForm(review);
+  const { refusals, omissions = [] } = await external.load(lines, `reviewer=${reviewer.id}`, 'answer=layout=questions');
+  assert.deepEqual([refusals, (await external.adopt()).status], [undefined, 'succeeded']);
+  return omissions.map(({ count, what }) => `${count}: ${what}`).join();
 }
 
 test('the importer’s appraisal is added to her forms, and the results stay', async () => {
@@ -138,20 +168,26 @@ test('a colleague’s loaded appraisal leaves the results in the plots, unless i
   );
 });
 
-test('an appraisal does not complete a form that lacks an outcome which was listed later', async () => {
-  const { review, external, load, questions } = await setUp();
-  const policy = { completed: 'keepCounted', askAdditions: true } as const;
-  const widened = structuredClone(questions);
-  const outcomes = widened.find(({ id }) => id === 'listed')!.options!;
+test('an appraisal leaves the task of looking for an outcome that was listed later', async () => {
+  const { review, external, load, rows, questions } = await setUp();
+  const outcomes = questions.find(({ id }) => id === 'listed')!.options!;
   outcomes.unshift({ ...outcomes[0]!, id: 'falls', label: 'Falls' });
-  await republish(review, [...widened, ...TOOL], { policy });
-  const { refusals } = await load(SHEET, 'dryRun=true');
-  assert.match(refusals![0]!.message, /^“Falls” was listed after this form was completed/);
-  await load(SHEET);
-  assert.equal((await external.adopt()).problems![0]!.message, refusals![0]!.message);
-
-  await republish(review, [...questions, ...TOOL], { policy: { completed: 'keepCounted' } });
+  await republish(review, [...questions, ...TOOL], { policy: ASK });
+  const original = await rows();
+  assert.match((await load(SHEET)).omissions![0]!.what, /become final only after the reviewer has looked/);
   assert.equal((await external.adopt()).status, 'succeeded');
+  assert.deepEqual([await owed(review, review.admin), await checksListAdditions(review)], [2, true]);
+  assert.equal((await approve(review)).approved, 0);
+  assert.deepEqual(await rows(), original);
+  await verified(review);
+
+  for (const { studyId } of original) await completeUnchanged(review, review.admin, studyId);
+  assert.equal((await approve(review)).approved, 2);
+  assert.deepEqual(
+    (await rows()).map(({ riskOfBias }) => riskOfBias),
+    ['Low', 'High'],
+  );
+  assert.deepEqual([await owed(review, review.admin), await checksListAdditions(review)], [0, false]);
 });
 
 /** A colleague completes her forms with `lines`. Then the outcomes are listed. Returns a dry run of her next file. */
@@ -184,34 +220,95 @@ test('a load with only some of the late outcomes gets a caution', async () => {
   );
 });
 
-test('a late question that a load lacks is not sought, until a load answers it or the reviewer completes the form', async () => {
+test('a late question that a load lacks stays owed, until a load answers it or the reviewer completes the form', async () => {
   const made = await Charted.of(daemon, [{ design: 'trial' }, { design: 'trial' }, { design: 'trial' }]);
   const { review, reviewer } = made;
-  const late = ['funded', 'masked'].map((id) => ({ id, label: id, kind: 'boolean' }) as const);
-  await republish(review, [...CHARTED, ...late], { policy: { completed: 'keepCounted', askAdditions: true } });
-  const load = async (...lines: string[]) => {
-    const external = await External.ofForm(review);
-    const { omissions } = await external.load(lines, `reviewer=${reviewer.id}`);
-    assert.equal((await external.adopt()).status, 'succeeded');
-    return omissions?.map(({ count, what }) => [count, /counts as not sought/.test(what)]);
+  const states = async () => {
+    const { state, outdated } = await body(review.admin.get(`${taskPath(review)}/gold`));
+    return [state, outdated];
   };
-  const masked = async () => {
-    await approve(review);
-    return cellsOf(await made.count(by('masked')));
-  };
-  assert.deepEqual(await load('studyId,funded', ...review.studies.map((id) => `${id},yes`)), [[3, true]]);
-  assert.deepEqual(await masked(), ['Not sought: A0 A1 A2']);
+  await republish(review, [...CHARTED, ...LATE], { policy: ASK });
+  const funded = ['studyId,funded', ...review.studies.map((id) => `${id},yes`)];
+  assert.match(await moveIn(review, reviewer, ...funded), /^3: .* counts as not sought/);
+  assert.equal(await moveIn(review, reviewer, ...funded), '');
+  assert.deepEqual([await owed(review, reviewer), await checksListAdditions(review)], [3, true]);
+  assert.equal((await approve(review)).approved, 0);
+  assert.deepEqual(await states(), ['current', false]);
+  assert.deepEqual(cellsOf(await made.count(by('masked'))), ['Not sought: A0 A1 A2']);
+  await verified(review);
+
+  assert.equal(await moveIn(review, reviewer, 'studyId,masked', `${review.studies[0]},no`), '');
+  await completeUnchanged(review, reviewer, review.studies[1]!);
+  assert.deepEqual([await owed(review, reviewer), await checksListAdditions(review)], [1, true]);
+  assert.equal((await approve(review)).approved, 2);
+  assert.deepEqual(cellsOf(await made.count(by('masked'))), ['No: A0', 'Not reported: A1', 'Not sought: A2']);
   assert.match(
     textOf(await manuscriptOf(review), 'collection'),
-    /\(funded; masked\)\. For 3 studies, they were taken from an imported file where that had an answer, and otherwise not collected\./,
+    /\(funded; masked\)\. For 1 study, they were not collected\./,
   );
+  await verified(review);
+});
 
-  assert.equal(await load('studyId,masked', `${review.studies[0]},no`), undefined);
-  const session = review.session(review.studies[1]);
-  const { versionId } = await body(reviewer.get(session));
-  const unchanged = { stage: review.stage, formVersion: 2, baseVersion: versionId, draft: null, answers: [] };
-  await body(reviewer.post(`${session}/complete`, unchanged));
-  assert.deepEqual(await masked(), ['No: A0', 'Not reported: A1', 'Not sought: A2']);
+test('where nobody is asked for a late question, a load that lacks it becomes final at once', async () => {
+  const made = await Charted.of(daemon, [{ design: 'trial' }]);
+  const { review, reviewer } = made;
+  await republish(review, [...CHARTED, ...LATE], { policy: { completed: 'keepCounted' } });
+  assert.match(await moveIn(review, reviewer, 'studyId,funded', `${review.studies[0]},yes`), /not sought until/);
+  assert.deepEqual([await owed(review, reviewer), (await approve(review)).approved], [0, 1]);
+  assert.deepEqual(cellsOf(await made.count(by('masked'))), ['Not sought: A0']);
+  assert.match(
+    textOf(await manuscriptOf(review), 'collection'),
+    /\(funded; masked\)\. For 1 study, they were taken from an imported file where that had an answer, and otherwise not collected\./,
+  );
+});
+
+/** Ada and Ben extracted one study, and may have made its answers final. Then the form gained two questions. */
+async function askedPair({ isFinal = true } = {}) {
+  const review = await Review.create(daemon);
+  await body(review.admin.post(`${review.path}/blinding`, { blinding: 'strict' }));
+  const [ada, ben] = [await review.member('reviewer', 'reconciler'), await review.member('reviewer')];
+  await review.addForm({ target: 2 }, CHARTED);
+  await review.addStudies([{ title: 'A trial' }]);
+  for (const person of [ada, ben])
+    await body(person.post(`${review.session()}/complete`, review.body({ design: 'trial' })));
+  if (isFinal) await approve(review);
+  await republish(review, [...CHARTED, ...LATE], { policy: ASK });
+  return { review, ada, ben, study: review.studies[0]! };
+}
+
+test('after a partial load, a colleague’s additions stay hidden and wait for the reviewer', async () => {
+  const { review, ada, ben, study } = await askedPair({ isFinal: false });
+  const waiting = async () => {
+    const { steps }: Schemas['Overview'] = await body(ada.get(`${review.path}/overview?complete=true`));
+    return steps.flatMap((step) => step.waiting).find(({ kind }) => kind === 'additions')?.forYou;
+  };
+  const sessionOfBen = `${review.path}/sessions/${(await body(ben.get(review.session()))).sessionId}`;
+  const answersFile = `${review.path}/forms/${review.form}/exports/answers.csv`;
+  await moveIn(review, ada, 'studyId,funded', `${study},yes`);
+  await moveIn(review, ben, 'studyId,funded,masked', `${study},yes,no`);
+  assert.deepEqual([await owed(review, ada), await owed(review, ben), await waiting()], [1, 0, 1]);
+  assert.equal((await ada.get(sessionOfBen)).json.reason, 'blinded');
+  assert.doesNotMatch((await ada.get(answersFile)).text, /true,false/);
+  assert.match((await review.admin.post(`${taskPath(review)}/task/start`, {})).json.detail, /yet to answer/);
+
+  await completeUnchanged(review, ada, study);
+  assert.equal(await waiting(), undefined);
+  assert.match((await ada.get(answersFile)).text, /true,false/);
+  assert.deepEqual(await approve(review), { approved: 0, differing: 1, skipped: 0 });
+  await verified(review);
+});
+
+test('what a load left open passes to the reconciler when the reviewers leave', async () => {
+  const { review, ada, ben, study } = await askedPair();
+  await operate(review, `members/${ada.id}/release`, {});
+  await body(review.admin.post(`${review.path}/members`, { investigatorId: ada.id, roles: ['reconciler'] }));
+  assert.match(await moveIn(review, ada, 'studyId,funded', `${study},yes`), /left to the study's other reviewers/);
+  await operate(review, `members/${ben.id}/release`, {});
+  assert.equal(await checksListAdditions(review), true);
+  assert.deepEqual(await approve(review), { approved: 0, differing: 0, skipped: 1 });
+  await reconcile(review.admin, taskPath(review), choose({ funded: true, masked: false }));
+  assert.equal(await checksListAdditions(review), false);
+  assert.match((await review.admin.get(`${review.path}/exports/methods.txt`)).text, /left to the person who settled/);
   await verified(review);
 });
 
@@ -244,38 +341,25 @@ test('a late question applies under a chosen option of a split question', async 
   const external = await External.ofForm(made.review);
   await external.load(['studyId,funded', `${made.review.studies[0]},yes`], `reviewer=${made.reviewer.id}`);
   await external.adopt();
-  await approve(made.review);
-  assert.deepEqual(cellsOf(await made.count(by('worked'))), ['Not sought: A0']);
+  assert.equal(await owed(made.review, made.reviewer), 1);
 });
 
-test('a load for an excused reviewer is refused until a colleague has looked for the late outcome', async () => {
-  const text = REVIEW.replace('</INCLUDED_STUDIES>', '<STUDY ID="c" NAME="Ek 2020"/>$&');
-  const { review, questions } = await setUp({ addsTool: false, text });
-  const anna = await review.member('reviewer');
-  const asAnna = [`reviewer=${anna.id}`, 'answer=layout=questions'];
-  const external = await External.ofForm(review);
-  await external.load(['Study,arm,control', 'Bor 2015,Drug,no', 'Ek 2020,Drug,no'], ...asAnna);
-  assert.equal((await external.adopt()).completedSessions, 2);
+test('an excused reviewer’s load keeps the late outcome that the reconciler has added', async () => {
+  const { review, reviewer: anna } = await Charted.of(daemon, [{ design: 'parallel' }], QUESTIONS);
   await body(review.admin.post(`${review.path}/members`, { investigatorId: anna.id, roles: ['reconciler'] }));
+  const questions = structuredClone(QUESTIONS);
   const outcomes = questions.find(({ id }) => id === 'listed')!.options!;
-  outcomes.unshift({ ...outcomes[0]!, id: 'falls', label: 'Falls' });
-  const policy = { completed: 'keepCounted', askAdditions: true } as const;
-  await republish(review, [...questions, { id: 'funder', label: 'Funder', kind: 'text' }], { policy });
-  const again = await External.ofForm(review);
-  const check = async () =>
-    (await again.load(['Study,funder', 'Bor 2015,None', 'Ek 2020,None'], ...asAnna, 'dryRun=true')).refusals!;
-  const rowsOf = (refusals: { row?: number }[]) => refusals.map(({ row }) => row);
-  const refusals = await check();
-  assert.deepEqual(rowsOf(refusals), [2, 3]);
-  assert.match(refusals[0]!.message, /^“Falls” .* would mark the form as updated without it/);
+  outcomes.unshift({ id: 'falls', label: 'Falls', outcome: { type: 'events' } });
+  await republish(review, [...questions, { id: 'funder', label: 'Funder', kind: 'text' }], { policy: ASK });
+  const task = taskPath(review);
+  const answers = flatten({ outcome: { instances: [{ outcome: 'Falls', listed: 'falls', format: 'events' }] } });
+  await reconcile(review.admin, task, { answers });
 
-  const bor = (await read(review, '/studies')).items.find(({ title }: Schemas['StudyView']) => title === 'Bor 2015');
-  const session = review.session(bor.id);
-  const { versionId } = await body(review.admin.get(session));
-  const stage = (await read(review, '/stages')).items.find(({ formId }: Schemas['StageView']) => formId).id;
-  const unchanged = { stage, formVersion: 2, baseVersion: versionId, draft: null, answers: [] };
-  await body(review.admin.post(`${session}/complete`, unchanged));
-  assert.deepEqual(rowsOf(await check()), [3]);
+  assert.match(await moveIn(review, anna, 'studyId,funder', `${review.studies[0]},None`), /or to its reconciler/);
+  const gold = await reconcile(review.admin, task, (await start(review.admin, task)).view.saved!);
+  const valueOf = (id: string) => gold.answers.find(({ question }) => question === id)?.value;
+  assert.deepEqual([valueOf('listed'), valueOf('funder'), gold.state], ['falls', 'None', 'current']);
+  await verified(review);
 });
 
 test('a question that has moved into a group was not sought before', async () => {
@@ -324,10 +408,10 @@ test('an outcome that was typed before it was listed is not missing', async () =
     ['Study,arm,control,outcome,format', 'Bor 2015,Drug,no,falls,events', 'So 2010,Drug,no,Sleep,events'],
     ['Falls'],
   );
-  const { refusals } = await check(['Study,funder', 'Bor 2015,None', 'So 2010,None']);
+  const { omissions } = await check(['Study,funder', 'Bor 2015,None', 'So 2010,None']);
   assert.deepEqual(
-    refusals!.map(({ row }) => row),
-    [3],
+    omissions!.map(({ count, firstRow }) => [count, firstRow]),
+    [[1, 3]],
   );
 });
 
@@ -445,6 +529,23 @@ async function worked(on: Daemon, questions: Schemas['QuestionInput'][], ...answ
     await body(ada.post(`${review.session(review.studies[i])}/complete`, review.body(given)));
   return { review, reviewer: `reviewer=${ada.id}` };
 }
+
+test('a first load is told that the questions which it leaves unanswered count as not reported', async () => {
+  const made = await Charted.of(daemon, [], [choice('x', 'y'), text('a'), text('b')]);
+  const studies = [await made.record(), await made.record()];
+  const external = await External.ofForm(made.review);
+  const cautions = async (lines: string[], ...more: string[]) => {
+    const { omissions = [] } = await external.load(lines, `reviewer=${made.reviewer.id}`, ...more);
+    return omissions.map(({ count, firstRow, what }) => `${count} from ${firstRow}: ${what}`).join();
+  };
+  const lines = ['studyId,a', ...studies.map((id) => `${id},1`)];
+  assert.match(await cautions(lines, 'dryRun=true'), /^2 from 2: .* unanswered, which then counts as not reported/);
+  assert.match(await cautions(lines), /^2 from 2: /);
+  assert.equal(await cautions(['studyId,b,c', `${studies[0]},2,`, `${studies[0]},,x`]), '');
+  await external.adopt();
+  await approve(made.review);
+  assert.deepEqual(cellsOf(await made.count(by('c'))), ['x: A0', 'Not reported: A1']);
+});
 
 test('the preview refuses to add to a form whose question or option is gone, and says so', async () => {
   const questions = [text('a'), text('gone'), choice('x', 'y', 'z')];

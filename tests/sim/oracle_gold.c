@@ -90,7 +90,7 @@ static int64_t first_owed(struct sim *sim, const struct evd_gold_snapshot *gold,
         if (member == NULL || member->lacks_seq == 0 || member->is_excused) continue;
         for (size_t at = form->policies.count; at-- > 0;) {
             const struct evd_version_policy *policy = &form->policies.items[at];
-            if (policy->seq <= session->pinned_form_version) break;
+            if (policy->seq <= (session->sought_seq > 0 ? session->sought_seq : session->pinned_form_version)) break;
             if (policy->asks_additions && policy->seq < first) first = policy->seq;
             if (policy->overrides_earlier) break;
         }

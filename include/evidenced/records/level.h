@@ -31,6 +31,7 @@ enum {
     EVD_LEVEL_LARGE_ANALYSES = 8,   /* level 7 takes a version with over 1,000 rows in an analysis for damage */
     EVD_LEVEL_EDITIONS = 8,         /* level 7 refuses a form with the edition of a tool or the code of an item */
     EVD_LEVEL_LOAD_RECIPES = 8,     /* a load stores its recipes, a collection that level 7 does not know */
+    EVD_LEVEL_PARTIAL_LOADS = 8,    /* level 7 asks nobody for the additions that a load left open */
     EVD_LEVEL_FRACTIONAL_SIZES = 8, /* level 7 refuses a form whose n is a decimal, and does not read its answers */
 
     EVD_RECORDS_LEVEL = 8, /* of this version */

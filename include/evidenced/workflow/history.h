@@ -16,6 +16,7 @@ struct evd_session_at {
     evd_uuid version;   /* nil: none yet */
     evd_uuid candidate; /* the version that reconciliation takes for it */
     int64_t form_version_seq;
+    int64_t sought_seq;               /* see evd_sought_seq */
     bool is_completed, is_unfinished; /* neither: withdrawn, or not saved yet */
 };
 

@@ -33,8 +33,7 @@ struct evd_adopted_session {
     const struct evd_session_draft *draft;
     const struct evd_form_session_version *base; /* the stored session's current version, which the values add to */
     struct evd_answers own;                      /* of `base` */
-    struct evd_text late_outcome_refusal;        /* set by evd_adopted_late_outcomes_read */
-    int64_t sought_seq;                          /* likewise; for the new version */
+    int64_t sought_seq;                          /* for the new version; set by evd_adopted_late_outcomes_read */
     struct evd_adopted_session *next;
 };
 
@@ -65,10 +64,6 @@ struct evd_answer_set evd_adopted_session_answers(const struct evd_adopted_sessi
 
 /** Finds the sessions that their values would complete without something that was added later. Fetches. */
 void evd_adopted_late_outcomes_read(const struct evd_adoption *adoption, const struct evd_adopted_study *adopted);
-
-/** The problem of the first such session, or NULL. */
-struct evd_adoption_problem *evd_adopted_late_outcomes_check(const struct evd_adoption *adoption,
-                                                             const struct evd_adopted_study *adopted);
 
 struct evd_adoption_problem *evd_adoption_problem_new(const struct evd_adoption *adoption, enum evd_error_code code,
                                                       evd_uuid reviewer);

@@ -106,7 +106,6 @@ static struct evd_adoption_problem *check_study(struct evd_phase_step *step, siz
     if (study->bulk_lock != NULL) return evd_adoption_problem_new(adoption, EVD_ERROR_STUDY_LOCKED, evd_uuid_nil());
     if (claim != NULL) return evd_adoption_problem_new(adoption, EVD_ERROR_STUDY_CLAIMED, claim->reviewer);
     struct evd_adoption_problem *problem = evd_adopted_decisions_check(adoption, study);
-    if (problem == NULL) problem = evd_adopted_late_outcomes_check(adoption, &batch->adopted[at]);
     if (problem == NULL) problem = evd_adopted_sessions_check(adoption, &batch->adopted[at]);
     report->studies++;
     report->refused += problem != NULL;

@@ -1,15 +1,22 @@
-/* What the cutover would say to a load's rows, where their studies have work already. */
+/* What the cutover would say to a load's rows, and what it would conclude from them. */
 #include "commands/adoption/adoption.h"
 #include "commands/bulk/row_checks.h"
+#include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/screening/screening.h"
 #include "evidenced/domain/stages/summary.h"
+#include "evidenced/domain/studies/external_additions.h"
 #include "evidenced/domain/studies/study.h"
 #include "evidenced/records/keys.h"
 
 enum { CHECKED_ROWS = 25 }; /* in a batch; each takes a few store calls */
 
+static bool has_answers(const struct evd_study_patch *patch) {
+    for (size_t i = 0; i < patch->external.count; i++)
+        if (!evd_uuid_is_nil(patch->external.items[i].reviewer)) return true;
+    return false;
+}
+
 static bool meets_work(const struct evd_bulk_row *row, const struct evd_study *study) {
-    if (row->problem != NULL || !evd_study_is_there(study)) return false;
     return (row->patch->decisions.count > 0 && evd_summary_of(study)->profiles.count > 0) ||
            (row->patch->external.count > 0 && evd_summary_of(study)->forms.count > 0);
 }
@@ -62,6 +69,45 @@ static bool continues(const struct evd_bulk_row *later, const struct evd_bulk_ro
     return true;
 }
 
+static bool is_continued(const struct evd_bulk_row *rows, size_t count, size_t at) {
+    for (size_t later = at + 1; later < count; later++)
+        if (continues(&rows[later], &rows[at])) return true;
+    return false;
+}
+
+/* Would one reviewer's values complete a form with a gap? Conflicting ones complete none. */
+static bool leaves_gap(const struct evd_definition *form, const struct evd_external_value *values, size_t count,
+                       struct evd_arena *arena) {
+    const struct evd_answer_set answers = {EVD_NEW_ARRAY(arena, struct evd_answer, count), count};
+    for (size_t i = 0; i < count; i++) {
+        if (i > 0 && evd_uuid_equal(values[i - 1].context, values[i].context)) return false;
+        answers.items[i] = evd_external_answer(&values[i], arena);
+    }
+    return evd_answers_complete_with_gap(form, answers, arena);
+}
+
+/* A reviewer's first answers for a study are a whole extraction, however few columns their file has. */
+static void check_first_answers(const struct evd_adoption *adoption, struct evd_bulk_batch *batch, size_t at) {
+    struct evd_call *call = adoption->call;
+    const struct evd_study_patch *patch = batch->rows[at].patch;
+    const struct evd_reader_scope scope = evd_reader_scope_inherit(call);
+    const struct evd_study *loaded = evd_study_patched(study_so_far(call, batch, at), patch, evd_call_arena(call));
+    const struct evd_external_value *values = loaded->external_values.items;
+    for (size_t start = 0, end = 0; start < loaded->external_values.count; start = end) {
+        const evd_uuid stage = values[start].stage, reviewer = values[start].reviewer;
+        while (end < loaded->external_values.count && evd_uuid_equal(values[end].stage, stage) &&
+               evd_uuid_equal(values[end].reviewer, reviewer))
+            end++;
+        if (evd_uuid_equal(stage, adoption->state->stage) && !evd_uuid_is_nil(reviewer) && adds_for(patch, reviewer) &&
+            evd_task_reviewer(loaded, adoption->state->form, reviewer)->version_seq == 0 &&
+            leaves_gap(adoption->definition, &values[start], end - start, evd_call_arena(call)))
+            batch->cautions[at] =
+                "Rows that complete a reviewer's form but leave a question unanswered, which then "
+                "counts as not reported. If another file has those answers, load it before you finish";
+    }
+    evd_reader_scope_end(call, &scope);
+}
+
 /* Returns the row's caution, or NULL. `message` stays empty unless the row is refused. */
 static const char *check_answers(const struct evd_adoption *adoption, const struct evd_study_patch *patch,
                                  const struct evd_study *study, char message[EVD_PROBLEM_BYTES + 1]) {
@@ -71,11 +117,7 @@ static const char *check_answers(const struct evd_adoption *adoption, const stru
     evd_adopted_late_outcomes_read(adoption, adopted);
     for (const struct evd_adopted_session *session = adopted->sessions; session != NULL; session = session->next) {
         if (!adds_for(patch, session->values->reviewer)) continue;
-        struct evd_adoption_fit fit = {.refusal = session->late_outcome_refusal};
-        if (fit.refusal.size_bytes == 0) fit = evd_adopted_session_fit(adoption, loaded, session);
-        if (fit.refusal.size_bytes == 0 && fit.caution == NULL && session->sought_seq > 0)
-            fit.caution = "Rows that lack an outcome or question that was added later, which counts as not sought "
-                          "until the reviewer completes the form again";
+        const struct evd_adoption_fit fit = evd_adopted_session_fit(adoption, loaded, session);
         if (fit.caution != NULL) caution = fit.caution;
         if (fit.refusal.size_bytes > 0 && fit.caution == NULL)
             (void)snprintf(message, EVD_PROBLEM_BYTES + 1, EVD_TEXT_FMT, EVD_TEXT_ARG(fit.refusal));
@@ -112,13 +154,20 @@ void evd_row_check_load(struct evd_call *call, struct evd_bulk_batch *batch, boo
     struct evd_adoption adoption = {0};
     const size_t read = batch->count;
     for (size_t i = 0, checked = 0; i < batch->count; i++) {
-        if (!meets_work(&batch->rows[i], batch->studies[i])) continue;
-        if (adoption.state == NULL) adoption = read_adoption(call, batch->rows[i].patch);
+        const struct evd_bulk_row *row = &batch->rows[i];
+        if (row->problem != NULL || !evd_study_is_there(batch->studies[i])) continue;
+        const bool has_work = meets_work(row, batch->studies[i]);
+        if (adoption.state == NULL && (has_work || has_answers(row->patch))) adoption = read_adoption(call, row->patch);
+        if (!has_work) continue;
         check_row(&adoption, batch, i, is_dry_run);
         checked += evd_summary_find(batch->studies[i]->summary, adoption.state->form) != NULL;
         if (checked == CHECKED_ROWS) batch->count = i + 1;
     }
-    for (size_t i = 0; i < batch->count; i++)
-        for (size_t later = i + 1; later < read && batch->cautions[i] != NULL; later++)
-            if (continues(&batch->rows[later], &batch->rows[i])) batch->cautions[i] = NULL;
+    for (size_t i = 0; adoption.state != NULL && i < batch->count; i++) {
+        if (batch->rows[i].problem != NULL || !evd_study_is_there(batch->studies[i])) continue;
+        if (is_continued(batch->rows, read, i))
+            batch->cautions[i] = NULL;
+        else if (batch->cautions[i] == NULL && adoption.definition != NULL)
+            check_first_answers(&adoption, batch, i);
+    }
 }

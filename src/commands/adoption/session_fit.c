@@ -83,6 +83,25 @@ static struct evd_adoption_fit fit_of_incomplete(const struct evd_adoption *adop
         .caution = "Rows that leave a completed form without a required answer, which you must load before you finish"};
 }
 
+/* Says who looks for the late items that the load leaves open, if there are any. */
+static struct evd_adoption_fit fit_of_unsought(const struct evd_adoption *adoption,
+                                               const struct evd_adopted_session *session) {
+    if (session->sought_seq == 0) return (struct evd_adoption_fit){0};
+    const struct evd_lacked_additions lacked = evd_session_lacked_additions(adoption->form, session->stored);
+    if (lacked.seq == 0)
+        return (struct evd_adoption_fit){.caution = "Rows that lack an outcome or question that was added later, which "
+                                                    "counts as not sought until the reviewer completes the form again"};
+    if (evd_call_level(adoption->call) < EVD_LEVEL_PARTIAL_LOADS)
+        return refused("This row lacks an outcome or question that was added to the form later. A file can answer "
+                       "only some of those once the server's upgrade is activated.");
+    if (lacked.is_excused)
+        return (struct evd_adoption_fit){.caution = "Rows that lack an outcome or question that was added later, which "
+                                                    "is left to the study's other reviewers or to its reconciler"};
+    return (struct evd_adoption_fit){
+        .caution = "Rows that lack an outcome or question that was added later, which counts as not sought. Their "
+                   "answers can become final only after the reviewer has looked for it and completed the form"};
+}
+
 struct evd_adoption_fit evd_adopted_session_fit(const struct evd_adoption *adoption, const struct evd_study *study,
                                                 const struct evd_adopted_session *session) {
     struct evd_arena *arena = evd_call_arena(adoption->call);
@@ -114,6 +133,6 @@ struct evd_adoption_fit evd_adopted_session_fit(const struct evd_adoption *adopt
         return refused_at(adoption, content.conflicts->question, "This reviewer would have two different answers.");
     if (content.all.count > EVD_LIMIT_PINS) return refused("This reviewer's form would have too many answers.");
     if (content.count == 0 || content.is_complete || !evd_adopted_session_counts(adoption, session))
-        return (struct evd_adoption_fit){0};
+        return fit_of_unsought(adoption, session);
     return fit_of_incomplete(adoption, &content);
 }

@@ -377,7 +377,7 @@ static const struct evd_form_session_version *restored_version(struct evd_call *
 
 static bool only_adds(const struct save *state) {
     const struct evd_accepted_version *accepted = &state->accepted;
-    return accepted->version != NULL && accepted->version->form_version_seq < state->options.request->form_version &&
+    return accepted->version != NULL && evd_sought_seq(accepted->version) < state->options.request->form_version &&
            evd_additions_only_add(accepted->answers.pins, state->pins);
 }
 

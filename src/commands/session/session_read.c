@@ -80,6 +80,7 @@ static bool is_routine(const struct evd_session_reads *read, struct evd_session_
     if (evd_summary_of(read->study)->tasks.count > 0) return false; /* a new version may reopen a task */
     return read->scopes.code == EVD_OK && !bases.decides && evd_session_has_place(read->session) &&
            read->session->state.value == (int)bases.state && read->session->pinned_form_version == bases.form_version &&
+           read->session->sought_seq == 0 && /* else it may end owed additions */
            evd_summary_is_current(evd_summary_find(read->study->summary, read->form->base.id), read->form) &&
            evd_task_reviewer(read->study, read->form->base.id, read->author)->version_seq == read->session->version_seq;
 }

@@ -33,6 +33,7 @@ static struct evd_form_session *write_session(struct evd_call *call, const struc
     evd_conflicts_resolve(session, outcome->changes, evd_call_arena(call));
     session->state = evd_name_of(evd_session_state_after(outcome->kind));
     session->pinned_form_version = outcome->form_version;
+    session->sought_seq = 0;
     if (read->session == NULL || read->session->state.value != session->state.value ||
         read->session->pinned_form_version != session->pinned_form_version)
         session->preview_seq = read->form->preview_seq;
@@ -154,10 +155,7 @@ static int64_t write_study(struct evd_call *call, const struct evd_session_reads
     evd_step_note_work(study, session->form, read->author, call->stamp, arena);
     if (evd_study_counts_session(study, session)) entry = evd_summary_put_session(entry, read->form, session, arena);
     study->summary = evd_summary_with(study->summary, read->form, entry, arena);
-    if (stays_settled && evd_summary_owes_additions(entry)) {
-        const evd_uuid interim = evd_task_interim_fingerprint(study, session->form);
-        evd_task_change(study, session->form, arena)->settled_for = interim;
-    }
+    if (stays_settled) evd_task_keep_settled(study, session->form, arena);
     evd_claim_release(study, read->form->base.id, read->author, arena);
     if (read->workload.queue != NULL) EVD_PUT_RECORD(call, reviewer_queue, read->workload.queue);
     evd_study_update_write(call, read->update);

@@ -42,10 +42,10 @@ static const struct evd_version_policy *policies_at(struct evd_form_history hist
 }
 
 struct evd_lacked_additions evd_form_history_lacked(struct evd_form_history history, evd_stamp stamp,
-                                                    int64_t pinned_seq, evd_uuid author, struct evd_arena *arena) {
+                                                    int64_t sought_seq, evd_uuid author, struct evd_arena *arena) {
     int64_t seq = evd_form_history_seq(history, stamp);
-    if (pinned_seq >= seq) return (struct evd_lacked_additions){0};
-    return evd_additions_lacked(policies_at(history, stamp, seq, arena), (size_t)seq + 1, pinned_seq, author);
+    if (sought_seq >= seq) return (struct evd_lacked_additions){0};
+    return evd_additions_lacked(policies_at(history, stamp, seq, arena), (size_t)seq + 1, sought_seq, author);
 }
 
 bool evd_form_history_counts(struct evd_form_history history, evd_stamp stamp, int64_t pinned_seq,

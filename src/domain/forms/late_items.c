@@ -17,11 +17,12 @@ void evd_late_items_count(struct evd_late_items *by_seq, int64_t newest_seq,
         for (size_t i = 0; i < study->of_reviewers.count; i++)
             answered += study->of_reviewers.items[i] >= seq;
         if (study->imported >= seq || (study->imported == 0 && answered == study->of_reviewers.count)) continue;
+        const bool is_left_open = answered == 0 && seq <= study->loaded_in_part;
         if (answered > 1)
             by_seq[seq].by_several++;
-        else if (answered == 0 && seq <= study->loaded_in_part)
+        else if (is_left_open && study->reconciled < seq)
             by_seq[seq].by_file_in_part++;
-        else if (study->loaded_after < seq && seq <= study->loaded)
+        else if (!is_left_open && study->loaded_after < seq && seq <= study->loaded)
             by_seq[seq].by_file++;
         else if (answered == 1)
             by_seq[seq].by_one++;

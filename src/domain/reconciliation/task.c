@@ -80,6 +80,12 @@ evd_uuid evd_task_interim_fingerprint(const struct evd_study *study, evd_uuid fo
     return evd_made_id("interim", evd_task_fingerprint(study, form), form, 0);
 }
 
+void evd_task_keep_settled(struct evd_study *study, evd_uuid form, struct evd_arena *arena) {
+    if (!evd_summary_owes_additions(sessions_of(study, form))) return;
+    const evd_uuid interim = evd_task_interim_fingerprint(study, form);
+    evd_task_change(study, form, arena)->settled_for = interim;
+}
+
 enum evd_task_state evd_task_state_of(const struct evd_study *study, evd_uuid form) {
     evd_uuid settled_for = evd_task_find(study, form)->settled_for;
     if (!evd_uuid_is_nil(settled_for) && evd_uuid_equal(settled_for, evd_task_fingerprint(study, form)))

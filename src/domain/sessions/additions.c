@@ -3,11 +3,15 @@
 #include "evidenced/domain/sessions/standing.h"
 #include "evidenced/records/list.h"
 
+int64_t evd_session_sought_seq(const struct evd_form_session *session) {
+    return session->sought_seq > 0 ? session->sought_seq : session->pinned_form_version;
+}
+
 struct evd_lacked_additions evd_additions_lacked(const struct evd_version_policy *policies, size_t count,
-                                                 int64_t pinned_seq, evd_uuid author) {
+                                                 int64_t sought_seq, evd_uuid author) {
     struct evd_lacked_additions lacked = {0};
     for (size_t i = 0; i < count; i++) {
-        if (policies[i].seq <= pinned_seq) continue;
+        if (policies[i].seq <= sought_seq) continue;
         if (policies[i].overrides_earlier) lacked = (struct evd_lacked_additions){0};
         if (!policies[i].asks_additions) continue;
         if (lacked.first_seq == 0) lacked.first_seq = policies[i].seq;
@@ -19,10 +23,10 @@ struct evd_lacked_additions evd_additions_lacked(const struct evd_version_policy
 
 struct evd_lacked_additions evd_session_lacked_additions(const struct evd_form *form,
                                                          const struct evd_form_session *session) {
-    const enum evd_standing standing = evd_session_standing(session, form);
-    if (standing != EVD_STANDING_PINNED_OLDER_COUNTED) return (struct evd_lacked_additions){0};
-    return evd_additions_lacked(form->policies.items, form->policies.count, session->pinned_form_version,
-                                session->author);
+    const int64_t sought_seq = evd_session_sought_seq(session);
+    if (sought_seq >= form->published_seq || !evd_standing_qualifies(evd_session_standing(session, form)))
+        return (struct evd_lacked_additions){0};
+    return evd_additions_lacked(form->policies.items, form->policies.count, sought_seq, session->author);
 }
 
 bool evd_additions_are_owed(struct evd_lacked_additions lacked) {
@@ -75,9 +79,4 @@ int64_t evd_additions_left_to_reconciler(const struct evd_form_summary *entry) {
     for (size_t i = 0; i < entry->members.count; i++)
         if (entry->members.items[i].lacks_seq > seq) seq = entry->members.items[i].lacks_seq;
     return seq;
-}
-
-bool evd_additions_depend_on(struct evd_lacked_additions lacked, const struct evd_form_summary *entry) {
-    if (lacked.seq == 0) return false;
-    return evd_additions_are_owed(lacked) || entry == NULL || !has_updated_session(entry);
 }

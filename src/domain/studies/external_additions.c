@@ -96,16 +96,37 @@ static bool is_asked(const struct evd_question *question, struct evd_answer_set 
     return question->parent == NULL;
 }
 
+static bool is_left_open(const struct evd_question *question, struct evd_answer_set answers) {
+    return !question->required && question->tool_id.size_bytes == 0 && !has_answer(answers, question->id) &&
+           is_asked(question, answers);
+}
+
 bool evd_answers_lack_late_question(const struct evd_definition *form, const struct evd_form_version *completed,
                                     struct evd_answer_set answers) {
     const struct evd_form_version *version = evd_definition_version(form);
     for (size_t i = 0; i < version->questions.count; i++) {
         const struct evd_question *question = &version->questions.items[i];
-        if (!question->required && question->tool_id.size_bytes == 0 && evd_question_is_added(completed, question) &&
-            !has_answer(answers, question->id) && is_asked(question, answers))
-            return true;
+        if (evd_question_is_added(completed, question) && is_left_open(question, answers)) return true;
     }
     return false;
+}
+
+static bool has_gap(const struct evd_form_version *version, struct evd_answer_set answers) {
+    for (size_t i = 0; i < version->questions.count; i++) {
+        const struct evd_question *question = &version->questions.items[i];
+        const bool is_part = question->unit.size_bytes > 0 && evd_question_measure(question) != EVD_NONE_OF_measure;
+        if (!is_part && is_left_open(question, answers)) return true;
+    }
+    return false;
+}
+
+bool evd_answers_complete_with_gap(const struct evd_definition *form, struct evd_answer_set answers,
+                                   struct evd_arena *arena) {
+    if (!has_gap(evd_definition_version(form), answers)) return false;
+    struct evd_errors errors;
+    evd_errors_init(&errors, arena);
+    evd_answers_check_complete(form, answers.items, answers.count, &errors);
+    return errors.total == 0;
 }
 
 bool evd_loaded_answers_are_partial(const struct evd_definition *form, struct evd_answer_set loaded) {

@@ -42,7 +42,7 @@ static struct evd_review_step step_at_cut(struct evd_call *call, const struct ev
     evd_reader_fetch(call);
     const struct evd_session_at own = head == NULL ? ((struct evd_session_at){0}) : evd_session_at(call, head, cut);
     const struct evd_lacked_additions lacked =
-        evd_form_history_lacked(*page->history, cut, own.form_version_seq, call->caller, evd_call_arena(call));
+        evd_form_history_lacked(*page->history, cut, own.sought_seq, call->caller, evd_call_arena(call));
     const bool owes = own.is_completed && evd_additions_are_answered_on(lacked, entry->version->form_version_seq);
     /* A request for an extra review hides nothing: the step was readable before, so that review is `unknown`. */
     return (struct evd_review_step){

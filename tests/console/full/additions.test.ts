@@ -174,18 +174,51 @@ story('after late changes, the to-do list leads to the numbers of a review that 
   assert.deepEqual(await plots(await analyseAll(review)), await plots(direct));
 });
 
-story('the next additions also ask for a question that a load left open', async () => {
-  const { review, reviewer } = await Charted.of(daemon, [{ design: 'trial' }]);
-  const policy = { completed: 'keepCounted', askAdditions: true } as const;
-  const late = ['Funded', 'Masked', 'Registered'].map(
-    (label) => ({ id: label.toLowerCase(), label, kind: 'boolean' }) as const,
-  );
-  await republish(review, [...CHARTED, ...late.slice(0, 2)], { policy });
+const LATE = ['Funded', 'Masked', 'Registered'].map(
+  (label) => ({ id: label.toLowerCase(), label, kind: 'boolean' }) as const,
+);
+
+async function loadFunded(review: Review, reviewer: Caller) {
   const external = await External.ofForm(review);
   await external.load(['studyId,funded', `${review.studies[0]},yes`], `reviewer=${reviewer.id}`);
   assert.equal((await external.adopt()).completedSessions, 1);
-  await republish(review, [...CHARTED, ...late], { policy });
+}
+
+story('a reviewer completes the additions that a load left open, without typing anything', async () => {
+  const { review, reviewer } = await Charted.of(daemon, [{ design: 'trial' }]);
+  await republish(review, [...CHARTED, ...LATE.slice(0, 2)], {
+    policy: { completed: 'keepCounted', askAdditions: true },
+  });
+  await loadFunded(review, reviewer);
+  const page = await show(review, reviewer, `additions/${review.stage}`);
+  await sees(page, 'Added to the form: “Funded” and “Masked”.');
+  await click(page, 'Complete');
+  await sees(page, 'You have nothing more to add');
+});
+
+story('the next additions also ask for a question that a load left open', async () => {
+  const { review, reviewer } = await Charted.of(daemon, [{ design: 'trial' }]);
+  const policy = { completed: 'keepCounted', askAdditions: true } as const;
+  await republish(review, [...CHARTED, ...LATE.slice(0, 2)], { policy });
+  await loadFunded(review, reviewer);
+  await republish(review, [...CHARTED, ...LATE], { policy });
   const page = await show(review, reviewer, `extract/${review.stage}/${review.studies[0]}`);
+  await sees(page, 'Added to the form: “Funded”, “Masked” and “Registered”.');
+  await question(page, 'Masked').waitFor();
+  assert.equal(await question(page, 'Country').count(), 0);
+});
+
+story('the reconciler’s additions also show a question that a load left open', async () => {
+  const { review, reviewer } = await Charted.of(daemon, [{ design: 'trial' }]);
+  await republish(review, [...CHARTED, ...LATE.slice(0, 2)], { policy: { completed: 'keepCounted' } });
+  await loadFunded(review, reviewer);
+  await approve(review);
+  await republish(review, [...CHARTED, ...LATE], { policy: { completed: 'keepCounted', askAdditions: true } });
+  const { versionId: baseVersion } = await body(reviewer.get(review.session()));
+  await body(
+    reviewer.post(`${review.session()}/complete`, review.body({ masked: true }, { baseVersion, formVersion: 3 })),
+  );
+  const page = await show(review, review.admin, `reconcile/${review.stage}/${review.studies[0]}`);
   await sees(page, 'Added to the form: “Funded”, “Masked” and “Registered”.');
   await question(page, 'Masked').waitFor();
   assert.equal(await question(page, 'Country').count(), 0);

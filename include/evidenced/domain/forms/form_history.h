@@ -23,9 +23,9 @@ int64_t evd_form_history_seq(struct evd_form_history history, evd_stamp stamp);
 bool evd_form_history_counts(struct evd_form_history history, evd_stamp stamp, int64_t pinned_seq,
                              struct evd_arena *arena);
 
-/** What `author`'s completed session on form version `pinned_seq` lacked at the stamp, if it qualified. */
+/** As evd_additions_lacked, at the stamp, for a session that qualified then. */
 struct evd_lacked_additions evd_form_history_lacked(struct evd_form_history history, evd_stamp stamp,
-                                                    int64_t pinned_seq, evd_uuid author, struct evd_arena *arena);
+                                                    int64_t sought_seq, evd_uuid author, struct evd_arena *arena);
 
 /** Has a version after `from_seq` up to `to_seq` ever asked for additions? */
 bool evd_form_history_asks_additions(struct evd_form_history history, int64_t from_seq, int64_t to_seq);

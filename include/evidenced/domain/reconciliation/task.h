@@ -46,6 +46,10 @@ evd_uuid evd_task_fingerprint(const struct evd_study *study, evd_uuid form);
 /** What settles the task only while somebody owes additions: the gold is right, but lacks those that were answered. */
 evd_uuid evd_task_interim_fingerprint(const struct evd_study *study, evd_uuid form);
 
+/** For a mutable study whose task was settled until a session only gained answers: it stays so while additions are
+ * owed. */
+void evd_task_keep_settled(struct evd_study *study, evd_uuid form, struct evd_arena *arena);
+
 enum evd_task_state evd_task_state_of(const struct evd_study *study, evd_uuid form);
 
 /** True for open queries, requested reviews and open tasks, except an untouched task with a single candidate. */

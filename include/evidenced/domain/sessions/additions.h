@@ -3,7 +3,7 @@
  *
  * They are a step of their own. The session still counts, so its study's gold stays in use and can be corrected. Its
  * reviewer owes the additions until she completes it on that version or a later one, unless she is excused. They are
- * compared once nobody owes them.
+ * compared once nobody owes them. A load that answers only some of them leaves them owed.
  */
 #ifndef EVIDENCED_DOMAIN_ADDITIONS_H
 #define EVIDENCED_DOMAIN_ADDITIONS_H
@@ -17,9 +17,15 @@ struct evd_lacked_additions {
     bool is_excused;   /* by the newest version's policy */
 };
 
-/** What `author`'s completed session on `pinned_seq` lacks. policies: the published ones, ascending by seq. */
+/** As evd_sought_seq, for a session's head. */
+int64_t evd_session_sought_seq(const struct evd_form_session *session);
+
+/**
+ * What `author`'s completed session lacks, if everything up to form version `sought_seq` was sought for it.
+ * policies: the published ones, ascending by seq.
+ */
 struct evd_lacked_additions evd_additions_lacked(const struct evd_version_policy *policies, size_t count,
-                                                 int64_t pinned_seq, evd_uuid author);
+                                                 int64_t sought_seq, evd_uuid author);
 
 /** The same for a session's head. Only one that is completed and counts can lack any. */
 struct evd_lacked_additions evd_session_lacked_additions(const struct evd_form *form,
@@ -47,11 +53,5 @@ bool evd_summary_owes_additions(const struct evd_form_summary *entry);
 
 /** If all reviewers whose sessions count are excused, the version whose additions fall to a reconciler. Else 0. */
 int64_t evd_additions_left_to_reconciler(const struct evd_form_summary *entry);
-
-/**
- * Is somebody asked for the additions only while this session lacks them? An excused reviewer's session matters until
- * a colleague has answered, because that colleague may be excused too.
- */
-bool evd_additions_depend_on(struct evd_lacked_additions lacked, const struct evd_form_summary *entry);
 
 #endif

@@ -27,4 +27,11 @@ bool evd_answers_have_outcome(const struct evd_definition *form, struct evd_answ
 bool evd_answers_lack_late_question(const struct evd_definition *form, const struct evd_form_version *completed,
                                     struct evd_answer_set answers);
 
+/**
+ * Would these answers complete the form, although a question that applies has no answer? It then counts as not
+ * reported. Appraisal tools do not count, nor do the parts of an arm or a result, of which few are ever needed.
+ */
+bool evd_answers_complete_with_gap(const struct evd_definition *form, struct evd_answer_set answers,
+                                   struct evd_arena *arena);
+
 #endif

@@ -30,6 +30,15 @@ START_TEST(an_import_holds_nothing_that_was_added_after_it) {
 }
 END_TEST
 
+START_TEST(what_a_load_left_to_the_reconciler_is_not_called_uncollected) {
+    const struct evd_answered_versions study = {
+        .imported = 1, .loaded_after = 1, .loaded = 2, .loaded_in_part = 2, .reconciled = 2};
+    struct evd_late_items by_seq[3] = {0};
+    evd_late_items_count(by_seq, 2, &study);
+    ck_assert_int_eq(by_seq[2].by_reconciler, 1);
+}
+END_TEST
+
 START_TEST(new_outcomes_subgroups_and_groups_are_named_unless_they_were_removed_again) {
     struct evd_text children = EVD_TEXT("Children");
     struct evd_listed_outcome plain = {0}, divided = {.subgroups = {&children, 1}};
@@ -79,4 +88,5 @@ END_TEST
 EVD_TEST_MAIN("domain: late items", only_an_earlier_question_that_became_and_stayed_required_is_named_as_such,
               a_study_counts_under_each_version_that_fewer_people_answered,
               an_import_holds_nothing_that_was_added_after_it,
+              what_a_load_left_to_the_reconciler_is_not_called_uncollected,
               new_outcomes_subgroups_and_groups_are_named_unless_they_were_removed_again)

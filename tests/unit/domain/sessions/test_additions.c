@@ -42,25 +42,21 @@ START_TEST(additions_fall_to_the_reconciler_only_if_every_reviewer_is_excused) {
 }
 END_TEST
 
-START_TEST(additions_depend_on_an_excused_session_until_a_colleague_has_answered) {
-    const struct evd_name older = evd_name_of(EVD_STANDING_PINNED_OLDER_COUNTED);
-    const struct evd_summary_member owes = {.standing = older, .lacks_seq = 2},
-                                    excused = {.standing = older, .lacks_seq = 2, .is_excused = true},
-                                    answered = {.standing = older};
-    struct {
-        struct evd_summary_member members[2]; /* the session, and a colleague's */
-        bool depends;
-    } table[] = {{{owes, answered}, true},
-                 {{excused, owes}, true},
-                 {{excused, excused}, true},
-                 {{excused, answered}, false},
-                 {{answered, owes}, false}};
-    for (size_t i = 0; i < EVD_COUNT_OF(table); i++) {
-        const struct evd_form_summary entry = {.members = {table[i].members, 2}};
-        const struct evd_lacked_additions lacked = {.seq = table[i].members[0].lacks_seq,
-                                                    .is_excused = table[i].members[0].is_excused};
-        ck_assert_msg(evd_additions_depend_on(lacked, &entry) == table[i].depends, "row %zu", i);
-    }
+START_TEST(a_load_that_leaves_additions_open_leaves_them_owed) {
+    evd_uuid ada = {{1}}, gone = {{2}};
+    const struct evd_name counted = evd_name_of(EVD_KEEP_COUNTED);
+    struct evd_version_policy policies[] = {
+        {.seq = 2, .completed = counted, .asks_additions = true, .excused = {&gone, 1}},
+        {.seq = 3, .completed = counted}};
+    const struct evd_form form = {.published_seq = 3, .policies = {policies, EVD_COUNT_OF(policies)}};
+    struct evd_form_session loaded = {
+        .author = ada, .state = evd_name_of(EVD_SESSION_COMPLETED), .pinned_form_version = 3, .sought_seq = 1};
+    ck_assert_int_eq(evd_session_lacked_additions(&form, &loaded).seq, 2);
+    ck_assert(evd_additions_are_owed(evd_session_lacked_additions(&form, &loaded)));
+    loaded.author = gone;
+    ck_assert(evd_session_lacked_additions(&form, &loaded).is_excused);
+    loaded.sought_seq = 2; /* nobody was asked for what version 3 added */
+    ck_assert_int_eq(evd_session_lacked_additions(&form, &loaded).seq, 0);
 }
 END_TEST
 
@@ -91,4 +87,4 @@ END_TEST
 EVD_TEST_MAIN("domain: additions", additions_are_under_way_once_a_session_has_reached_a_version_that_another_owes,
               a_session_lacks_the_newest_later_version_that_asks_unless_that_is_overridden,
               additions_fall_to_the_reconciler_only_if_every_reviewer_is_excused,
-              additions_depend_on_an_excused_session_until_a_colleague_has_answered)
+              a_load_that_leaves_additions_open_leaves_them_owed)
