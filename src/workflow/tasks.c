@@ -74,28 +74,38 @@ int64_t evd_additions_under_way_read(struct evd_call *call, const struct evd_stu
     return head == NULL ? 0 : evd_additions_under_way(head, sessions.items, sessions.count);
 }
 
-/* Nil if there is none. */
+static struct evd_uuids read_gold_inputs(struct evd_call *call, const struct evd_study *study, evd_uuid form) {
+    const struct evd_gold_snapshot *gold;
+    EVD_WANT(call, GOLD_SNAPSHOT, evd_task_find(study, form)->gold, &gold);
+    evd_reader_fetch(call);
+    return gold == NULL ? (struct evd_uuids){0} : gold->inputs;
+}
+
+/* Never one before that in `taken`. Nil if there is none. */
 static evd_uuid read_candidate_before(struct evd_call *call, const struct evd_form_session *session,
-                                      int64_t form_version_seq) {
+                                      int64_t form_version_seq, struct evd_uuids taken) {
     if (session->pinned_form_version < form_version_seq)
         return evd_candidate_version(session->current_version, session->repeats);
     const struct evd_value id = {.kind = EVD_VALUE_UUID, .uuid = session->base.id};
     const struct evd_scan scan = {
         .index = EVD_INDEX_versions_of_session, .equal = &id, .equal_count = 1, .limit = EVD_LIMIT_PAGE_DEFAULT};
     const struct evd_form_session_version *const *versions;
-    for (size_t i = evd_reader_scan_all(call, scan, &versions); i-- > 0;)
-        if (versions[i]->form_version_seq < form_version_seq && versions[i]->kind.value == EVD_VERSION_COMPLETE)
-            return evd_candidate_version(versions[i]->base.id, versions[i]->repeats);
+    for (size_t i = evd_reader_scan_all(call, scan, &versions); i-- > 0;) {
+        if (versions[i]->kind.value != EVD_VERSION_COMPLETE) continue;
+        const evd_uuid candidate = evd_candidate_version(versions[i]->base.id, versions[i]->repeats);
+        if (versions[i]->form_version_seq < form_version_seq || evd_uuids_contain(taken, candidate)) return candidate;
+    }
     return evd_uuid_nil();
 }
 
 struct evd_uuids evd_task_inputs_read(struct evd_call *call, const struct evd_study *study, evd_uuid form) {
     int64_t added_in = evd_additions_under_way_read(call, study, form);
     if (added_in == 0 || evd_call_level(call) < EVD_LEVEL_IDS) added_in = INT64_MAX;
+    const struct evd_uuids taken = added_in == INT64_MAX ? (struct evd_uuids){0} : read_gold_inputs(call, study, form);
     const struct sessions sessions = read_qualifying(call, study, form);
     struct evd_uuids inputs = {EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, sessions.count + 1), 0};
     for (size_t i = 0; i < sessions.count; i++) {
-        const evd_uuid candidate = read_candidate_before(call, sessions.items[i], added_in);
+        const evd_uuid candidate = read_candidate_before(call, sessions.items[i], added_in, taken);
         if (!evd_uuid_is_nil(candidate)) inputs.items[inputs.count++] = candidate;
     }
     evd_uuids_sort(inputs);

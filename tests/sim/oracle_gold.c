@@ -98,14 +98,17 @@ static int64_t first_owed(struct sim *sim, const struct evd_gold_snapshot *gold,
     return first;
 }
 
-/* The session as it was last completed before that form version. Without a version, if it began later. */
-static struct evd_form_session before_additions(struct sim *sim, struct evd_form_session session, int64_t seq) {
+/* The session as it was last completed before that form version, or as the earlier gold took it. Without a version, if
+ * it began later. */
+static struct evd_form_session before_additions(struct sim *sim, struct evd_form_session session, int64_t seq,
+                                                const struct evd_gold_snapshot *earlier) {
     while (!evd_uuid_is_nil(session.current_version)) {
         const struct evd_form_session_version *version =
             sim_at(sim, SIM_NOW, EVD_IN_FORM_SESSION_VERSION, session.current_version);
         session.pinned_form_version = version->form_version_seq;
         session.repeats = version->repeats;
-        if (version->form_version_seq < seq && version->kind.value == EVD_VERSION_COMPLETE) break;
+        const bool is_taken = earlier != NULL && evd_uuids_contain(earlier->inputs, candidate_of(sim, &session));
+        if (version->kind.value == EVD_VERSION_COMPLETE && (version->form_version_seq < seq || is_taken)) break;
         session.current_version = version->base_version;
     }
     return session;
@@ -125,7 +128,8 @@ void sim_oracle_gold(struct sim *sim, const struct simulated_commit *commit, con
         /* Additions that a colleague owes must stay out of the gold. */
         if (evd_uuid_equal(session.study, gold->study) && session.pinned_form_version >= owed_seq &&
             counted_member(sim, &session) != NULL) {
-            session = before_additions(sim, session, owed_seq);
+            session =
+                before_additions(sim, session, owed_seq, sim_at(sim, SIM_NOW, EVD_IN_GOLD_SNAPSHOT, before->gold));
             qualifying -= evd_uuid_is_nil(session.current_version);
         }
         current += evd_uuids_contain(gold->inputs, candidate_of(sim, &session));

@@ -19,7 +19,8 @@ int64_t evd_additions_under_way_read(struct evd_call *call, const struct evd_stu
 /**
  * The versions that the task compares, sorted: the current ones of the qualifying sessions. While additions are under
  * way they are the last that were completed before those, so that gold can be corrected without showing any addition.
- * A session that began with them then has none.
+ * A session that began with them then has none. A version that gold has taken stays, or a correction would drop its
+ * answers.
  */
 struct evd_uuids evd_task_inputs_read(struct evd_call *call, const struct evd_study *study, evd_uuid form);
 
