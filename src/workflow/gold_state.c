@@ -85,14 +85,17 @@ static struct candidates candidates_at(struct evd_call *call, const struct readi
     return found;
 }
 
-static bool owes_additions(struct evd_call *call, const struct reading *reading, struct candidates current) {
+/* Does a reviewer owe them, or are they left to a reconciler? */
+static bool awaits_additions(struct evd_call *call, const struct reading *reading, struct candidates current) {
+    bool do_all_lack = true;
     for (size_t i = 0; i < current.versions.count; i++) {
         const struct evd_lacked_additions lacked =
             evd_form_history_lacked(reading->history, reading->stamp, current.sought_seqs[i],
                                     current.sessions[i]->author, evd_call_arena(call));
         if (evd_additions_are_owed(lacked)) return true;
+        do_all_lack &= lacked.seq > 0;
     }
-    return false;
+    return do_all_lack;
 }
 
 static bool adds_to_input(struct evd_call *call, struct evd_uuids inputs, struct candidates current, size_t at) {
@@ -114,13 +117,13 @@ static bool adds_to_input(struct evd_call *call, struct evd_uuids inputs, struct
     return false;
 }
 
-/* Are the candidates these inputs, apart from what they added while one of them still owes additions? */
+/* Are the candidates these inputs, apart from what they added while additions are still awaited? */
 static bool has_inputs(struct evd_call *call, const struct reading *reading, struct candidates current,
                        struct evd_uuids inputs) {
     if (current.versions.count != inputs.count) return false;
     for (size_t i = 0; i < current.versions.count; i++)
         if (!evd_uuids_contain(inputs, current.versions.items[i]) &&
-            !(owes_additions(call, reading, current) && adds_to_input(call, inputs, current, i)))
+            !(awaits_additions(call, reading, current) && adds_to_input(call, inputs, current, i)))
             return false;
     return true;
 }

@@ -11,7 +11,7 @@ import { approve, choose, reconcile, start, taskPath } from './support/gold.js';
 import { manuscriptOf, textOf } from './support/manuscript.js';
 import { operate } from './support/merging.js';
 import { QUESTIONS } from './support/outcome-form.js';
-import { read, republish } from './support/publishing.js';
+import { posted, read, republish, settled } from './support/publishing.js';
 import { flatten } from './support/results.js';
 import { Review } from './support/review.js';
 import { Screening, body } from './support/screening.js';
@@ -79,10 +79,10 @@ const owed = async (review: Review, person: Caller): Promise<number> =>
 const checksListAdditions = async (review: Review): Promise<boolean> =>
   (await read(review, '/checks')).findings.some(({ kind }: Schemas['ReviewFinding']) => kind === 'additions');
 
-async function completeUnchanged(review: Review, person: Caller, study: string) {
+async function complete(review: Review, person: Caller, study: string, changes = {}) {
   const { versionId: baseVersion } = await body(person.get(review.session(study)));
   const { publishedVersion: formVersion } = await read(review, `/forms/${review.form}`);
-  await body(person.post(`${review.session(study)}/complete`, review.body({}, { baseVersion, formVersion })));
+  await body(person.post(`${review.session(study)}/complete`, review.body(changes, { baseVersion, formVersion })));
 }
 
 /** Loads the reviewer's file and finishes. Returns the cautions. */
@@ -181,7 +181,7 @@ test('an appraisal leaves the task of looking for an outcome that was listed lat
   assert.deepEqual(await rows(), original);
   await verified(review);
 
-  for (const { studyId } of original) await completeUnchanged(review, review.admin, studyId);
+  for (const { studyId } of original) await complete(review, review.admin, studyId);
   assert.equal((await approve(review)).approved, 2);
   assert.deepEqual(
     (await rows()).map(({ riskOfBias }) => riskOfBias),
@@ -238,7 +238,7 @@ test('a late question that a load lacks stays owed, until a load answers it or t
   await verified(review);
 
   assert.equal(await moveIn(review, reviewer, 'studyId,masked', `${review.studies[0]},no`), '');
-  await completeUnchanged(review, reviewer, review.studies[1]!);
+  await complete(review, reviewer, review.studies[1]!);
   assert.deepEqual([await owed(review, reviewer), await checksListAdditions(review)], [1, true]);
   assert.equal((await approve(review)).approved, 2);
   assert.deepEqual(cellsOf(await made.count(by('masked'))), ['No: A0', 'Not reported: A1', 'Not sought: A2']);
@@ -262,6 +262,41 @@ test('where nobody is asked for a late question, a load that lacks it becomes fi
   );
 });
 
+test('a correction keeps loaded answers that were final before the policy asked for additions', async () => {
+  const { review, reviewer } = await Charted.of(daemon, [{ design: 'trial' }]);
+  await republish(review, [...CHARTED, ...LATE], { policy: { completed: 'keepCounted' } });
+  await moveIn(review, reviewer, 'studyId,funded', `${review.studies[0]},yes`);
+  await approve(review);
+  const { policyGeneration: baseGeneration } = await read(review, `/forms/${review.form}`);
+  const revision = { publishedVersion: 2, baseGeneration, policy: ASK };
+  await posted(review.admin, `${review.path}/forms/${review.form}/policy`, revision);
+  await settled(review);
+
+  const { bases } = await start(review.admin, taskPath(review));
+  const correction = { ...bases, reason: 'Misread', resolution: choose({ design: 'cohort' }) };
+  await posted(review.admin, `${taskPath(review)}/task/complete`, correction);
+  const gold: Schemas['GoldView'] = await body(review.admin.get(`${taskPath(review)}/gold`));
+  assert.deepEqual(Object.fromEntries(gold.answers.map(({ question, value }) => [question, value])), {
+    design: 'cohort',
+    funded: true,
+  });
+  assert.deepEqual([gold.state, gold.formVersion, await owed(review, reviewer)], ['current', 2, 1]);
+  await verified(review);
+});
+
+test('final answers stay counted when a reviewer leaves after a partial load', async () => {
+  const made = await Charted.of(daemon, [{ design: 'trial' }]);
+  const { review, reviewer } = made;
+  await republish(review, [...CHARTED, ...LATE], { policy: ASK });
+  await moveIn(review, reviewer, 'studyId,funded', `${review.studies[0]},yes`);
+  await operate(review, `members/${reviewer.id}/release`, {});
+  assert.deepEqual(cellsOf(await made.count(by('design'))), ['Trial: A0']);
+  assert.equal(await checksListAdditions(review), true);
+  await reconcile(review.admin, taskPath(review), choose({ masked: false }));
+  assert.deepEqual(cellsOf(await made.count(by('funded'))), ['Yes: A0']);
+  await verified(review);
+});
+
 /** Ada and Ben extracted one study, and may have made its answers final. Then the form gained two questions. */
 async function askedPair({ isFinal = true } = {}) {
   const review = await Review.create(daemon);
@@ -270,7 +305,7 @@ async function askedPair({ isFinal = true } = {}) {
   await review.addForm({ target: 2 }, CHARTED);
   await review.addStudies([{ title: 'A trial' }]);
   for (const person of [ada, ben])
-    await body(person.post(`${review.session()}/complete`, review.body({ design: 'trial' })));
+    await body(person.post(`${review.session()}/complete`, review.body({ design: 'trial' }, { exposures: [] })));
   if (isFinal) await approve(review);
   await republish(review, [...CHARTED, ...LATE], { policy: ASK });
   return { review, ada, ben, study: review.studies[0]! };
@@ -291,11 +326,23 @@ test('after a partial load, a colleague’s additions stay hidden and wait for t
   assert.doesNotMatch((await ada.get(answersFile)).text, /true,false/);
   assert.match((await review.admin.post(`${taskPath(review)}/task/start`, {})).json.detail, /yet to answer/);
 
-  await completeUnchanged(review, ada, study);
+  await complete(review, ada, study);
   assert.equal(await waiting(), undefined);
   assert.match((await ada.get(answersFile)).text, /true,false/);
   assert.deepEqual(await approve(review), { approved: 0, differing: 1, skipped: 0 });
   await verified(review);
+});
+
+test('agreement counts the question that a load left to its reviewer', async () => {
+  const { review, ada, ben, study } = await askedPair();
+  await moveIn(review, ada, 'studyId,funded', `${study},yes`);
+  await complete(review, ben, study, { funded: true, masked: true });
+  await complete(review, ada, study, { masked: false });
+  const { questions }: Schemas['FormAgreement'] = await read(review, `/forms/${review.form}/agreement`);
+  assert.deepEqual(
+    LATE.map(({ id }) => questions.find(({ question }) => question === id)!.items),
+    [1, 1],
+  );
 });
 
 test('what a load left open passes to the reconciler when the reviewers leave', async () => {
@@ -539,7 +586,7 @@ test('a first load is told that the questions which it leaves unanswered count a
     return omissions.map(({ count, firstRow, what }) => `${count} from ${firstRow}: ${what}`).join();
   };
   const lines = ['studyId,a', ...studies.map((id) => `${id},1`)];
-  assert.match(await cautions(lines, 'dryRun=true'), /^2 from 2: .* unanswered, which then counts as not reported/);
+  assert.match(await cautions(lines, 'dryRun=true'), /^2 from 2: .* unanswered\. It counts as not reported, unless/);
   assert.match(await cautions(lines), /^2 from 2: /);
   assert.equal(await cautions(['studyId,b,c', `${studies[0]},2,`, `${studies[0]},,x`]), '');
   await external.adopt();

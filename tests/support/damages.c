@@ -156,6 +156,10 @@ static void another_form_version(void) {
     CHANGE(form_session, session_of(damaged.second), record->pinned_form_version = 7);
 }
 
+static void another_sought_version(void) {
+    CHANGE(form_session, session_of(damaged.second), record->sought_seq = 1);
+}
+
 static void no_draft(void) {
     behind_lose(damaged.house, EVD_IN_SESSION_DRAFT, session_of(damaged.other));
 }
@@ -472,6 +476,7 @@ const struct damage damages[] = {
     {"head of an old version", head_of_an_old_version, "session", "formSession"},
     {"no version", no_version, "session", "formSessionVersion"},
     {"another form version", another_form_version, "session", "formSession"},
+    {"another sought version", another_sought_version, "session", "formSession"},
     {"no draft", no_draft, "draft", "sessionDraft"},
     {"draft of no version", draft_of_no_version, "draft", "formSessionVersion"},
     {"draft of another session", draft_of_another_session, "draft", "formSessionVersion"},

@@ -30,7 +30,7 @@ struct evd_gold_trust {
 struct evd_gold_trust *evd_gold_trusts_read(struct evd_call *call, evd_uuid form, evd_stamp stamp,
                                             const struct evd_gold_subject *subjects, size_t count);
 
-/** Are the study's candidates these versions now, apart from what they added while one still owes additions? */
+/** Are the study's candidates these versions now, apart from what they added while additions are still awaited? */
 bool evd_task_has_inputs(struct evd_call *call, const struct evd_study *study, const struct evd_form *form,
                          struct evd_uuids inputs);
 

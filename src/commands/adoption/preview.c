@@ -102,8 +102,8 @@ static void check_first_answers(const struct evd_adoption *adoption, struct evd_
             evd_task_reviewer(loaded, adoption->state->form, reviewer)->version_seq == 0 &&
             leaves_gap(adoption->definition, &values[start], end - start, evd_call_arena(call)))
             batch->cautions[at] =
-                "Rows that complete a reviewer's form but leave a question unanswered, which then "
-                "counts as not reported. If another file has those answers, load it before you finish";
+                "Rows that complete a reviewer's form but leave a question unanswered. It counts as not reported, "
+                "unless a later row or file answers it before you finish";
     }
     evd_reader_scope_end(call, &scope);
 }

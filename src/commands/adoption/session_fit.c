@@ -91,9 +91,6 @@ static struct evd_adoption_fit fit_of_unsought(const struct evd_adoption *adopti
     if (lacked.seq == 0)
         return (struct evd_adoption_fit){.caution = "Rows that lack an outcome or question that was added later, which "
                                                     "counts as not sought until the reviewer completes the form again"};
-    if (evd_call_level(adoption->call) < EVD_LEVEL_PARTIAL_LOADS)
-        return refused("This row lacks an outcome or question that was added to the form later. A file can answer "
-                       "only some of those once the server's upgrade is activated.");
     if (lacked.is_excused)
         return (struct evd_adoption_fit){.caution = "Rows that lack an outcome or question that was added later, which "
                                                     "is left to the study's other reviewers or to its reconciler"};
@@ -132,6 +129,9 @@ struct evd_adoption_fit evd_adopted_session_fit(const struct evd_adoption *adopt
     if (content.conflict_count > 0)
         return refused_at(adoption, content.conflicts->question, "This reviewer would have two different answers.");
     if (content.all.count > EVD_LIMIT_PINS) return refused("This reviewer's form would have too many answers.");
+    if (session->sought_seq > 0 && evd_call_level(adoption->call) < EVD_LEVEL_PARTIAL_LOADS)
+        return refused("This row lacks an outcome or question that was added to the form later. A file can answer "
+                       "only some of those once the server's upgrade is activated.");
     if (content.count == 0 || content.is_complete || !evd_adopted_session_counts(adoption, session))
         return fit_of_unsought(adoption, session);
     return fit_of_incomplete(adoption, &content);

@@ -258,9 +258,7 @@ void evd_adopted_session_write(const struct evd_adoption *adoption, const struct
         evd_study_adopt_untaken(study, &session->values[i], adoption->state->form, call->now_ms, evd_call_arena(call));
     evd_adopted_values_remove(adoption, study, session->values->reviewer);
     if (evd_adopted_session_has_version(session) && content.count == 0) return;
-    /* An older daemon would neither ask for what is left nor keep the task settled. */
-    const bool keeps_additions = evd_call_level(call) >= EVD_LEVEL_PARTIAL_LOADS;
-    const bool stays_settled = keeps_additions && evd_adopted_session_counts(adoption, session) &&
+    const bool stays_settled = evd_call_level(call) >= EVD_LEVEL_IDS && evd_adopted_session_counts(adoption, session) &&
                                evd_task_state_of(study, adoption->state->form) == EVD_TASK_RECONCILED;
     for (size_t i = 0; i < content.count; i++)
         content.pins[i].revision = write_answer(adoption, adopted, content.positions[i], &content.answers[i]);
@@ -277,7 +275,7 @@ void evd_adopted_session_write(const struct evd_adoption *adoption, const struct
     head->current_version = evd_session_version_id(head->base.id, head->version_seq, adoption->command_id);
     head->state = evd_name_of(content.is_complete ? EVD_SESSION_COMPLETED : EVD_SESSION_SAVED_INCOMPLETE);
     head->pinned_form_version = adoption->state->form_seq;
-    head->sought_seq = keeps_additions ? session->sought_seq : 0;
+    head->sought_seq = session->sought_seq;
     head->preview_seq = adoption->form->preview_seq;
     head->conflicts.items = content.conflict_count == 0 ? NULL : content.conflicts;
     head->conflicts.count = content.conflict_count;

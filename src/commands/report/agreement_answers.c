@@ -34,6 +34,14 @@ struct item {
     struct evd_rating *ratings;
 };
 
+/* Is the last one a load into this version's form that left some questions to it? */
+static bool ends_with_part_of(const struct history *history, const struct evd_form_session_version *version) {
+    if (history->count == 0) return false;
+    const struct evd_form_session_version *last = history->items[history->count - 1].record;
+    return last->sought_seq > 0 && evd_uuid_equal(last->session, version->session) &&
+           last->form_version_seq == version->form_version_seq;
+}
+
 /* The completed versions that are not informed. One of unknown class does not replace an independent one. */
 static void read_session(struct evd_call *call, evd_uuid session, struct history *history) {
     const struct evd_form_session_version *const *versions;
@@ -52,8 +60,9 @@ static void read_session(struct evd_call *call, evd_uuid session, struct history
         if (versions[i]->kind.value != EVD_VERSION_COMPLETE) continue;
         if (class == EVD_EXPOSURE_INDEPENDENT) independent_on = versions[i]->form_version_seq;
         struct evd_submission submission = {versions[i]->author, versions[i]->base.stamp, versions[i]};
-        if (class == EVD_EXPOSURE_INDEPENDENT || versions[i]->form_version_seq != independent_on)
-            EVD_LIST_PUT(evd_call_arena(call), *history, NULL, &submission);
+        if (class != EVD_EXPOSURE_INDEPENDENT && versions[i]->form_version_seq == independent_on) continue;
+        if (ends_with_part_of(history, versions[i])) history->count--;
+        EVD_LIST_PUT(evd_call_arena(call), *history, NULL, &submission);
     }
 }
 
