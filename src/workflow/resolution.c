@@ -63,7 +63,7 @@ struct evd_based_resolution evd_resolution_read(struct evd_call *call, struct ev
         evd_uuids_match(based.basis.inputs, target.inputs))
         return based;
     struct comparisons both =
-        read_both(call, evd_comparison_read(call, source.form), based.basis.inputs, target.inputs);
+        read_both(call, evd_task_comparison_read(call, source.study, source.form), based.basis.inputs, target.inputs);
     based.resolution.inputs = evd_uuid_nil();
     if (!both.is_read) return evd_resolution_replace(&empty, &based.resolution, true, evd_call_arena(call));
     both.before.rules = evd_basis_rules(&based.basis);
@@ -89,7 +89,8 @@ struct evd_based_resolution evd_resolution_read_next(struct evd_call *call, stru
     if (stored.resolution.answers.count + stored.resolution.withdrawn.count == 0 ||
         is_paired_alike(&stored.resolution, next, arena))
         return based;
-    struct comparisons both = read_both(call, evd_comparison_read(call, source.form), target.inputs, target.inputs);
+    struct comparisons both =
+        read_both(call, evd_task_comparison_read(call, source.study, source.form), target.inputs, target.inputs);
     both.before.rules = both.after.rules = evd_basis_rules(&target);
     if (both.is_read) evd_resolution_realign(&stored, &based, &both.before, &both.after, arena);
     return based;

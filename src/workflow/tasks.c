@@ -74,11 +74,11 @@ int64_t evd_additions_under_way_read(struct evd_call *call, const struct evd_stu
     return head == NULL ? 0 : evd_additions_under_way(head, sessions.items, sessions.count);
 }
 
-static struct evd_uuids read_gold_inputs(struct evd_call *call, const struct evd_study *study, evd_uuid form) {
+static const struct evd_gold_snapshot *read_gold(struct evd_call *call, const struct evd_study *study, evd_uuid form) {
     const struct evd_gold_snapshot *gold;
     EVD_WANT(call, GOLD_SNAPSHOT, evd_task_find(study, form)->gold, &gold);
     evd_reader_fetch(call);
-    return gold == NULL ? (struct evd_uuids){0} : gold->inputs;
+    return gold;
 }
 
 /* Never one before that in `taken`. Nil if there is none. */
@@ -101,7 +101,8 @@ static evd_uuid read_candidate_before(struct evd_call *call, const struct evd_fo
 struct evd_uuids evd_task_inputs_read(struct evd_call *call, const struct evd_study *study, evd_uuid form) {
     int64_t added_in = evd_additions_under_way_read(call, study, form);
     if (added_in == 0 || evd_call_level(call) < EVD_LEVEL_IDS) added_in = INT64_MAX;
-    const struct evd_uuids taken = added_in == INT64_MAX ? (struct evd_uuids){0} : read_gold_inputs(call, study, form);
+    const struct evd_gold_snapshot *gold = added_in == INT64_MAX ? NULL : read_gold(call, study, form);
+    const struct evd_uuids taken = gold == NULL ? (struct evd_uuids){0} : gold->inputs;
     const struct sessions sessions = read_qualifying(call, study, form);
     struct evd_uuids inputs = {EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, sessions.count + 1), 0};
     for (size_t i = 0; i < sessions.count; i++) {
@@ -127,6 +128,26 @@ struct evd_comparison evd_comparison_read(struct evd_call *call, const struct ev
     return comparison;
 }
 
+int64_t evd_reconciled_seq_read(struct evd_call *call, const struct evd_study *study, const struct evd_form *form) {
+    const struct evd_gold_snapshot *gold = form->published_seq <= 1 ? NULL : read_gold(call, study, form->base.id);
+    if (gold == NULL || gold->form_version <= 1 || evd_uuid_is_nil(gold->saved)) return 0;
+    const struct evd_form_session_version **inputs =
+        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_form_session_version *, gold->inputs.count);
+    for (size_t i = 0; i < gold->inputs.count; i++)
+        EVD_WANT(call, FORM_SESSION_VERSION, gold->inputs.items[i], &inputs[i]);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < gold->inputs.count; i++)
+        if (inputs[i] != NULL && inputs[i]->form_version_seq >= gold->form_version) return 0;
+    return gold->form_version;
+}
+
+struct evd_comparison evd_task_comparison_read(struct evd_call *call, const struct evd_study *study,
+                                               const struct evd_form *form) {
+    struct evd_comparison comparison = evd_comparison_read(call, form);
+    comparison.reconciled_seq = evd_reconciled_seq_read(call, study, form);
+    return comparison;
+}
+
 struct evd_outcome evd_candidates_read(struct evd_call *call, struct evd_uuids inputs,
                                        struct evd_comparison *comparison) {
     struct evd_arena *arena = evd_call_arena(call);
@@ -148,9 +169,11 @@ struct evd_outcome evd_candidates_read(struct evd_call *call, struct evd_uuids i
         EVD_WANT(call, PIN_MAP, inputs.items[i], &answers[i].map);
     }
     if (newest == NULL) return evd_ok();
-    if (comparison->pinned == NULL ||
-        !evd_uuid_equal(evd_definition_version(comparison->pinned)->base.id, newest->form_version))
-        evd_reader_want_definition(call, newest->form_version, &comparison->pinned);
+    const evd_uuid pinned = comparison->reconciled_seq > newest->form_version_seq
+                                ? evd_form_version_id(call->ids.project, newest->form, comparison->reconciled_seq)
+                                : newest->form_version;
+    if (comparison->pinned == NULL || !evd_uuid_equal(evd_definition_version(comparison->pinned)->base.id, pinned))
+        evd_reader_want_definition(call, pinned, &comparison->pinned);
     evd_reader_fetch(call);
     if (comparison->pinned == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     comparison->task = evd_task_id(newest->study, newest->form);

@@ -27,6 +27,13 @@ struct evd_uuids evd_task_inputs_read(struct evd_call *call, const struct evd_st
 /** A comparison for new gold: under the form's mappings, and the options of its published version. */
 struct evd_comparison evd_comparison_read(struct evd_call *call, const struct evd_form *form);
 
+/** The form version of the study's gold, if a reconciler took it beyond that of every candidate. Else 0. */
+int64_t evd_reconciled_seq_read(struct evd_call *call, const struct evd_study *study, const struct evd_form *form);
+
+/** evd_comparison_read for a study's next gold, which must keep room for the answers that only a reconciler gave. */
+struct evd_comparison evd_task_comparison_read(struct evd_call *call, const struct evd_study *study,
+                                               const struct evd_form *form);
+
 /**
  * Read these session versions as candidates, with the definition to compare them under; evd_compare comes next.
  * `comparison` is zeroed, comes from evd_comparison_read, or was used for another study in this attempt.

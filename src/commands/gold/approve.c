@@ -91,6 +91,7 @@ static void prepare(struct evd_call *call, struct evd_phase_step *step, size_t a
     const struct evd_task_reads *read = &batch->reads[at];
     struct evd_comparison *comparison = &batch->comparison;
     struct evd_uuids inputs = evd_task_inputs_read(call, read->study, read->task->form);
+    comparison->reconciled_seq = evd_reconciled_seq_read(call, read->study, read->form);
     if (inputs.count == 0 || evd_candidates_read(call, inputs, comparison).code != EVD_OK) {
         batch->answers = BATCH_ANSWERS; /* how much was read is unknown */
         return;

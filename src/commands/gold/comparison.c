@@ -80,7 +80,7 @@ static void comparison_read(struct evd_call *call) {
                                          .scores_all = true,
                                          .by_outcome = evd_call_level(call) >= EVD_LEVEL_IDS};
     if (task->claim != NULL && evd_uuid_equal(task->claim->editor, call->caller)) shown = evd_task_basis(task);
-    state->comparison = evd_comparison_read(call, state->form);
+    state->comparison = evd_task_comparison_read(call, state->study, state->form);
     state->comparison.rules = evd_basis_rules(&shown);
     state->outcome = evd_candidates_read(call, shown.inputs, &state->comparison);
     if (state->outcome.code == EVD_OK && hides_candidate(call, state)) state->outcome = evd_blinded();

@@ -206,7 +206,7 @@ static struct evd_outcome prepare(struct evd_call *call, struct reconciling *sta
     struct evd_outcome outcome = refuse_bases(call, state);
     if (outcome.code != EVD_OK) return outcome;
     if (is_consensus(call, state)) evd_task_want_partners(call, &state->read, &state->partners);
-    state->comparison = evd_comparison_read(call, state->read.form);
+    state->comparison = evd_task_comparison_read(call, state->read.study, state->read.form);
     outcome = evd_candidates_read(call, state->read.task->inputs, &state->comparison);
     if (outcome.code != EVD_OK) return outcome;
     read_basis(call, request->resolution, evd_task_basis(state->read.task), false);

@@ -58,10 +58,11 @@ struct evd_compared {
 struct evd_comparison {
     evd_uuid task;                           /* salts the derived ids and the order */
     const struct evd_definition *definition; /* that rows and gold follow */
-    const struct evd_definition *pinned;     /* the newest among the candidates */
+    const struct evd_definition *pinned;     /* the newest among the candidates and `reconciled_seq` */
     const struct evd_definition *published;  /* gold may take only its options; NULL: those of `definition` */
     struct evd_form_history history;
-    int64_t mapped_seq; /* options are mapped up to this form version */
+    int64_t mapped_seq;     /* options are mapped up to this form version */
+    int64_t reconciled_seq; /* the form version that a reconciler has answered on; may be 0 */
     enum evd_comparison_rules rules;
     struct evd_candidate *candidates;
     size_t candidate_count;
