@@ -85,17 +85,18 @@ static struct candidates candidates_at(struct evd_call *call, const struct readi
     return found;
 }
 
-/* Does a reviewer owe them, or are they left to a reconciler? */
-static bool awaits_additions(struct evd_call *call, const struct reading *reading, struct candidates current) {
-    bool do_all_lack = true;
+/* Does what this candidate added wait? It does for a reviewer, and what a partial load added also for a reconciler. */
+static bool awaits_additions(struct evd_call *call, const struct reading *reading, struct candidates current,
+                             size_t at) {
+    bool is_left_to_reconciler = current.sought_seqs[at] < current.form_version_seqs[at];
     for (size_t i = 0; i < current.versions.count; i++) {
         const struct evd_lacked_additions lacked =
             evd_form_history_lacked(reading->history, reading->stamp, current.sought_seqs[i],
                                     current.sessions[i]->author, evd_call_arena(call));
         if (evd_additions_are_owed(lacked)) return true;
-        do_all_lack &= lacked.seq > 0;
+        is_left_to_reconciler &= lacked.seq > 0;
     }
-    return do_all_lack;
+    return is_left_to_reconciler;
 }
 
 static bool adds_to_input(struct evd_call *call, struct evd_uuids inputs, struct candidates current, size_t at) {
@@ -123,7 +124,7 @@ static bool has_inputs(struct evd_call *call, const struct reading *reading, str
     if (current.versions.count != inputs.count) return false;
     for (size_t i = 0; i < current.versions.count; i++)
         if (!evd_uuids_contain(inputs, current.versions.items[i]) &&
-            !(awaits_additions(call, reading, current) && adds_to_input(call, inputs, current, i)))
+            !(awaits_additions(call, reading, current, i) && adds_to_input(call, inputs, current, i)))
             return false;
     return true;
 }

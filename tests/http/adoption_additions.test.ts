@@ -79,10 +79,12 @@ const owed = async (review: Review, person: Caller): Promise<number> =>
 const checksListAdditions = async (review: Review): Promise<boolean> =>
   (await read(review, '/checks')).findings.some(({ kind }: Schemas['ReviewFinding']) => kind === 'additions');
 
-async function complete(review: Review, person: Caller, study: string, changes = {}) {
+async function complete(review: Review, person: Caller, study: string, changes = {}, more = {}) {
   const { versionId: baseVersion } = await body(person.get(review.session(study)));
   const { publishedVersion: formVersion } = await read(review, `/forms/${review.form}`);
-  await body(person.post(`${review.session(study)}/complete`, review.body(changes, { baseVersion, formVersion })));
+  await body(
+    person.post(`${review.session(study)}/complete`, review.body(changes, { baseVersion, formVersion, ...more })),
+  );
 }
 
 /** Loads the reviewer's file and finishes. Returns the cautions. */
@@ -262,26 +264,51 @@ test('where nobody is asked for a late question, a load that lacks it becomes fi
   );
 });
 
+async function revisePolicy(review: Review, policy: object) {
+  const { publishedVersion, policyGeneration: baseGeneration } = await read(review, `/forms/${review.form}`);
+  const revision = { publishedVersion, baseGeneration, policy };
+  await posted(review.admin, `${review.path}/forms/${review.form}/policy`, revision);
+  await settled(review);
+}
+
+/** Keeps the other choices that the comparison shows. Returns the gold's state, form version and answers. */
+async function correctDesign(review: Review) {
+  const { bases, view } = await start(review.admin, taskPath(review));
+  const answers = [...(view.saved?.answers ?? []), ...choose({ design: 'cohort' }).answers!];
+  const correction = { ...bases, reason: 'Misread', resolution: { answers } };
+  await posted(review.admin, `${taskPath(review)}/task/complete`, correction);
+  const gold: Schemas['GoldView'] = await body(review.admin.get(`${taskPath(review)}/gold`));
+  return [gold.state, gold.formVersion, Object.fromEntries(gold.answers.map((each) => [each.question, each.value]))];
+}
+
 test('a correction keeps loaded answers that were final before the policy asked for additions', async () => {
   const { review, reviewer } = await Charted.of(daemon, [{ design: 'trial' }]);
   await republish(review, [...CHARTED, ...LATE], { policy: { completed: 'keepCounted' } });
   await moveIn(review, reviewer, 'studyId,funded', `${review.studies[0]},yes`);
   await approve(review);
-  const { policyGeneration: baseGeneration } = await read(review, `/forms/${review.form}`);
-  const revision = { publishedVersion: 2, baseGeneration, policy: ASK };
-  await posted(review.admin, `${review.path}/forms/${review.form}/policy`, revision);
-  await settled(review);
-
-  const { bases } = await start(review.admin, taskPath(review));
-  const correction = { ...bases, reason: 'Misread', resolution: choose({ design: 'cohort' }) };
-  await posted(review.admin, `${taskPath(review)}/task/complete`, correction);
-  const gold: Schemas['GoldView'] = await body(review.admin.get(`${taskPath(review)}/gold`));
-  assert.deepEqual(Object.fromEntries(gold.answers.map(({ question, value }) => [question, value])), {
-    design: 'cohort',
-    funded: true,
-  });
-  assert.deepEqual([gold.state, gold.formVersion, await owed(review, reviewer)], ['current', 2, 1]);
+  await revisePolicy(review, ASK);
+  assert.deepEqual(await correctDesign(review), ['current', 2, { design: 'cohort', funded: true }]);
+  assert.equal(await owed(review, reviewer), 1);
   await verified(review);
+});
+
+test('a correction keeps the reconciler’s additions after the policy has stopped asking for them', async () => {
+  const { review, reviewer } = await Charted.of(daemon, [{ design: 'trial' }]);
+  await republish(review, [...CHARTED, ...LATE], { policy: ASK });
+  await operate(review, `members/${reviewer.id}/release`, {});
+  await reconcile(review.admin, taskPath(review), choose({ funded: true }));
+  await revisePolicy(review, { completed: 'keepCounted' });
+  assert.deepEqual(await correctDesign(review), ['current', 2, { design: 'cohort', funded: true }]);
+  await verified(review);
+});
+
+test('gold that a reviewer’s own answer outdated stays so when later additions are left to a reconciler', async () => {
+  const { review, reviewer } = await Charted.of(daemon, [{ design: 'trial' }]);
+  await republish(review, [...CHARTED, LATE[0]!], { policy: { completed: 'keepCounted' } });
+  await complete(review, reviewer, review.studies[0]!, { funded: true });
+  await operate(review, `members/${reviewer.id}/release`, {});
+  await republish(review, [...CHARTED, ...LATE], { policy: ASK });
+  assert.equal((await body(review.admin.get(`${taskPath(review)}/gold`))).state, 'outdated');
 });
 
 test('final answers stay counted when a reviewer leaves after a partial load', async () => {
@@ -333,15 +360,28 @@ test('after a partial load, a colleague’s additions stay hidden and wait for t
   await verified(review);
 });
 
-test('agreement counts the question that a load left to its reviewer', async () => {
+test('agreement takes the loaded answers, and from the reviewer only those that the load left open', async () => {
   const { review, ada, ben, study } = await askedPair();
   await moveIn(review, ada, 'studyId,funded', `${study},yes`);
-  await complete(review, ben, study, { funded: true, masked: true });
-  await complete(review, ada, study, { masked: false });
+  await complete(review, ben, study, { funded: false, masked: true });
+  await republish(review, [...CHARTED, ...LATE, text('notes')], { policy: { completed: 'keepCounted' } });
+  const { answers }: Schemas['SessionView'] = await body(ada.get(review.session(study)));
+  const baseRevision = answers.find(({ question }) => question === 'funded')!.revision;
+  const changes = [
+    { question: 'funded', value: false, baseRevision },
+    { question: 'masked', value: true, baseRevision: null },
+  ];
+  await complete(review, ada, study, {}, { answers: changes });
   const { questions }: Schemas['FormAgreement'] = await read(review, `/forms/${review.form}/agreement`);
   assert.deepEqual(
-    LATE.map(({ id }) => questions.find(({ question }) => question === id)!.items),
-    [1, 1],
+    LATE.map(({ id }) => questions.find(({ question }) => question === id)!).map((each) => [
+      each.items,
+      each.percentAgreement,
+    ]),
+    [
+      [1, '0.00'],
+      [1, '100.00'],
+    ],
   );
 });
 

@@ -34,14 +34,6 @@ struct item {
     struct evd_rating *ratings;
 };
 
-/* Is the last one a load into this version's form that left some questions to it? */
-static bool ends_with_part_of(const struct history *history, const struct evd_form_session_version *version) {
-    if (history->count == 0) return false;
-    const struct evd_form_session_version *last = history->items[history->count - 1].record;
-    return last->sought_seq > 0 && evd_uuid_equal(last->session, version->session) &&
-           last->form_version_seq == version->form_version_seq;
-}
-
 /* The completed versions that are not informed. One of unknown class does not replace an independent one. */
 static void read_session(struct evd_call *call, evd_uuid session, struct history *history) {
     const struct evd_form_session_version *const *versions;
@@ -60,9 +52,8 @@ static void read_session(struct evd_call *call, evd_uuid session, struct history
         if (versions[i]->kind.value != EVD_VERSION_COMPLETE) continue;
         if (class == EVD_EXPOSURE_INDEPENDENT) independent_on = versions[i]->form_version_seq;
         struct evd_submission submission = {versions[i]->author, versions[i]->base.stamp, versions[i]};
-        if (class != EVD_EXPOSURE_INDEPENDENT && versions[i]->form_version_seq == independent_on) continue;
-        if (ends_with_part_of(history, versions[i])) history->count--;
-        EVD_LIST_PUT(evd_call_arena(call), *history, NULL, &submission);
+        if (class == EVD_EXPOSURE_INDEPENDENT || versions[i]->form_version_seq != independent_on)
+            EVD_LIST_PUT(evd_call_arena(call), *history, NULL, &submission);
     }
 }
 
@@ -118,18 +109,30 @@ static void count_rows(struct evd_call *call, evd_uuid study, const struct evd_c
         count_item(call, study, comparison, &items[i]);
 }
 
-/* Compare the independent versions on form versions after `after_seq`. Returns their oldest form version, or 0. */
-static int64_t compare_after(struct evd_call *call, evd_uuid study, struct history history, int64_t after_seq) {
+/* A partial load leaves questions to its reviewer's next version. Without it, the next comparison takes that one. */
+static bool drop_partial_loads(struct history *history, struct evd_uuids compared) {
+    const size_t count = history->count;
+    history->count = 0;
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_form_session_version *version = history->items[i].record;
+        if (version->sought_seq == 0 || !evd_uuids_contain(compared, version->base.id))
+            history->items[history->count++] = history->items[i];
+    }
+    return history->count < count;
+}
+
+/* Compare the independent versions on form versions after *after_seq, and move past them. False if there are none. */
+static bool compare_next(struct evd_call *call, evd_uuid study, struct history *history, int64_t *after_seq) {
     struct answers *state = call->state;
     struct evd_arena *arena = evd_call_arena(call);
-    struct evd_submission *selected = EVD_NEW_ARRAY(arena, struct evd_submission, history.count);
-    struct evd_uuids inputs = {EVD_NEW_ARRAY(arena, evd_uuid, history.count), 0};
+    struct evd_submission *selected = EVD_NEW_ARRAY(arena, struct evd_submission, history->count);
+    struct evd_uuids inputs = {EVD_NEW_ARRAY(arena, evd_uuid, history->count), 0};
     int64_t oldest_seq = INT64_MAX;
-    for (size_t i = 0; i < history.count; i++)
-        if (((const struct evd_form_session_version *)history.items[i].record)->form_version_seq > after_seq)
-            selected[inputs.count++] = history.items[i];
+    for (size_t i = 0; i < history->count; i++)
+        if (((const struct evd_form_session_version *)history->items[i].record)->form_version_seq > *after_seq)
+            selected[inputs.count++] = history->items[i];
     inputs.count = evd_submissions_select(selected, inputs.count, state->form->capacity->target);
-    if (inputs.count == 0) return 0;
+    if (inputs.count == 0) return false;
     for (size_t i = 0; i < inputs.count; i++) {
         const struct evd_form_session_version *version = selected[i].record;
         inputs.items[i] = version->base.id;
@@ -138,12 +141,13 @@ static int64_t compare_after(struct evd_call *call, evd_uuid study, struct histo
     struct evd_comparison comparison = {.history = state->form_history, .mapped_seq = state->form->published_seq};
     struct evd_errors errors;
     state->failure = evd_candidates_read(call, inputs, &comparison).code;
-    if (state->failure != EVD_OK) return 0;
+    if (state->failure != EVD_OK) return false;
     evd_errors_init(&errors, arena);
     evd_compare(&comparison, NULL, &errors);
     count_rows(call, study, &comparison);
     state->rows += comparison.row_count;
-    return oldest_seq;
+    if (!drop_partial_loads(history, inputs)) *after_seq = oldest_seq;
+    return true;
 }
 
 static struct history visible_part(struct evd_call *call, const struct evd_study *study, struct history history) {
@@ -170,11 +174,11 @@ static void count_study(struct evd_call *call, const struct evd_study *study) {
             read_session(call, evd_study_session_id(study, call->ids.form, entry->members.items[i].reviewer), &history);
     history = visible_part(call, study, history);
     int64_t seq = 0;
-    do {
+    for (bool has_more = true; has_more;) {
         struct evd_reader_scope scope = evd_reader_scope_begin(call);
-        seq = compare_after(call, study->base.id, history, seq);
+        has_more = compare_next(call, study->base.id, &history, &seq);
         evd_reader_scope_end(call, &scope);
-    } while (seq > 0);
+    }
     evd_reader_scope_end(call, &study_scope);
 }
 
