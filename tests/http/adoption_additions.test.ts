@@ -181,6 +181,10 @@ test('an appraisal leaves the task of looking for an outcome that was listed lat
   assert.deepEqual([await owed(review, review.admin), await checksListAdditions(review)], [2, true]);
   assert.equal((await approve(review)).approved, 0);
   assert.deepEqual(await rows(), original);
+  const task = taskPath(review, original[0]!.studyId);
+  const { bases, view } = await start(review.admin, task);
+  assert.equal(view.formVersion, 1, 'the imported answers can be corrected meanwhile');
+  await posted(review.admin, `${task}/task/release`, { generation: bases.generation });
   await verified(review);
 
   for (const { studyId } of original) await complete(review, review.admin, studyId);

@@ -106,15 +106,23 @@ static int64_t renewed_generation(const struct evd_call *call) {
     return call->command->request == NULL ? 0 : ((const struct evd_editor_claim_request *)call->request)->generation;
 }
 
+/* Gold may rest on fewer candidates than the target, as an imported session's does. */
+static bool may_correct(struct evd_call *call, const struct tasking *state) {
+    const struct evd_gold_snapshot *gold;
+    EVD_WANT(call, GOLD_SNAPSHOT, state->read.task->gold, &gold);
+    evd_reader_fetch(call);
+    return gold != NULL && ((int64_t)state->inputs.count >= state->read.form->capacity->target ||
+                            evd_uuids_match(state->inputs, gold->inputs));
+}
+
 static void start_read(struct evd_call *call) {
     struct tasking *state = EVD_CALL_STATE(call, tasking);
     state->read = evd_task_read(call);
     if (state->read.study == NULL) return;
     state->inputs = evd_task_inputs_read(call, state->read.study, call->ids.form);
     /* An older daemon would take such a correction for a comparison of the additions. */
-    const bool may_correct = !evd_uuid_is_nil(state->read.task->gold) && evd_call_level(call) >= EVD_LEVEL_IDS &&
-                             (int64_t)state->inputs.count >= state->read.form->capacity->target;
-    state->awaits_additions = !may_correct && evd_additions_under_way_read(call, state->read.study, call->ids.form) > 0;
+    state->awaits_additions = evd_additions_under_way_read(call, state->read.study, call->ids.form) > 0 &&
+                              (evd_call_level(call) < EVD_LEVEL_IDS || !may_correct(call, state));
 }
 
 static struct evd_outcome start_refuse(struct evd_call *call) {
