@@ -24,6 +24,22 @@ test('new outcomes, subgroups and questions are additions, and new words are not
   assert.equal(added([text('country', { label: 'Nation' }), ...BEFORE.slice(1)]), '');
 });
 
+test('the additions show the earlier questions that decide whether a new one is asked', () => {
+  const when = (questionId: string) => ({ parent: { questionId, anyOf: ['yes'] } });
+  const before = [
+    text('country'),
+    text('trial', { kind: 'choice' }),
+    text('masked', { kind: 'choice', ...when('trial') }),
+  ];
+  const after = [...before, text('how', when('masked'))];
+  const tree = new FormTree(after, []);
+  const shown = after.filter(({ id }) => showsPlace(tree, additionsBetween(before, after), { question: id }));
+  assert.deepEqual(
+    shown.map(({ id }) => id),
+    ['trial', 'masked', 'how'],
+  );
+});
+
 test('the additions hide the earlier questions and outcomes', () => {
   const after = form(outcome('death'), outcome('stroke'));
   const pathOf = (element: string) => [{ question: 'outcome', element }];

@@ -54,11 +54,22 @@ const rootOf = (tree: FormTree, question: Question): string => tree.frame(questi
 export const hasNewQuestion = (tree: FormTree, { questions }: Additions, question: Question): boolean =>
   questions.some((added) => rootOf(tree, added) === rootOf(tree, question));
 
+/** Whether a new question is asked only under an answer inside this top-level question. That answer may be missing. */
+function decidesAddition(tree: FormTree, { questions }: Additions, root: string): boolean {
+  const dependsOnRoot = ({ parent }: Question): boolean => {
+    const decider = parent && tree.questions.get(parent.questionId);
+    return decider !== undefined && (rootOf(tree, decider) === root || dependsOnRoot(decider));
+  };
+  return questions.some(dependsOnRoot);
+}
+
 const listIn = (tree: FormTree, root: string) =>
   [...tree.questions.values()].find((each) => isList(each) && rootOf(tree, each) === root);
 
 export const showsRoot = (tree: FormTree, additions: Additions, root: Question): boolean =>
-  hasNewQuestion(tree, additions, root) || (additions.outcomes.length > 0 && listIn(tree, root.id) !== undefined);
+  hasNewQuestion(tree, additions, root) ||
+  decidesAddition(tree, additions, root.id) ||
+  (additions.outcomes.length > 0 && listIn(tree, root.id) !== undefined);
 
 /** An outcome that the reviewer named is shown too, because it may be the one that was added. */
 export const showsOutcome = ({ outcomes }: Additions, listed?: Option): boolean =>
@@ -68,6 +79,7 @@ export const showsOutcome = ({ outcomes }: Additions, listed?: Option): boolean 
 export function showsPlace(tree: FormTree, additions: Additions, { question: id, path }: Place): boolean {
   const question = tree.questions.get(id);
   if (!question || hasNewQuestion(tree, additions, question)) return true;
+  if (decidesAddition(tree, additions, rootOf(tree, question))) return true;
   const list = listIn(tree, rootOf(tree, question));
   if (!list || additions.outcomes.length === 0) return false;
   const chosen = tree.answerAt({ question: list.id, path: path?.slice(0, tree.frame(list).length) })?.value;

@@ -20,8 +20,10 @@ export function ToolList({ draft, catalogue, disabled }: Props) {
 
   function add(shipped: ShippedTool) {
     const { tool, displaced, questions } = withShippedTool(draft.questions, shipped, catalogue);
+    const names = displaced.map(toolName).join(' and ');
     const instead =
-      displaced.length > 0 ? `, and replaces ${displaced.map(toolName).join(' and ')} for its designs` : '';
+      names &&
+      `, and replaces ${names} for its designs. Judgements under ${names} no longer apply to studies of those designs, or without a design. To keep them, choose Edit the tool and change “Used for”`;
     draft.edit(questions);
     setReport({ text: `${toolName(tool)} is added${instead}.`, of: draft.questions });
     addButton.current?.focus();
