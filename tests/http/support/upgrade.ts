@@ -7,6 +7,7 @@ import { test, type TestContext } from 'node:test';
 import { asOperator, type Schemas } from './caller.js';
 import { Daemon } from './daemon.js';
 import { ctl } from './integrity.js';
+import { runCommand } from './mongodb.js';
 import type { Review } from './review.js';
 
 export const onMongoDB = process.env['EVIDENCED_TEST_STORE'] === 'mongodb';
@@ -75,6 +76,8 @@ export function testUpgrade(
       const daemon = await Daemon.start({ store, ...(held && { activation: 'hold' }) }, {}, directory);
       context.after(() => daemon.done());
       await run({ daemon, release, database, context });
+      // After the test's own hooks. mongod keeps some 350 files open for each database, and aborts at its limit.
+      if (onMongoDB) context.after(() => runCommand(store, { dropDatabase: 1 }, database));
     });
   }
 }
