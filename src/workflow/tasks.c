@@ -128,8 +128,20 @@ struct evd_comparison evd_comparison_read(struct evd_call *call, const struct ev
     return comparison;
 }
 
+/* The study's gold, or the one that was retracted, whose choices a reopened task may keep. */
+static const struct evd_gold_snapshot *read_last_gold(struct evd_call *call, const struct evd_study *study,
+                                                      evd_uuid form) {
+    const struct evd_gold_snapshot *gold;
+    EVD_WANT(call, GOLD_SNAPSHOT, evd_task_find(study, form)->retraction, &gold);
+    evd_reader_fetch(call);
+    if (gold == NULL) return read_gold(call, study, form);
+    EVD_WANT(call, GOLD_SNAPSHOT, gold->previous, &gold);
+    evd_reader_fetch(call);
+    return gold;
+}
+
 int64_t evd_reconciled_seq_read(struct evd_call *call, const struct evd_study *study, const struct evd_form *form) {
-    const struct evd_gold_snapshot *gold = form->published_seq <= 1 ? NULL : read_gold(call, study, form->base.id);
+    const struct evd_gold_snapshot *gold = form->published_seq <= 1 ? NULL : read_last_gold(call, study, form->base.id);
     if (gold == NULL || gold->form_version <= 1 || evd_uuid_is_nil(gold->saved)) return 0;
     const struct evd_form_session_version **inputs =
         EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_form_session_version *, gold->inputs.count);

@@ -40,6 +40,13 @@ test('the additions show the earlier questions that decide whether a new one is 
   );
 });
 
+test('the additions show the question that decides whether a new one’s group is asked', () => {
+  const group = text('dose', { kind: 'unit', parent: { questionId: 'trial', anyOf: ['yes'] } });
+  const before = [text('trial', { kind: 'choice' }), group];
+  const after = [...before, text('route', { unit: 'dose' })];
+  assert.equal(showsPlace(new FormTree(after, []), additionsBetween(before, after), { question: 'trial' }), true);
+});
+
 test('the additions hide the earlier questions and outcomes', () => {
   const after = form(outcome('death'), outcome('stroke'));
   const pathOf = (element: string) => [{ question: 'outcome', element }];

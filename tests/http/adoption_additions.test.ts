@@ -296,13 +296,19 @@ test('a correction keeps loaded answers that were final before the policy asked 
   await verified(review);
 });
 
-test('a correction keeps the reconciler’s additions after the policy has stopped asking for them', async () => {
+test('a correction and a reopening keep the reconciler’s additions after the policy has stopped asking for them', async () => {
   const { review, reviewer } = await Charted.of(daemon, [{ design: 'trial' }]);
   await republish(review, [...CHARTED, ...LATE], { policy: ASK });
   await operate(review, `members/${reviewer.id}/release`, {});
   await reconcile(review.admin, taskPath(review), choose({ funded: true }));
   await revisePolicy(review, { completed: 'keepCounted' });
   assert.deepEqual(await correctDesign(review), ['current', 2, { design: 'cohort', funded: true }]);
+
+  const task = taskPath(review);
+  const { id: baseGold } = await body(review.admin.get(`${task}/gold`));
+  await posted(review.admin, `${task}/gold/retract`, { baseGold, reason: 'Look again', keepResolution: true });
+  const gold = await reconcile(review.admin, task, (await start(review.admin, task)).view.saved!);
+  assert.equal(gold.answers.find(({ question }) => question === 'funded')?.value, true);
   await verified(review);
 });
 
@@ -387,6 +393,16 @@ test('agreement takes the loaded answers, and from the reviewer only those that 
       [1, '100.00'],
     ],
   );
+});
+
+test('agreement compares a partial load with the colleague’s answers on the same form version', async () => {
+  const { review, ada, ben, study } = await askedPair();
+  await complete(review, ben, study, { funded: true, masked: true });
+  await republish(review, [...CHARTED, ...LATE, text('notes')], { policy: ASK });
+  await moveIn(review, ada, 'studyId,notes', `${study},None`);
+  await complete(review, ben, study, { notes: 'None' });
+  const { questions }: Schemas['FormAgreement'] = await read(review, `/forms/${review.form}/agreement`);
+  assert.equal(questions.find(({ question }) => question === 'notes')?.items, 1);
 });
 
 test('what a load left open passes to the reconciler when the reviewers leave', async () => {

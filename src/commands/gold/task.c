@@ -375,7 +375,7 @@ const struct evd_command evd_command_assign_task = {
 static evd_uuid read_author(struct evd_call *call, const struct evd_task_reads *read, struct evd_text label) {
     struct evd_comparison *comparison = EVD_NEW(evd_call_arena(call), struct evd_comparison);
     struct evd_resolution_basis basis = evd_task_basis(read->task);
-    *comparison = evd_comparison_read(call, read->form);
+    *comparison = evd_task_comparison_read(call, read->study, read->form);
     if (evd_candidates_read(call, read->task->inputs, comparison).code != EVD_OK) return evd_uuid_nil();
     comparison->rules = evd_basis_rules(&basis);
     evd_candidates_label(comparison, evd_call_arena(call));

@@ -109,13 +109,15 @@ static void count_rows(struct evd_call *call, evd_uuid study, const struct evd_c
         count_item(call, study, comparison, &items[i]);
 }
 
-/* A partial load leaves questions to its reviewer's next version. Without it, the next comparison takes that one. */
-static bool drop_partial_loads(struct history *history, struct evd_uuids compared) {
+/* A partial load leaves questions to its reviewer's next version. Without it, the next comparison takes that one.
+ * It stays until it has met its colleagues on its own form version. */
+static bool drop_partial_loads(struct history *history, struct evd_uuids compared, int64_t compared_seq) {
     const size_t count = history->count;
     history->count = 0;
     for (size_t i = 0; i < count; i++) {
         const struct evd_form_session_version *version = history->items[i].record;
-        if (version->sought_seq == 0 || !evd_uuids_contain(compared, version->base.id))
+        if (version->sought_seq == 0 || version->form_version_seq > compared_seq ||
+            !evd_uuids_contain(compared, version->base.id))
             history->items[history->count++] = history->items[i];
     }
     return history->count < count;
@@ -146,7 +148,7 @@ static bool compare_next(struct evd_call *call, evd_uuid study, struct history *
     evd_compare(&comparison, NULL, &errors);
     count_rows(call, study, &comparison);
     state->rows += comparison.row_count;
-    if (!drop_partial_loads(history, inputs)) *after_seq = oldest_seq;
+    if (!drop_partial_loads(history, inputs, oldest_seq)) *after_seq = oldest_seq;
     return true;
 }
 

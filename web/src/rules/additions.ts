@@ -56,8 +56,10 @@ export const hasNewQuestion = (tree: FormTree, { questions }: Additions, questio
 
 /** Whether a new question is asked only under an answer inside this top-level question. That answer may be missing. */
 function decidesAddition(tree: FormTree, { questions }: Additions, root: string): boolean {
-  const dependsOnRoot = ({ parent }: Question): boolean => {
+  const dependsOnRoot = ({ parent, unit }: Question): boolean => {
+    const group = tree.questions.get(unit ?? '');
     const decider = parent && tree.questions.get(parent.questionId);
+    if (group && dependsOnRoot(group)) return true;
     return decider !== undefined && (rootOf(tree, decider) === root || dependsOnRoot(decider));
   };
   return questions.some(dependsOnRoot);
