@@ -12,14 +12,13 @@ struct evd_undo_state evd_undo_state_at(const struct evd_operation *import, cons
     for (size_t i = 0; i < count; i++) {
         const struct evd_operation *undo = undos[i];
         const bool is_stopped = undo->status.value == EVD_OPERATION_REFUSED;
+        const bool is_named = evd_uuid_equal(undo->base.id, import->undone_by);
         if (undo->requested_at > end_ms)
             has_later = true;
-        else if (evd_uuid_equal(undo->base.id, import->undone_by))
-            state.undo = undo;
-        else if (is_stopped && undo->finished_at <= end_ms)
+        else if (!is_named && is_stopped && undo->finished_at <= end_ms)
             state.was_stopped = true;
-        else if (is_stopped && state.undo == NULL)
-            state.undo = undo; /* the import named it until it was stopped */
+        else if (is_named || (is_stopped && state.undo == NULL))
+            state.undo = undo; /* the import named a stopped one until it was stopped */
     }
     state.is_running =
         state.undo != NULL && (state.undo->status.value == EVD_OPERATION_RUNNING || state.undo->finished_at > end_ms);
