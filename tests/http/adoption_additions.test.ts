@@ -305,7 +305,7 @@ test('a correction and a reopening keep the reconciler’s additions after the p
   assert.deepEqual(await correctDesign(review), ['current', 2, { design: 'cohort', funded: true }]);
 
   const task = taskPath(review);
-  const { id: baseGold } = await body(review.admin.get(`${task}/gold`));
+  const { goldId: baseGold } = await body(review.admin.get(`${task}/gold`));
   await posted(review.admin, `${task}/gold/retract`, { baseGold, reason: 'Look again', keepResolution: true });
   const gold = await reconcile(review.admin, task, (await start(review.admin, task)).view.saved!);
   assert.equal(gold.answers.find(({ question }) => question === 'funded')?.value, true);
