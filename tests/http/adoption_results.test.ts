@@ -87,8 +87,15 @@ test('a doubt is listed with what was assumed, until it is answered', async () =
   const file = ['Study,Outcome,Cases,N', 'Lund 2020,Pain,1,20', 'Berg 2019,Pain.,2,20'];
   const { changed, omissions } = await load(file, ...ANSWERS, 'dryRun=true');
   const what = 'Are “Pain” and “Pain.” one outcome? Assumed: Two outcomes (question spelling:Pain.)';
-  assert.deepEqual([changed, omissions![0]], [2, { what, count: 1, firstRow: 0 }]);
-  assert.deepEqual((await load(file, ...ANSWERS, 'answer=spelling=same')).omissions, omissions!.slice(1));
+  const gaps = {
+    what:
+      "Rows that complete a reviewer's form but leave a question unanswered. It counts as not reported, " +
+      'unless a later row or file answers it before you finish',
+    count: 2,
+    firstRow: 2,
+  };
+  assert.deepEqual([changed, omissions], [2, [{ what, count: 1, firstRow: 0 }, gaps]]);
+  assert.deepEqual((await load(file, ...ANSWERS, 'answer=spelling=same')).omissions, [gaps]);
 });
 
 test('askDoubts refuses a load until its doubts are answered', async () => {
