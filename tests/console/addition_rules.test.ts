@@ -47,6 +47,18 @@ test('the additions show the question that decides whether a new one’s group i
   assert.equal(showsPlace(new FormTree(after, []), additionsBetween(before, after), { question: 'trial' }), true);
 });
 
+test('the additions show the question that decides whether a new outcome’s group is asked', () => {
+  const parent = { questionId: 'trial', anyOf: ['yes'] };
+  const conditional = (questions: Question[]) => [
+    text('trial', { kind: 'choice' }),
+    ...questions.map((each) => (each.id === 'outcome' ? { ...each, parent } : each)),
+  ];
+  const after = conditional(form(outcome('death'), outcome('stroke')));
+  const shows = (question: string) =>
+    showsPlace(new FormTree(after, []), additionsBetween(conditional(BEFORE), after), { question });
+  assert.deepEqual([shows('trial'), shows('country')], [true, false]);
+});
+
 test('the additions hide the earlier questions and outcomes', () => {
   const after = form(outcome('death'), outcome('stroke'));
   const pathOf = (element: string) => [{ question: 'outcome', element }];

@@ -54,15 +54,16 @@ const rootOf = (tree: FormTree, question: Question): string => tree.frame(questi
 export const hasNewQuestion = (tree: FormTree, { questions }: Additions, question: Question): boolean =>
   questions.some((added) => rootOf(tree, added) === rootOf(tree, question));
 
-/** Whether a new question is asked only under an answer inside this top-level question. That answer may be missing. */
-function decidesAddition(tree: FormTree, { questions }: Additions, root: string): boolean {
+/** Whether an addition is asked only under an answer inside this top-level question. That answer may be missing. */
+function decidesAddition(tree: FormTree, { questions, outcomes }: Additions, root: string): boolean {
   const dependsOnRoot = ({ parent, unit }: Question): boolean => {
     const group = tree.questions.get(unit ?? '');
     const decider = parent && tree.questions.get(parent.questionId);
     if (group && dependsOnRoot(group)) return true;
     return decider !== undefined && (rootOf(tree, decider) === root || dependsOnRoot(decider));
   };
-  return questions.some(dependsOnRoot);
+  const lists = outcomes.length > 0 ? [...tree.questions.values()].filter(isList) : [];
+  return [...questions, ...lists.filter((list) => rootOf(tree, list) !== root)].some(dependsOnRoot);
 }
 
 const listIn = (tree: FormTree, root: string) =>
