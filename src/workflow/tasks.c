@@ -113,6 +113,17 @@ struct evd_uuids evd_task_inputs_read(struct evd_call *call, const struct evd_st
     return inputs;
 }
 
+struct evd_gold_inputs evd_gold_inputs_read(struct evd_call *call, const struct evd_gold_snapshot *gold) {
+    struct evd_gold_inputs inputs = {
+        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_form_session_version *, gold->inputs.count), 0};
+    for (size_t i = 0; i < gold->inputs.count; i++)
+        EVD_WANT(call, FORM_SESSION_VERSION, gold->inputs.items[i], &inputs.items[i]);
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < gold->inputs.count; i++)
+        if (inputs.items[i] != NULL) inputs.items[inputs.count++] = inputs.items[i];
+    return inputs;
+}
+
 struct evd_comparison evd_comparison_read(struct evd_call *call, const struct evd_form *form) {
     struct evd_comparison comparison = {.history = evd_form_history_read(call, form),
                                         .mapped_seq = form->published_seq,
@@ -142,15 +153,8 @@ static const struct evd_gold_snapshot *read_last_gold(struct evd_call *call, con
 
 int64_t evd_reconciled_seq_read(struct evd_call *call, const struct evd_study *study, const struct evd_form *form) {
     const struct evd_gold_snapshot *gold = form->published_seq <= 1 ? NULL : read_last_gold(call, study, form->base.id);
-    if (gold == NULL || gold->form_version <= 1 || evd_uuid_is_nil(gold->saved)) return 0;
-    const struct evd_form_session_version **inputs =
-        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_form_session_version *, gold->inputs.count);
-    for (size_t i = 0; i < gold->inputs.count; i++)
-        EVD_WANT(call, FORM_SESSION_VERSION, gold->inputs.items[i], &inputs[i]);
-    evd_reader_fetch(call);
-    for (size_t i = 0; i < gold->inputs.count; i++)
-        if (inputs[i] != NULL && inputs[i]->form_version_seq >= gold->form_version) return 0;
-    return gold->form_version;
+    if (gold == NULL || gold->form_version <= 1) return 0;
+    return evd_gold_reconciled_seq(gold, evd_gold_inputs_read(call, gold));
 }
 
 struct evd_comparison evd_task_comparison_read(struct evd_call *call, const struct evd_study *study,

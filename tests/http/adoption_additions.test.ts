@@ -419,6 +419,29 @@ test('what a load left open passes to the reconciler when the reviewers leave', 
   await verified(review);
 });
 
+test('a question that a reconciler looked for in the reviewer’s place is not reported', async () => {
+  const made = await Charted.of(daemon, [{ design: 'trial' }, { design: 'trial' }]);
+  const { review, reviewer } = made;
+  await republish(review, [...CHARTED, ...LATE], { policy: ASK });
+  await operate(review, `members/${reviewer.id}/release`, {});
+  await reconcile(review.admin, taskPath(review), choose({ funded: true }));
+  assert.deepEqual(cellsOf(await made.count(by('masked'))), ['Not reported: A0', 'Not sought: A1']);
+});
+
+test('the methods count a load beside a colleague’s additions, and do not call it independent', async () => {
+  const { review, ada, ben, study } = await askedPair();
+  const methods = async () => textOf(await manuscriptOf(review), 'collection');
+  assert.match(await methods(), /The reviewers worked independently/);
+  await moveIn(review, ada, 'studyId,funded', `${study},yes`);
+  await complete(review, ben, study, { funded: true, masked: true });
+  await operate(review, `members/${ada.id}/release`, {});
+  await reconcile(review.admin, taskPath(review), choose({ masked: true }));
+  const text = await methods();
+  assert.match(text, /For 1 study, they were extracted by one reviewer, and compared with an imported file where/);
+  assert.match(text, /It is not recorded whether a reviewer had seen a colleague's answers/);
+  assert.doesNotMatch(text, /worked independently/);
+});
+
 test('a load lacks no late question that does not apply, and a blank cell lacks one that does', async () => {
   const { review, reviewer } = await Charted.of(daemon, [{ design: 'trial' }, { design: 'cohort' }]);
   const late: Schemas['QuestionInput'][] = [

@@ -3,6 +3,7 @@
 #define EVIDENCED_WORKFLOW_TASKS_H
 
 #include "evidenced/domain/reconciliation/comparison.h"
+#include "evidenced/domain/reconciliation/gold_versions.h"
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/effects/notice.h"
 #include "evidenced/workflow/study_update.h"
@@ -24,10 +25,13 @@ int64_t evd_additions_under_way_read(struct evd_call *call, const struct evd_stu
  */
 struct evd_uuids evd_task_inputs_read(struct evd_call *call, const struct evd_study *study, evd_uuid form);
 
+/** The session versions that the gold was made from. One that is missing from the store is left out. */
+struct evd_gold_inputs evd_gold_inputs_read(struct evd_call *call, const struct evd_gold_snapshot *gold);
+
 /** A comparison for new gold: under the form's mappings, and the options of its published version. */
 struct evd_comparison evd_comparison_read(struct evd_call *call, const struct evd_form *form);
 
-/** The form version of the study's gold, if a reconciler took it beyond that of every candidate. Else 0. */
+/** evd_gold_reconciled_seq of the study's last gold, or 0. */
 int64_t evd_reconciled_seq_read(struct evd_call *call, const struct evd_study *study, const struct evd_form *form);
 
 /** evd_comparison_read for a study's next gold, which must keep room for the answers that only a reconciler gave. */

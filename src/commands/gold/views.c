@@ -89,22 +89,6 @@ static struct evd_outcome gold_refuse(struct evd_call *call) {
                               : EVD_STORE_IS_CORRUPT);
 }
 
-/* The oldest version after which a load left something open in one of the candidates; 0: none. */
-static int64_t read_sought_seq(struct evd_call *call, const struct evd_gold_snapshot *gold) {
-    if (gold == NULL || gold->form_version <= 1) return 0;
-    const struct evd_form_session_version **inputs =
-        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_form_session_version *, gold->inputs.count);
-    for (size_t i = 0; i < gold->inputs.count; i++)
-        EVD_WANT(call, FORM_SESSION_VERSION, gold->inputs.items[i], &inputs[i]);
-    evd_reader_fetch(call);
-    int64_t oldest_seq = 0;
-    for (size_t i = 0; i < gold->inputs.count; i++) {
-        const int64_t seq = inputs[i] == NULL ? 0 : inputs[i]->sought_seq;
-        if (seq > 0 && (oldest_seq == 0 || seq < oldest_seq)) oldest_seq = seq;
-    }
-    return oldest_seq;
-}
-
 static void gold_read(struct evd_call *call) {
     struct gold *state = EVD_CALL_STATE(call, gold);
     EVD_WANT(call, STUDY, call->ids.study, &state->study);
@@ -120,7 +104,8 @@ static void gold_read(struct evd_call *call) {
         EVD_WANT(call, GOLD_QUERY, task->queries.items[i], &state->queries[i]);
     evd_reader_fetch(call);
     evd_answers_read(call, &state->answers);
-    state->sought_seq = read_sought_seq(call, state->snapshot);
+    if (state->snapshot != NULL && state->snapshot->form_version > 1)
+        state->sought_seq = evd_gold_left_open_seq(evd_gold_inputs_read(call, state->snapshot));
     const struct evd_gold_subject subject = {state->study, state->snapshot, state->answers.revisions};
     state->state = evd_uuid_equal(id, task->gold) && gold_refuse(call).code == EVD_OK
                        ? *evd_gold_states_read(call, call->ids.form, UINT64_MAX, &subject, 1)

@@ -9,6 +9,12 @@ int64_t evd_sought_seq(const struct evd_form_session_version *version) {
     return version->sought_seq > 0 ? version->sought_seq : version->form_version_seq;
 }
 
+static bool was_loaded_in_part(const struct evd_answered_versions *study, int64_t seq) {
+    for (size_t i = 0; i < study->partial_loads.count; i++)
+        if (study->partial_loads.items[i].after_seq < seq && seq <= study->partial_loads.items[i].last_seq) return true;
+    return false;
+}
+
 void evd_late_items_count(struct evd_late_items *by_seq, int64_t newest_seq,
                           const struct evd_answered_versions *study) {
     assert(study->of_reviewers.count > 0 || study->imported > 0);
@@ -17,9 +23,11 @@ void evd_late_items_count(struct evd_late_items *by_seq, int64_t newest_seq,
         for (size_t i = 0; i < study->of_reviewers.count; i++)
             answered += study->of_reviewers.items[i] >= seq;
         if (study->imported >= seq || (study->imported == 0 && answered == study->of_reviewers.count)) continue;
-        const bool is_left_open = answered == 0 && seq <= study->loaded_in_part;
+        const bool is_left_open = was_loaded_in_part(study, seq);
         if (answered > 1)
             by_seq[seq].by_several++;
+        else if (is_left_open && answered == 1)
+            by_seq[seq].by_one_and_file++;
         else if (is_left_open && study->reconciled < seq)
             by_seq[seq].by_file_in_part++;
         else if (!is_left_open && study->loaded_after < seq && seq <= study->loaded)
@@ -34,8 +42,8 @@ void evd_late_items_count(struct evd_late_items *by_seq, int64_t newest_seq,
 }
 
 int64_t evd_late_items_study_count(const struct evd_late_items *items) {
-    return items->by_several + items->by_one + items->by_file + items->by_file_in_part + items->by_reconciler +
-           items->by_nobody;
+    return items->by_several + items->by_one + items->by_one_and_file + items->by_file + items->by_file_in_part +
+           items->by_reconciler + items->by_nobody;
 }
 
 bool evd_questions_share_shape(const struct evd_question *a, const struct evd_question *b) {

@@ -8,7 +8,12 @@
 struct evd_late_items {
     struct evd_texts labels;
     struct evd_texts required; /* the labels of earlier questions that it made required */
-    int64_t by_several, by_one, by_file, by_file_in_part, by_reconciler, by_nobody;
+    int64_t by_several, by_one, by_one_and_file, by_file, by_file_in_part, by_reconciler, by_nobody;
+};
+
+/* A file answered only some of what these versions of the form added. */
+struct evd_partial_load {
+    int64_t after_seq, last_seq;
 };
 
 /* The versions of the form that a study's final answers rest on. */
@@ -19,8 +24,11 @@ struct evd_answered_versions {
     } of_reviewers;               /* one for each */
     int64_t imported;             /* that of its imported answers, or 0 */
     int64_t loaded_after, loaded; /* a file added the answers of the versions after the first, up to the second */
-    int64_t loaded_in_part;       /* the newest on which a file completed a form without some of the additions, or 0 */
-    int64_t reconciled;           /* the one whose additions were left to its reconciler, or 0 */
+    struct {
+        struct evd_partial_load *items;
+        size_t count;
+    } partial_loads;
+    int64_t reconciled; /* the one whose additions were left to its reconciler, or 0 */
 };
 
 /** The newest version of the form whose every outcome and question was sought for these answers. */

@@ -2,6 +2,7 @@
 
 #include "evidenced/base/array.h"
 #include "evidenced/domain/screening/screening.h"
+#include "evidenced/domain/sessions/exposure.h"
 #include "evidenced/records/list.h"
 
 #include <assert.h>
@@ -94,6 +95,8 @@ void evd_methods_add_gold(struct evd_methods_form *form, const struct evd_gold_s
     }
     add_work(&form->team, authors.ids, arena);
     form->moved_in += authors.has_moved_in;
+    /* Nothing is known of how answers were given in another tool. */
+    if (authors.has_moved_in) authors.worst_class = evd_exposure_worse(authors.worst_class, EVD_EXPOSURE_UNKNOWN);
     form->by_class[authors.worst_class] += authors.ids.count > 1;
     const struct evd_gold_snapshot *first = authors.settlement != NULL ? authors.settlement : gold;
     bool is_approved = evd_uuid_is_nil(first->saved);

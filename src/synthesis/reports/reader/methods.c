@@ -16,6 +16,7 @@
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/ranking_rows.h"
 #include "evidenced/workflow/screening_history.h"
+#include "evidenced/workflow/tasks.h"
 #include "synthesis/reports/reader/parts.h"
 
 #include <assert.h>
@@ -329,8 +330,10 @@ static void add_author(struct evd_call *call, const struct evd_report_methods *d
     const int64_t sought_seq = evd_sought_seq(version);
     if (import == NULL || sought_seq > import->form_version_seq)
         EVD_LIST_PUT(evd_call_arena(call), authors->versions.of_reviewers, NULL, &sought_seq);
-    if (sought_seq < version->form_version_seq && version->form_version_seq > authors->versions.loaded_in_part)
-        authors->versions.loaded_in_part = version->form_version_seq;
+    if (sought_seq < version->form_version_seq) {
+        const struct evd_partial_load load = {.after_seq = sought_seq, .last_seq = version->form_version_seq};
+        EVD_LIST_PUT(evd_call_arena(call), authors->versions.partial_loads, NULL, &load);
+    }
     if (import != NULL) {
         authors->has_import = true;
         authors->versions.imported = import->form_version_seq;
@@ -343,27 +346,36 @@ static void add_author(struct evd_call *call, const struct evd_report_methods *d
     authors->worst_class = evd_exposure_worse(authors->worst_class, read_class(call, draft, version));
 }
 
+/* A correction keeps the reconciler's additions, although the policy may have stopped asking for them. */
+static bool read_took_over_additions(struct evd_call *call, struct evd_form_history history,
+                                     const struct evd_gold_snapshot *gold, struct evd_gold_inputs inputs) {
+    const struct evd_gold_snapshot *each = gold, *previous;
+    while (!evd_gold_took_over_additions(each, inputs, history, evd_call_arena(call))) {
+        if (evd_gold_reconciled_seq(gold, inputs) == 0) return false;
+        do {
+            EVD_WANT(call, GOLD_SNAPSHOT, each->previous, &previous);
+            evd_reader_fetch(call);
+            if (previous == NULL || previous->base.stamp >= each->base.stamp) return false;
+            each = previous;
+        } while (each->retraction.size_bytes > 0);
+        if (each->form_version != gold->form_version || !evd_uuids_match(each->inputs, gold->inputs)) return false;
+    }
+    return true;
+}
+
 static struct evd_methods_authors read_authors(struct evd_call *call, const struct evd_report_methods *draft,
                                                struct evd_form_history history,
                                                const struct evd_gold_subject *subject) {
     const struct evd_gold_snapshot *gold = subject->snapshot;
     struct evd_methods_authors authors = {.worst_class = EVD_EXPOSURE_INDEPENDENT,
                                           .settlement = read_settlement(call, gold)};
-    bool are_all_excused = true;
+    const struct evd_gold_inputs inputs = evd_gold_inputs_read(call, gold);
     if (evd_step_was_joined_at(subject->study, gold->form, draft->report->request.stamp))
         authors.worst_class = EVD_EXPOSURE_UNKNOWN;
-    for (size_t i = 0; i < gold->inputs.count; i++) {
-        const struct evd_form_session_version *version;
-        EVD_WANT(call, FORM_SESSION_VERSION, gold->inputs.items[i], &version);
-        evd_reader_fetch(call);
-        if (version == NULL) continue;
-        add_author(call, draft, subject->study, version, &authors);
-        are_all_excused &= evd_form_history_lacked(history, gold->base.stamp, evd_sought_seq(version), version->author,
-                                                   evd_call_arena(call))
-                               .is_excused;
-    }
+    for (size_t i = 0; i < inputs.count; i++)
+        add_author(call, draft, subject->study, inputs.items[i], &authors);
     authors.revises_first_gold = authors.has_import && authors.ids.count == 0 && revises_first_gold(call, gold);
-    if (are_all_excused) authors.versions.reconciled = gold->form_version;
+    if (read_took_over_additions(call, history, gold, inputs)) authors.versions.reconciled = gold->form_version;
     return authors;
 }
 

@@ -18,24 +18,40 @@ END_TEST
 
 START_TEST(an_import_holds_nothing_that_was_added_after_it) {
     int64_t importer = 3;
+    struct evd_partial_load load = {.after_seq = 2, .last_seq = 3};
     struct evd_late_items by_seq[5] = {0};
     evd_late_items_count(by_seq, 4, &(struct evd_answered_versions){.of_reviewers = {&importer, 1}, .imported = 2});
     ck_assert_int_eq(evd_late_items_study_count(&by_seq[2]), 0);
     ck_assert_int_eq(by_seq[3].by_one, 1);
     ck_assert_int_eq(by_seq[4].by_nobody, 1);
     evd_late_items_count(
-        by_seq, 4, &(struct evd_answered_versions){.imported = 2, .loaded_after = 2, .loaded = 3, .loaded_in_part = 3});
+        by_seq, 4,
+        &(struct evd_answered_versions){.imported = 2, .loaded_after = 2, .loaded = 3, .partial_loads = {&load, 1}});
     ck_assert_int_eq(by_seq[3].by_file_in_part, 1);
     ck_assert_int_eq(by_seq[4].by_nobody, 2);
 }
 END_TEST
 
 START_TEST(what_a_load_left_to_the_reconciler_is_not_called_uncollected) {
+    struct evd_partial_load load = {.after_seq = 1, .last_seq = 2};
     const struct evd_answered_versions study = {
-        .imported = 1, .loaded_after = 1, .loaded = 2, .loaded_in_part = 2, .reconciled = 2};
+        .imported = 1, .loaded_after = 1, .loaded = 2, .partial_loads = {&load, 1}, .reconciled = 2};
     struct evd_late_items by_seq[3] = {0};
     evd_late_items_count(by_seq, 2, &study);
     ck_assert_int_eq(by_seq[2].by_reconciler, 1);
+}
+END_TEST
+
+START_TEST(a_reviewer_was_not_alone_on_the_versions_that_a_load_answered_in_part) {
+    int64_t seqs[] = {2, 4};
+    struct evd_partial_load load = {.after_seq = 2, .last_seq = 3};
+    struct evd_late_items by_seq[5] = {0};
+    evd_late_items_count(by_seq, 4,
+                         &(struct evd_answered_versions){.of_reviewers = {seqs, 2}, .partial_loads = {&load, 1}});
+    ck_assert_int_eq(evd_late_items_study_count(&by_seq[2]), 0);
+    ck_assert_int_eq(by_seq[3].by_one_and_file, 1);
+    ck_assert_int_eq(evd_late_items_study_count(&by_seq[3]), 1);
+    ck_assert_int_eq(by_seq[4].by_one, 1);
 }
 END_TEST
 
@@ -89,4 +105,5 @@ EVD_TEST_MAIN("domain: late items", only_an_earlier_question_that_became_and_sta
               a_study_counts_under_each_version_that_fewer_people_answered,
               an_import_holds_nothing_that_was_added_after_it,
               what_a_load_left_to_the_reconciler_is_not_called_uncollected,
+              a_reviewer_was_not_alone_on_the_versions_that_a_load_answered_in_part,
               new_outcomes_subgroups_and_groups_are_named_unless_they_were_removed_again)

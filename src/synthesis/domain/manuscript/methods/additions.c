@@ -23,6 +23,8 @@ static void add_added(const struct evd_late_items *items, struct evd_builder *bu
     const struct evd_share shares[] = {
         {"extracted by only some of the reviewers", items->by_several},
         {"extracted by one reviewer alone", items->by_one},
+        {"extracted by one reviewer, and compared with an imported file where that had an answer",
+         items->by_one_and_file},
         {"taken from an imported file", items->by_file},
         {"taken from an imported file where that had an answer, and otherwise not collected", items->by_file_in_part},
         {"left to the person who settled the answers", items->by_reconciler},
