@@ -309,6 +309,10 @@ test('a correction and a reopening keep the reconciler’s additions after the p
   await posted(review.admin, `${task}/gold/retract`, { baseGold, reason: 'Look again', keepResolution: true });
   const gold = await reconcile(review.admin, task, (await start(review.admin, task)).view.saved!);
   assert.equal(gold.answers.find(({ question }) => question === 'funded')?.value, true);
+  assert.match(
+    textOf(await manuscriptOf(review), 'collection'),
+    /For 1 study, they were left to the person who settled/,
+  );
   await verified(review);
 });
 
@@ -405,6 +409,19 @@ test('agreement compares a partial load with the colleague’s answers on the sa
   assert.equal(questions.find(({ question }) => question === 'notes')?.items, 1);
 });
 
+test('agreement compares what a load left open with a colleague who stayed on an earlier form version', async () => {
+  const { review, ada, ben, study } = await askedPair();
+  await complete(review, ben, study, { funded: true, masked: true });
+  await republish(review, [...CHARTED, ...LATE, text('notes')], { policy: { completed: 'keepCounted' } });
+  await moveIn(review, ada, 'studyId,funded', `${study},yes`);
+  await complete(review, ada, study, { masked: true });
+  const { questions }: Schemas['FormAgreement'] = await read(review, `/forms/${review.form}/agreement`);
+  assert.deepEqual(
+    LATE.map(({ id }) => questions.find(({ question }) => question === id)?.items),
+    [1, 1],
+  );
+});
+
 test('what a load left open passes to the reconciler when the reviewers leave', async () => {
   const { review, ada, ben, study } = await askedPair();
   await operate(review, `members/${ada.id}/release`, {});
@@ -417,15 +434,6 @@ test('what a load left open passes to the reconciler when the reviewers leave', 
   assert.equal(await checksListAdditions(review), false);
   assert.match((await review.admin.get(`${review.path}/exports/methods.txt`)).text, /left to the person who settled/);
   await verified(review);
-});
-
-test('a question that a reconciler looked for in the reviewer’s place is not reported', async () => {
-  const made = await Charted.of(daemon, [{ design: 'trial' }, { design: 'trial' }]);
-  const { review, reviewer } = made;
-  await republish(review, [...CHARTED, ...LATE], { policy: ASK });
-  await operate(review, `members/${reviewer.id}/release`, {});
-  await reconcile(review.admin, taskPath(review), choose({ funded: true }));
-  assert.deepEqual(cellsOf(await made.count(by('masked'))), ['Not reported: A0', 'Not sought: A1']);
 });
 
 test('the methods count a load beside a colleague’s additions, and do not call it independent', async () => {

@@ -109,18 +109,26 @@ static void count_rows(struct evd_call *call, evd_uuid study, const struct evd_c
         count_item(call, study, comparison, &items[i]);
 }
 
-/* A partial load leaves questions to its reviewer's next version. Without it, the next comparison takes that one.
- * It stays until it has met its colleagues on its own form version. */
-static bool drop_partial_loads(struct history *history, struct evd_uuids compared, int64_t compared_seq) {
-    const size_t count = history->count;
-    history->count = 0;
-    for (size_t i = 0; i < count; i++) {
-        const struct evd_form_session_version *version = history->items[i].record;
-        if (version->sought_seq == 0 || version->form_version_seq > compared_seq ||
-            !evd_uuids_contain(compared, version->base.id))
-            history->items[history->count++] = history->items[i];
+static bool has_colleague_after(struct history history, evd_uuid author, int64_t seq) {
+    for (size_t i = 0; i < history.count; i++) {
+        const struct evd_form_session_version *version = history.items[i].record;
+        if (version->form_version_seq > seq && !evd_uuid_equal(version->author, author)) return true;
     }
-    return history->count < count;
+    return false;
+}
+
+/* A partial load leaves questions to its reviewer's next version. Without it, the next comparison takes that one.
+ * It stays while it has yet to meet a colleague on a later form version. */
+static bool drop_partial_loads(struct history *history, struct evd_uuids compared, int64_t compared_seq) {
+    const struct history all = *history;
+    history->count = 0;
+    for (size_t i = 0; i < all.count; i++) {
+        const struct evd_form_session_version *version = all.items[i].record;
+        if (version->sought_seq == 0 || !evd_uuids_contain(compared, version->base.id) ||
+            (version->form_version_seq > compared_seq && has_colleague_after(all, version->author, compared_seq)))
+            history->items[history->count++] = all.items[i];
+    }
+    return history->count < all.count;
 }
 
 /* Compare the independent versions on form versions after *after_seq, and move past them. False if there are none. */
