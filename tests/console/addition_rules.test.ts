@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { suggestedPolicy } from '../../web/src/pages/forms/changes.js';
 import { questionNumbers } from '../../web/src/pages/forms/numbering.js';
 import { additionsBetween, describeAdditions, showsPlace } from '../../web/src/rules/additions.js';
-import { FormTree, type Question } from '../../web/src/rules/tree.js';
+import { FormTree, type Answer, type Question } from '../../web/src/rules/tree.js';
 
 const text = (id: string, more = {}) => ({ id, label: id, kind: 'text', ...more }) as Question;
 const outcome = (id: string, subgroups?: string[]) => ({ id, label: id, outcome: { type: 'events', subgroups } });
@@ -18,10 +18,45 @@ const BEFORE = form(outcome('death'));
 
 test('new outcomes, subgroups and questions are additions, and new words are not', () => {
   const added = (after: Question[]) => describeAdditions(additionsBetween(BEFORE, after));
-  assert.equal(added([...form(outcome('death'), outcome('stroke')), text('funder')]), '“stroke” and “funder”');
-  assert.equal(added(form(outcome('death', ['Men']))), '“death”');
-  assert.equal(added([text('country', { required: true }), ...BEFORE.slice(1)]), '“country”');
+  assert.equal(
+    added([...form(outcome('death'), outcome('stroke')), text('funder')]),
+    'Added to the form: “stroke” and “funder”.',
+  );
+  assert.equal(added(form(outcome('death', ['Men']))), 'Added to the form: “death”.');
+  assert.equal(added([text('country', { required: true }), ...BEFORE.slice(1)]), 'Added to the form: “country”.');
   assert.equal(added([text('country', { label: 'Nation' }), ...BEFORE.slice(1)]), '');
+});
+
+test('a question under another condition is shown, but not called added', () => {
+  const parent = { questionId: 'design', anyOf: ['trial'] };
+  const before = [text('design', { kind: 'choice' }), text('masked')];
+  const after = [before[0]!, text('masked', { parent }), text('funder')];
+  const additions = additionsBetween(before, after);
+  assert.equal(
+    describeAdditions(additions),
+    'Added to the form: “funder”. 1 earlier question is now asked under another condition.',
+  );
+  assert.equal(showsPlace(new FormTree(after, []), additions, { question: 'masked' }), true);
+});
+
+test('a hidden answer is undecided only while a question above it has no answer', () => {
+  const when = (questionId: string) => ({ parent: { questionId, anyOf: ['yes'] } });
+  const questions = [
+    text('trial', { kind: 'choice' }),
+    text('masked', { kind: 'choice', ...when('trial') }),
+    text('how', when('masked')),
+    text('dose', { kind: 'unit', ...when('trial') }),
+    text('route', { unit: 'dose' }),
+  ];
+  const how = { question: 'how', value: 'Placebo' };
+  const route = { question: 'route', path: [{ question: 'dose', element: 'a' }], value: 'Oral' };
+  const trial = (value: string) => ({ question: 'trial', value });
+  const undecided = (...answers: Answer[]) => new FormTree(questions, answers).undecided.map(({ id }) => id);
+  assert.deepEqual(undecided(how), ['trial']);
+  assert.deepEqual(undecided(route), ['trial']);
+  assert.deepEqual(undecided(how, trial('yes')), ['masked']);
+  assert.deepEqual(undecided(how, route, trial('no')), []);
+  assert.deepEqual(undecided({ question: 'removed', value: 'x' }), []);
 });
 
 test('the additions show the earlier questions that decide whether a new one is asked', () => {

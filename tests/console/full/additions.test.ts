@@ -4,8 +4,9 @@ import type { Page } from 'playwright-core';
 import { External } from '../../http/support/adoption.js';
 import type { Caller, Schemas } from '../../http/support/caller.js';
 import { Charted, CHARTED } from '../../http/support/counts.js';
-import { approve } from '../../http/support/gold.js';
+import { approve, taskPath } from '../../http/support/gold.js';
 import { analyseAll } from '../../http/support/grade.js';
+import { operate } from '../../http/support/merging.js';
 import { read, republish, settled } from '../../http/support/publishing.js';
 import { cells, complete, exported, outcomeTables, type OutcomeTable } from '../../http/support/results.js';
 import { Review } from '../../http/support/review.js';
@@ -222,6 +223,45 @@ story('the reconciler’s additions also show a question that a load left open',
   await sees(page, 'Added to the form: “Funded”, “Masked” and “Registered”.');
   await question(page, 'Masked').waitFor();
   assert.equal(await question(page, 'Country').count(), 0);
+});
+
+/** The study has a country but no design. Then the country is asked only of trials. */
+async function askedOnlyOfTrials() {
+  const { review, reviewer } = await Charted.of(daemon, [{ country: 'no' }]);
+  const parent = { questionId: 'design', anyOf: ['trial'] };
+  const questions = CHARTED.map((each) => (each.id === 'country' ? { ...each, parent } : each));
+  await republish(review, [...questions, LATE[0]!], { policy: { completed: 'keepCounted', askAdditions: true } });
+  return { review, reviewer };
+}
+
+story('an answer under a new condition is kept by answering the question that decides it', async () => {
+  const { review, reviewer } = await askedOnlyOfTrials();
+  const page = await show(review, reviewer, `additions/${review.stage}`);
+  await sees(page, 'Added to the form: “Funded”. 1 earlier question is now asked under another condition.');
+  await sees(page, 'Answer “Design” first. That decides whether these answers still apply.');
+  await audit(page, 'additions-undecided');
+  await page.getByRole('button', { name: 'Remove them' }).click();
+  await sees(page.getByRole('alertdialog'), 'Remove these answers without answering “Design”?');
+  await page.getByRole('button', { name: 'Cancel' }).click();
+  await page.getByLabel('Trial', { exact: true }).check();
+  await click(page, 'Complete');
+  await sees(page, 'You have nothing more to add');
+  const { answers }: Schemas['SessionView'] = await body(reviewer.get(review.session()));
+  assert.deepEqual(answers.map(({ question }) => question).sort(), ['country', 'design']);
+});
+
+story('Finalise asks before it drops an answer whose condition is unanswered', async () => {
+  const { review, reviewer } = await askedOnlyOfTrials();
+  await operate(review, `members/${reviewer.id}/release`, {});
+  const page = await show(review, review.admin, `reconcile/${review.stage}/${review.studies[0]}`);
+  await page.getByRole('button', { name: 'Finalise', exact: true }).click();
+  await sees(page.getByRole('alertdialog'), 'Without an answer to “Design”, 1 answer will be removed.');
+  await page.getByRole('button', { name: 'Cancel' }).click();
+  await page.getByLabel('Trial', { exact: true }).check();
+  await click(page, 'Finalise');
+  await page.waitForURL(/comparisons/);
+  const gold: Schemas['GoldView'] = await body(review.admin.get(`${taskPath(review)}/gold`));
+  assert.deepEqual(gold.answers.map(({ question }) => question).sort(), ['country', 'design']);
 });
 
 story('after a late outcome, an old number is corrected at once, and agreeing additions take one step', async () => {

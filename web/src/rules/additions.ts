@@ -1,10 +1,13 @@
 // What a later version of a form adds for a study that is already extracted. Pure.
 import type { Place } from '@evidenced/client';
-import type { FormTree, Option, Question } from './tree';
+import { count } from './format';
+import { quotedLabels, type FormTree, type Option, type Question } from './tree';
 
 export type Additions = {
   /** The questions that are new, or whose earlier answers no longer suffice. */
   questions: Question[];
+  /** Those of `questions` that only have another condition. */
+  reconditioned: Question[];
   /** The listed outcomes that are new, or have a new subgroup. */
   outcomes: Option[];
 };
@@ -19,26 +22,38 @@ export const addedOutcomes = (before: Option[], after: Option[]): Option[] =>
     return !old || outcome?.subgroups?.some((name) => !old.outcome?.subgroups?.includes(name));
   });
 
-const shapeOf = ({ kind, split, target, unit, parent }: Question) =>
-  JSON.stringify([kind, Boolean(split), target, unit, parent]);
+const shapeOf = ({ kind, split, target, unit }: Question) => JSON.stringify([kind, Boolean(split), target, unit]);
 
 export function additionsBetween(before: Question[], after: Question[]): Additions {
   const earlier = new Map(before.map((question) => [question.id, question]));
+  const isNew = (question: Question) => {
+    const old = earlier.get(question.id);
+    return !old || shapeOf(old) !== shapeOf(question) || (question.required && !old.required);
+  };
+  const questions = after.filter(
+    (question) =>
+      isNew(question) || JSON.stringify(question.parent) !== JSON.stringify(earlier.get(question.id)!.parent),
+  );
   return {
-    questions: after.filter((question) => {
-      const old = earlier.get(question.id);
-      return !old || shapeOf(old) !== shapeOf(question) || (question.required && !old.required);
-    }),
+    questions,
+    reconditioned: questions.filter((question) => !isNew(question)),
     outcomes: addedOutcomes(outcomesOf(before), outcomesOf(after)),
   };
 }
 
 export const hasAdditions = ({ questions, outcomes }: Additions): boolean => questions.length + outcomes.length > 0;
 
-/** Names a new group, but not the questions inside it. */
-export function describeAdditions({ questions, outcomes }: Additions): string {
-  const outermost = questions.filter(({ unit }) => !questions.some(({ id }) => id === unit));
-  return new Intl.ListFormat('en-GB').format([...outcomes, ...outermost].map(({ label }) => `“${label}”`));
+/** In sentences. Names a new group, but not the questions inside it. */
+export function describeAdditions({ questions, reconditioned, outcomes }: Additions): string {
+  const added = questions.filter((question) => !reconditioned.includes(question));
+  const named = [...outcomes, ...added.filter(({ unit }) => !added.some(({ id }) => id === unit))];
+  return [
+    named.length > 0 && `Added to the form: ${quotedLabels(named)}.`,
+    reconditioned.length > 0 &&
+      `${count(reconditioned.length, 'earlier question is', 'earlier questions are')} now asked under another condition.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
 }
 
 /** The published list's units and subgroups apply to every version, so a form on an earlier one shows them too. */

@@ -36,6 +36,9 @@ export const isBelow = (place: Place, { question, path }: Place): boolean =>
     (step, depth) => step.question === place.path?.[depth]?.question && step.element === place.path[depth].element,
   );
 
+export const quotedLabels = (items: { label: string }[]): string =>
+  new Intl.ListFormat('en-GB').format(items.map(({ label }) => `“${label}”`));
+
 export const compareNames = new Intl.Collator('en', { numeric: true }).compare;
 
 const TIME_ORDERED_ID = /^.{14}7/;
@@ -175,6 +178,25 @@ export class FormTree {
     return (
       question !== undefined && hasElements(question) === Boolean(elementOf(place)) && this.#asked.has(nodeKeyOf(place))
     );
+  }
+
+  /** For a place that is not asked: the asked question that has no answer yet, and whose answer could bring it back. */
+  undecidedAbove({ question: id, path }: Place): Question | undefined {
+    const question = this.questions.get(id);
+    for (const aboveId of [question?.parent?.questionId, question?.unit]) {
+      const above = this.questions.get(aboveId ?? '');
+      if (!above) continue;
+      const place = { question: above.id, path: path?.slice(0, this.frame(above).length) };
+      const node = this.#asked.get(keyOf(place));
+      const undecided = node ? !hasElements(above) && !node.answer && above : this.undecidedAbove(place);
+      if (undecided) return undecided;
+    }
+    return undefined;
+  }
+
+  /** The questions that must be answered before one can tell whether the leftovers apply. */
+  get undecided(): Question[] {
+    return [...new Set(this.leftovers.flatMap((answer) => this.undecidedAbove(answer) ?? []))];
   }
 
   label(place: Place): string {

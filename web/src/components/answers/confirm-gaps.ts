@@ -1,5 +1,6 @@
 // The questions before a form is handed in with gaps that the daemon accepts.
-import type { FormTree } from '../../rules/tree';
+import { count } from '../../rules/format';
+import { quotedLabels, type FormTree } from '../../rules/tree';
 import { askToConfirm } from '../../ui/dialog';
 import { warningsOf, type Gap } from './gaps';
 
@@ -27,11 +28,11 @@ function aboutOmissions(gaps: Gap[]): Confirmation[] {
 function aboutDoubts(tree: FormTree, gaps: Gap[], verb: Verb): Confirmation[] {
   const doubts = gaps.filter(({ kind }) => kind === 'doubt');
   if (doubts.length === 0) return [];
-  const count = doubts.length === 1 ? '1 doubt is' : `${doubts.length} doubts are`;
+  const open = doubts.length === 1 ? '1 doubt is' : `${doubts.length} doubts are`;
   const details = doubts.slice(0, MAX_LISTED).map(({ place, subject }) => `${tree.fullLabel(place)}: ${subject}`);
   return [
     {
-      question: `${count} still open. ${verb} without checking?`,
+      question: `${open} still open. ${verb} without checking?`,
       details: [...details, 'An open doubt stays in the note of its answer.'],
     },
   ];
@@ -45,4 +46,15 @@ export async function confirmGaps(tree: FormTree, verb: Verb): Promise<boolean> 
   for (const { question, details } of confirmations)
     if (!(await askToConfirm(question, `${verb} anyway`, details))) return false;
   return true;
+}
+
+/** Finalise drops the answers that are not asked, also if the question that decides them was only overlooked. */
+export async function confirmUndecided(tree: FormTree): Promise<boolean> {
+  const waiting = tree.leftovers.filter((answer) => tree.undecidedAbove(answer));
+  if (waiting.length === 0) return true;
+  return askToConfirm(
+    `Without an answer to ${quotedLabels(tree.undecided)}, ${count(waiting.length, 'answer')} will be removed. Finalise?`,
+    'Finalise anyway',
+    waiting.slice(0, MAX_LISTED).map((answer) => `${tree.fullLabel(answer)}: ${tree.describe(answer)}`),
+  );
 }

@@ -22,7 +22,7 @@ export function useAdditions(tree: FormTree, additions: Additions | undefined, n
   const note = (
     <Note>
       <span class="grow">
-        Added to the form: {describeAdditions(additions)}. {advice}
+        {describeAdditions(additions)} {advice}
       </span>
       {!isWhole.current && <Button onClick={showAll}>Show the whole form</Button>}
     </Note>

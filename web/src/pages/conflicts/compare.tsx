@@ -6,7 +6,7 @@ import { AnswerValidator } from '../../api/validation';
 import { HiddenNote } from '../../components/blinding/hidden-note';
 import { DiscardButton } from '../../components/answers/discard-button';
 import { FormOutline } from '../../components/answers/form-outline';
-import { confirmGaps } from '../../components/answers/confirm-gaps';
+import { confirmGaps, confirmUndecided } from '../../components/answers/confirm-gaps';
 import { FormToolbar } from '../../components/answers/form-toolbar';
 import { draftsClosed, holdDraft } from '../../components/answers/hold-draft';
 import { answerErrors, Questions, SubmitError } from '../../components/answers/questions';
@@ -153,6 +153,8 @@ function Editor({ stage, opened, reopen }: EditorProps) {
 
   async function publish() {
     if (!(await confirmGaps(form.tree, 'Finalise'))) return;
+    // The daemon refuses open differences, so nothing is dropped while there are any.
+    if (left.length === 0 && !(await confirmUndecided(form.tree))) return;
     await reasons.explain(withoutHidden(rows, autosave.resolution, tree), send);
   }
 

@@ -5,7 +5,7 @@ import { Failure, ok, problemOf } from '../../api/project-api';
 import { isWorkAtRisk, KEEP_TAB_OPEN } from '../../api/storage';
 import { DiscardButton } from '../../components/answers/discard-button';
 import { RemovalText } from '../../components/answers/removal-text';
-import { contentOf, FormTree, type Answer, type Question } from '../../rules/tree';
+import { contentOf, FormTree, quotedLabels, type Answer, type Question } from '../../rules/tree';
 import { LEFTOVERS_KEY } from '../../components/answers/outline';
 import { Button } from '../../ui/controls';
 import { dateTime } from '../../rules/format';
@@ -114,7 +114,8 @@ export function ConflictCopies({ draft, tree, action }: Props) {
 /** Answers to hidden questions are kept, so a wrong click on their parent costs nothing. */
 /** `removed` are the questions of earlier versions, which give the answers their wording. */
 export function LeftoverAnswers({ draft, tree, action, removed }: Props & { removed: Question[] }) {
-  const leftover = tree.leftovers;
+  const { leftovers: leftover, undecided } = tree;
+  const isUndecided = undecided.length > 0;
   const named = useMemo(
     () => (removed.length > 0 ? new FormTree([...tree.questions.values(), ...removed], tree.answers) : tree),
     [tree, removed],
@@ -122,12 +123,15 @@ export function LeftoverAnswers({ draft, tree, action, removed }: Props & { remo
   return leftover.length === 0 ? null : (
     <Note tone="warn">
       <div class="grow" data-answer={LEFTOVERS_KEY} tabIndex={-1}>
-        These answers no longer apply. Remove them before you complete the form.
+        {isUndecided
+          ? `Answer ${quotedLabels(undecided)} first. That decides whether these answers still apply.`
+          : 'These answers no longer apply. Remove them before you complete the form.'}
         <AnswerList tree={named} answers={leftover} />
       </div>
       <Button
         action={action}
         disabled={!draft.state.canEdit}
+        confirm={isUndecided ? `Remove these answers without answering ${quotedLabels(undecided)}?` : undefined}
         onClick={() => leftover.forEach((answer) => draft.withdraw(answer))}
       >
         Remove them

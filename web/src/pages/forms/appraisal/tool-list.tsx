@@ -23,7 +23,7 @@ export function ToolList({ draft, catalogue, disabled }: Props) {
     const names = displaced.map(toolName).join(' and ');
     const instead =
       names &&
-      `, and replaces ${names} for its designs. Judgements under ${names} no longer apply to studies of those designs, or without a design. To keep them, choose Edit the tool and change “Used for”`;
+      `, and replaces ${names} for its designs. A study then keeps its judgements under ${names} only if it is given one of the other designs. To change that, edit the tool’s “Used for”`;
     draft.edit(questions);
     setReport({ text: `${toolName(tool)} is added${instead}.`, of: draft.questions });
     addButton.current?.focus();
