@@ -433,6 +433,9 @@ test('what a load left open passes to the reconciler when the reviewers leave', 
   await reconcile(review.admin, taskPath(review), choose({ funded: true, masked: false }));
   assert.equal(await checksListAdditions(review), false);
   assert.match((await review.admin.get(`${review.path}/exports/methods.txt`)).text, /left to the person who settled/);
+  await revisePolicy(review, { completed: 'keepCounted' });
+  await correctDesign(review);
+  assert.match((await review.admin.get(`${review.path}/exports/methods.txt`)).text, /left to the person who settled/);
   await verified(review);
 });
 

@@ -351,7 +351,7 @@ static bool read_took_over_additions(struct evd_call *call, struct evd_form_hist
                                      const struct evd_gold_snapshot *gold, struct evd_gold_inputs inputs) {
     const struct evd_gold_snapshot *each = gold, *previous;
     while (!evd_gold_took_over_additions(each, inputs, history, evd_call_arena(call))) {
-        if (evd_gold_reconciled_seq(gold, inputs) == 0) return false;
+        if (evd_gold_reconciled_seq(gold, inputs) == 0 && evd_gold_left_open_seq(inputs) == 0) return false;
         do {
             EVD_WANT(call, GOLD_SNAPSHOT, each->previous, &previous);
             evd_reader_fetch(call);
