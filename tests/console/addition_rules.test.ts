@@ -37,6 +37,7 @@ test('a question under another condition is shown, but not called added', () => 
     'Added to the form: “funder”. 1 earlier question is now asked under another condition.',
   );
   assert.equal(showsPlace(new FormTree(after, []), additions, { question: 'masked' }), true);
+  assert.equal(describeAdditions(additionsBetween(after, before)), 'Added to the form: “masked”.');
 });
 
 test('a hidden answer is undecided only while a question above it has no answer', () => {
@@ -51,7 +52,10 @@ test('a hidden answer is undecided only while a question above it has no answer'
   const how = { question: 'how', value: 'Placebo' };
   const route = { question: 'route', path: [{ question: 'dose', element: 'a' }], value: 'Oral' };
   const trial = (value: string) => ({ question: 'trial', value });
-  const undecided = (...answers: Answer[]) => new FormTree(questions, answers).undecided.map(({ id }) => id);
+  const undecided = (...answers: Answer[]) => {
+    const tree = new FormTree(questions, answers);
+    return tree.undecidedFor(tree.leftovers).map(({ id }) => id);
+  };
   assert.deepEqual(undecided(how), ['trial']);
   assert.deepEqual(undecided(route), ['trial']);
   assert.deepEqual(undecided(how, trial('yes')), ['masked']);

@@ -56,13 +56,24 @@ test('an answer with two errors and a doubt counts once', () => {
 });
 
 test('answers to hidden and removed questions count, in a section of their own', () => {
-  const tree = treeOf({ question: 'how', value: 'By lot' }, { question: 'gone', value: 1 });
+  const tree = treeOf(
+    { question: 'trial', value: false },
+    { question: 'how', value: 'By lot' },
+    { question: 'gone', value: 1 },
+  );
   const errors = [
     { question: 'how', code: 'notApplicable' },
     { question: 'gone', code: 'unknownQuestion' },
   ];
   assert.deepEqual(outline(tree, errors), ['Answers: 2 to remove', '2 to do, 0 to check']);
   assert.equal(outlineOf(tree, errors).at(-1)!.title, 'No longer asked');
+});
+
+test('an answer under an unanswered question is not called one to remove', () => {
+  const tree = treeOf({ question: 'how', value: 'By lot' });
+  const errors = [{ question: 'how', code: 'notApplicable' }];
+  assert.deepEqual(outline(tree, errors), ['Answers: answer “Randomised” first', '1 to do, 0 to check']);
+  assert.equal(outlineOf(tree, errors).at(-1)!.title, 'Not asked yet');
 });
 
 test('a difference is listed even if its question is optional', () => {

@@ -225,21 +225,21 @@ story('the reconciler’s additions also show a question that a load left open',
   assert.equal(await question(page, 'Country').count(), 0);
 });
 
-/** The study has a country but no design. Then the country is asked only of trials. */
-async function askedOnlyOfTrials() {
-  const { review, reviewer } = await Charted.of(daemon, [{ country: 'no' }]);
+async function askCountryOnlyOfTrials(review: Review) {
   const parent = { questionId: 'design', anyOf: ['trial'] };
   const questions = CHARTED.map((each) => (each.id === 'country' ? { ...each, parent } : each));
   await republish(review, [...questions, LATE[0]!], { policy: { completed: 'keepCounted', askAdditions: true } });
-  return { review, reviewer };
 }
 
 story('an answer under a new condition is kept by answering the question that decides it', async () => {
-  const { review, reviewer } = await askedOnlyOfTrials();
+  const { review, reviewer } = await Charted.of(daemon, [{ country: 'Norway' }]);
+  await askCountryOnlyOfTrials(review);
   const page = await show(review, reviewer, `additions/${review.stage}`);
   await sees(page, 'Added to the form: “Funded”. 1 earlier question is now asked under another condition.');
   await sees(page, 'Answer “Design” first. That decides whether these answers still apply.');
   await audit(page, 'additions-undecided');
+  await click(page, 'Complete');
+  await sees(page, /^Answer “Design” first\.$/);
   await page.getByRole('button', { name: 'Remove them' }).click();
   await sees(page.getByRole('alertdialog'), 'Remove these answers without answering “Design”?');
   await page.getByRole('button', { name: 'Cancel' }).click();
@@ -251,7 +251,8 @@ story('an answer under a new condition is kept by answering the question that de
 });
 
 story('Finalise asks before it drops an answer whose condition is unanswered', async () => {
-  const { review, reviewer } = await askedOnlyOfTrials();
+  const { review, reviewer } = await Charted.of(daemon, [{ country: 'Norway' }]);
+  await askCountryOnlyOfTrials(review);
   await operate(review, `members/${reviewer.id}/release`, {});
   const page = await show(review, review.admin, `reconcile/${review.stage}/${review.studies[0]}`);
   await page.getByRole('button', { name: 'Finalise', exact: true }).click();
@@ -262,6 +263,21 @@ story('Finalise asks before it drops an answer whose condition is unanswered', a
   await page.waitForURL(/comparisons/);
   const gold: Schemas['GoldView'] = await body(review.admin.get(`${taskPath(review)}/gold`));
   assert.deepEqual(gold.answers.map(({ question }) => question).sort(), ['country', 'design']);
+});
+
+story('Finalise also asks before it drops such an answer on which the reviewers differ', async () => {
+  const review = await Review.create(daemon);
+  await review.addForm({ target: 2 }, CHARTED);
+  await review.addStudies([{ title: 'A trial' }]);
+  const pair = [await review.member('reviewer'), await review.member('reviewer')];
+  for (const [at, person] of pair.entries())
+    await body(person.post(`${review.session()}/complete`, review.body({ country: ['Norway', 'Sweden'][at]! })));
+  await askCountryOnlyOfTrials(review);
+  for (const { id } of pair) await operate(review, `members/${id}/release`, {});
+  const page = await show(review, review.admin, `reconcile/${review.stage}/${review.studies[0]}`);
+  await page.getByRole('button', { name: 'Finalise', exact: true }).click();
+  await sees(page.getByRole('alertdialog'), 'Without an answer to “Design”, 1 answer will be removed.');
+  await sees(page.getByRole('alertdialog'), 'Country: the reviewers differ');
 });
 
 story('after a late outcome, an old number is corrected at once, and agreeing additions take one step', async () => {

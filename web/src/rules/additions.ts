@@ -36,7 +36,7 @@ export function additionsBetween(before: Question[], after: Question[]): Additio
   );
   return {
     questions,
-    reconditioned: questions.filter((question) => !isNew(question)),
+    reconditioned: questions.filter((question) => question.parent && !isNew(question)),
     outcomes: addedOutcomes(outcomesOf(before), outcomesOf(after)),
   };
 }

@@ -194,9 +194,9 @@ export class FormTree {
     return undefined;
   }
 
-  /** The questions that must be answered before one can tell whether the leftovers apply. */
-  get undecided(): Question[] {
-    return [...new Set(this.leftovers.flatMap((answer) => this.undecidedAbove(answer) ?? []))];
+  /** The questions that must be answered before one can tell whether these places apply. */
+  undecidedFor(places: Place[]): Question[] {
+    return [...new Set(places.flatMap((place) => this.undecidedAbove(place) ?? []))];
   }
 
   label(place: Place): string {

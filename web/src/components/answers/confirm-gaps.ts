@@ -1,4 +1,5 @@
 // The questions before a form is handed in with gaps that the daemon accepts.
+import type { Place } from '@evidenced/client';
 import { count } from '../../rules/format';
 import { quotedLabels, type FormTree } from '../../rules/tree';
 import { askToConfirm } from '../../ui/dialog';
@@ -48,13 +49,21 @@ export async function confirmGaps(tree: FormTree, verb: Verb): Promise<boolean> 
   return true;
 }
 
-/** Finalise drops the answers that are not asked, also if the question that decides them was only overlooked. */
-export async function confirmUndecided(tree: FormTree): Promise<boolean> {
-  const waiting = tree.leftovers.filter((answer) => tree.undecidedAbove(answer));
+/**
+ * Finalise drops the answers that are not asked, also if the question that decides them was only overlooked.
+ * `disputed` are the places without a choice, which the tree therefore lacks.
+ */
+export async function confirmUndecided(tree: FormTree, disputed: Place[]): Promise<boolean> {
+  const hidden = [...tree.leftovers, ...disputed.filter((place) => !tree.answerAt(place) && !tree.asks(place))];
+  const waiting = hidden.filter((place) => tree.undecidedAbove(place));
   if (waiting.length === 0) return true;
+  const describe = (place: Place) => {
+    const answer = tree.answerAt(place);
+    return `${tree.fullLabel(place)}: ${answer ? tree.describe(answer) : 'the reviewers differ'}`;
+  };
   return askToConfirm(
-    `Without an answer to ${quotedLabels(tree.undecided)}, ${count(waiting.length, 'answer')} will be removed. Finalise?`,
+    `Without an answer to ${quotedLabels(tree.undecidedFor(waiting))}, ${count(waiting.length, 'answer')} will be removed. Finalise?`,
     'Finalise anyway',
-    waiting.slice(0, MAX_LISTED).map((answer) => `${tree.fullLabel(answer)}: ${tree.describe(answer)}`),
+    waiting.slice(0, MAX_LISTED).map(describe),
   );
 }

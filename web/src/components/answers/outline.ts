@@ -1,7 +1,7 @@
 // A form's sections with their questions and outcome tables, and the gaps in each. Pure.
 import type { AnswerError } from '../../api/validation';
 import { count } from '../../rules/format';
-import { groupBy, keyOf, nodeKeyOf, placeOf, type FormTree, type Node } from '../../rules/tree';
+import { groupBy, keyOf, nodeKeyOf, placeOf, quotedLabels, type FormTree, type Node } from '../../rules/tree';
 import { APPRAISAL_TITLE, splitBias } from './appraisal/domains';
 import type { Comparison } from './editor';
 import { gapsOf, isError, withDescendants, type Gap } from './gaps';
@@ -128,7 +128,12 @@ export function outlineOf(tree: FormTree, errors: AnswerError[], undecided = NOT
   const leftovers = byRoot.get(LEFTOVERS_KEY);
   if (!leftovers) return sections;
   const entry = { label: 'Answers', key: LEFTOVERS_KEY, isAnswered: true, ...statusOf(leftovers) };
-  return [...sections, { title: 'No longer asked', entries: [entry] }];
+  const deciding = tree.undecidedFor(tree.leftovers);
+  if (deciding.length === 0) return [...sections, { title: 'No longer asked', entries: [entry] }];
+  return [
+    ...sections,
+    { title: 'Not asked yet', entries: [{ ...entry, lacks: `answer ${quotedLabels(deciding)} first` }] },
+  ];
 }
 
 export const countsOf = (entries: Counts[]): Counts => ({

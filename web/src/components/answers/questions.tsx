@@ -128,7 +128,11 @@ export function Questions({ form, error, disabled, readOnly, hasToolbar, compari
 export function SubmitError({ error, tree }: { error: unknown; tree: FormTree }) {
   const errors = answerErrors(error);
   const elsewhere = errors.filter((found) => found.code !== 'required' && !tree.asks(found));
-  const texts = elsewhere.map((found) => (found.question ? `${tree.fullLabel(found)}: ` : '') + found.message);
+  const texts = elsewhere.map((found) => {
+    const undecided = tree.undecidedAbove(found);
+    if (undecided) return `Answer “${undecided.label}” first.`;
+    return (found.question ? `${tree.fullLabel(found)}: ` : '') + found.message;
+  });
   if (errors.length === 0) return <ErrorNote error={error} />;
   return (
     <ErrorNote error={[...new Set(texts)].slice(0, 5).join(' ') || 'Check the marked questions, then try again.'} />

@@ -27,7 +27,8 @@ import { AcceptedQueries } from './accepted-queries';
 import { FindingNote } from './finding-note';
 import { NextDifference } from './next-difference';
 import { RequestReview, type ReviewRequest } from './request-review';
-import { restored, withoutHidden, type Resolution } from '../../rules/resolution';
+import { openKeys, restored, withoutHidden, type Resolution } from '../../rules/resolution';
+import { keyOf } from '../../rules/tree';
 import { ResolutionDraft, storedName } from './resolution-draft';
 import { useComparison } from './use-comparison';
 import { useCorrection } from './use-correction';
@@ -153,8 +154,10 @@ function Editor({ stage, opened, reopen }: EditorProps) {
 
   async function publish() {
     if (!(await confirmGaps(form.tree, 'Finalise'))) return;
+    const unchosen = openKeys(rows, autosave.resolution);
+    const disputed = rows.filter((row) => unchosen.has(keyOf(row)));
     // The daemon refuses open differences, so nothing is dropped while there are any.
-    if (left.length === 0 && !(await confirmUndecided(form.tree))) return;
+    if (left.length === 0 && !(await confirmUndecided(form.tree, disputed))) return;
     await reasons.explain(withoutHidden(rows, autosave.resolution, tree), send);
   }
 

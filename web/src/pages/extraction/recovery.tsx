@@ -114,7 +114,8 @@ export function ConflictCopies({ draft, tree, action }: Props) {
 /** Answers to hidden questions are kept, so a wrong click on their parent costs nothing. */
 /** `removed` are the questions of earlier versions, which give the answers their wording. */
 export function LeftoverAnswers({ draft, tree, action, removed }: Props & { removed: Question[] }) {
-  const { leftovers: leftover, undecided } = tree;
+  const leftover = tree.leftovers;
+  const undecided = tree.undecidedFor(leftover);
   const isUndecided = undecided.length > 0;
   const named = useMemo(
     () => (removed.length > 0 ? new FormTree([...tree.questions.values(), ...removed], tree.answers) : tree),
