@@ -102,7 +102,8 @@ struct evd_uuids evd_task_inputs_read(struct evd_call *call, const struct evd_st
     int64_t added_in = evd_additions_under_way_read(call, study, form);
     if (added_in == 0 || evd_call_level(call) < EVD_LEVEL_IDS) added_in = INT64_MAX;
     const struct evd_gold_snapshot *gold = added_in == INT64_MAX ? NULL : read_gold(call, study, form);
-    const struct evd_uuids taken = gold == NULL ? (struct evd_uuids){0} : gold->inputs;
+    struct evd_uuids taken = {0};
+    if (gold != NULL) taken = gold->inputs;
     const struct sessions sessions = read_qualifying(call, study, form);
     struct evd_uuids inputs = {EVD_NEW_ARRAY(evd_call_arena(call), evd_uuid, sessions.count + 1), 0};
     for (size_t i = 0; i < sessions.count; i++) {
