@@ -420,7 +420,7 @@ test('a merge, a split and a search survive SIGKILL at each step', async () => {
         .then(send)
         .catch(() => undefined);
       // Between the last step's commit and the kill, another thread can report the finished operation.
-      if (reply) assert.deepEqual([point.split(':')[0], reply.json.status], ['commit-known', 'succeeded']);
+      if (reply) assert.deepEqual([point.split(':')[0], reply.json.status], ['step-answered', 'succeeded']);
       assert.equal(await daemon.ended(), 'SIGKILL');
     }
     await daemon.restart();
@@ -428,11 +428,12 @@ test('a merge, a split and a search survive SIGKILL at each step', async () => {
     await verified(review);
     return result;
   };
-  await crash(`studies/${b}/merge`, { into: a }, ['derived:2', 'commit-known:2']);
+  // The points count steps, not commits: a retry that resumes the operation first saves the commit of its takeover.
+  await crash(`studies/${b}/merge`, { into: a }, ['step-chosen:1', 'step-answered:1']);
   assert.deepEqual(await exported(review), ['Study 0: 1']);
-  await crash(`studies/${b}/split`, {}, ['derived:2', 'commit-known:2']);
+  await crash(`studies/${b}/split`, {}, ['step-chosen:1', 'step-answered:1']);
   assert.deepEqual([await exported(review), (await read(review, 'study-events')).items.length], [['Study 1: 1'], 4]);
-  assert.deepEqual((await crash('duplicates/find', {}, ['commit-known:2', 'commit-known:4'])).duplicates, {
+  assert.deepEqual((await crash('duplicates/find', {}, ['step-answered:1', 'step-answered:3'])).duplicates, {
     merged: 20,
     queued: 0,
   });
