@@ -63,6 +63,26 @@ test('a hidden answer is undecided only while a question above it has no answer'
   assert.deepEqual(undecided({ question: 'removed', value: 'x' }), []);
 });
 
+test('a hidden answer is not undecided if it goes whatever the missing answer is', () => {
+  const when = (questionId: string) => ({ parent: { questionId, anyOf: ['yes'] } });
+  const questions = [
+    text('trial', { kind: 'choice' }),
+    text('treated', { kind: 'choice' }),
+    text('dose', { kind: 'unit', ...when('treated') }),
+    text('masked', { unit: 'dose', ...when('trial') }),
+    text('moved', when('trial')),
+  ];
+  const path = [{ question: 'dose', element: 'a' }];
+  const dose = { question: 'dose', path, value: 'Low' };
+  const treated = (value: string) => ({ question: 'treated', value });
+  const undecided = (question: string, ...answers: Answer[]) =>
+    new FormTree(questions, [...answers, { question, path, value: 'x' }]).undecidedAbove({ question, path })?.id;
+  assert.equal(undecided('masked', treated('yes'), dose), 'trial');
+  assert.equal(undecided('masked', treated('yes')), undefined, 'its instance was left out');
+  assert.equal(undecided('masked', treated('no'), dose), undefined, 'its group is ruled out');
+  assert.equal(undecided('moved', treated('yes'), dose), undefined, 'it has left that group');
+});
+
 test('the additions show the earlier questions that decide whether a new one is asked', () => {
   const when = (questionId: string) => ({ parent: { questionId, anyOf: ['yes'] } });
   const before = [

@@ -76,6 +76,19 @@ test('an answer under an unanswered question is not called one to remove', () =>
   assert.equal(outlineOf(tree, errors).at(-1)!.title, 'Not asked yet');
 });
 
+test('an answer to a removed question is still one to remove beside such an answer', () => {
+  const tree = treeOf({ question: 'how', value: 'By lot' }, { question: 'gone', value: 1 });
+  const errors = [
+    { question: 'how', code: 'notApplicable' },
+    { question: 'gone', code: 'unknownQuestion' },
+  ];
+  assert.deepEqual(outline(tree, errors), [
+    'Answers: answer “Randomised” first',
+    'Answers: 1 to remove',
+    '2 to do, 0 to check',
+  ]);
+});
+
 test('a difference is listed even if its question is optional', () => {
   assert.deepEqual(
     outline(treeOf(), [], ({ question }) => question.id === 'setting'),

@@ -239,7 +239,7 @@ story('an answer under a new condition is kept by answering the question that de
   await sees(page, 'Answer “Design” first. That decides whether these answers still apply.');
   await audit(page, 'additions-undecided');
   await click(page, 'Complete');
-  await sees(page, /^Answer “Design” first\.$/);
+  await sees(page, 'Answer “Design”, or remove the answers that depend on it.');
   await page.getByRole('button', { name: 'Remove them' }).click();
   await sees(page.getByRole('alertdialog'), 'Remove these answers without answering “Design”?');
   await page.getByRole('button', { name: 'Cancel' }).click();

@@ -72,6 +72,9 @@ export function groupBy<T>(items: T[], key: (item: T) => string): Map<string, T[
 export const contentOf = (answer?: Edit | null): string =>
   JSON.stringify([answer?.value, answer?.notes || null, answer?.quotes ?? []]);
 
+const meets = (value: Value, anyOf: string[] = []): boolean =>
+  anyOf.length === 0 || [value].flat().some((item) => anyOf.includes(String(item)));
+
 export class FormTree {
   readonly roots: Node[];
   /** The answers to questions that are not asked. */
@@ -181,17 +184,29 @@ export class FormTree {
   }
 
   /** For a place that is not asked: the asked question that has no answer yet, and whose answer could bring it back. */
-  undecidedAbove({ question: id, path }: Place): Question | undefined {
-    const question = this.questions.get(id);
-    for (const aboveId of [question?.parent?.questionId, question?.unit]) {
-      const above = this.questions.get(aboveId ?? '');
-      if (!above) continue;
-      const place = { question: above.id, path: path?.slice(0, this.frame(above).length) };
-      const node = this.#asked.get(keyOf(place));
-      const undecided = node ? !hasElements(above) && !node.answer && above : this.undecidedAbove(place);
-      if (undecided) return undecided;
-    }
-    return undefined;
+  undecidedAbove(place: Place): Question | undefined {
+    const question = this.questions.get(place.question);
+    if (!question) return undefined;
+    const path = place.path ?? [];
+    const steps = [...this.frame(question), ...(hasElements(question) ? [question.id] : [])];
+    if (steps.length !== path.length || steps.some((id, depth) => id !== path[depth]!.question)) return undefined;
+    const obstacles = this.#obstacles(question, path);
+    return obstacles.includes(undefined) ? undefined : obstacles[0];
+  }
+
+  /** Why a question is not asked at `path`: each unanswered question, and undefined for each answer that rules it out. */
+  #obstacles({ parent, unit }: Question, path: Path): (Question | undefined)[] {
+    return [parent, { questionId: unit, anyOf: [] }].flatMap((condition) => {
+      const above = this.questions.get(condition?.questionId ?? '');
+      if (!above) return [];
+      const depth = this.frame(above).length;
+      const value = this.#valueOn(path, above);
+      if (value !== undefined && !meets(value, condition?.anyOf)) return [undefined];
+      if (!this.#asked.has(keyOf({ question: above.id, path: path.slice(0, depth) })))
+        return this.#obstacles(above, path);
+      if (!hasElements(above)) return value === undefined ? [above] : [];
+      return this.answerAt({ question: above.id, path: path.slice(0, depth + 1) }) ? [] : [undefined];
+    });
   }
 
   /** The questions that must be answered before one can tell whether these places apply. */
@@ -269,19 +284,19 @@ export class FormTree {
     return this.#frames.get(question)!;
   }
 
+  /** What decides a condition on `question` for the places on `path`. */
+  #valueOn(path: Path, question: Question): Value | undefined {
+    const depth = this.frame(question).length;
+    return hasElements(question)
+      ? path[depth]?.element
+      : this.#byNode.get(keyOf({ question: question.id, path: path.slice(0, depth) }))?.[0]?.value;
+  }
+
   #applies(question: Question, path: Path): boolean {
     const parent = this.questions.get(question.parent?.questionId ?? '');
     if (!parent) return true;
-    const depth = this.frame(parent).length,
-      anyOf = question.parent?.anyOf ?? [];
-    const value = hasElements(parent)
-      ? path[depth]?.element
-      : this.#byNode.get(keyOf({ question: parent.id, path: path.slice(0, depth) }))?.[0]?.value;
-    return (
-      value !== undefined &&
-      this.#applies(parent, path) &&
-      (anyOf.length === 0 || [value].flat().some((item) => anyOf.includes(String(item))))
-    );
+    const value = this.#valueOn(path, parent);
+    return value !== undefined && this.#applies(parent, path) && meets(value, question.parent?.anyOf);
   }
 
   #nodes(path: Path): Node[] {

@@ -32,6 +32,8 @@ export type OutlineSection = { title: string; entries: OutlineEntry[] };
 
 /** The key of the note that lists the answers to questions that are no longer asked. */
 export const LEFTOVERS_KEY = '[leftovers]';
+/** The key of the note that lists the answers whose condition has no answer yet. */
+export const WAITING_KEY = '[waiting]';
 
 /** Where the reviewers differ, and nobody has chosen yet. */
 type Undecided = Pick<Comparison, 'isOpen' | 'countOpen'>;
@@ -114,7 +116,8 @@ export function outlineOf(tree: FormTree, errors: AnswerError[], undecided = NOT
   const roots = new Set(tree.roots.map(({ question }) => question.id));
   const byRoot = groupBy(gaps, ({ kind, place }) => {
     const root = (place.path?.[0] ?? place).question;
-    return kind !== 'leftover' && roots.has(root) ? root : LEFTOVERS_KEY;
+    if (kind !== 'leftover' && roots.has(root)) return root;
+    return tree.undecidedAbove(place) ? WAITING_KEY : LEFTOVERS_KEY;
   });
   const sections: OutlineSection[] = [];
   let section: OutlineSection | undefined;
@@ -125,15 +128,13 @@ export function outlineOf(tree: FormTree, errors: AnswerError[], undecided = NOT
     section.entries.push(...entries.filter(({ isAppraisal }) => !isAppraisal));
     if (judged[0]) sections.push({ title: APPRAISAL_TITLE, entries: judged });
   }
-  const leftovers = byRoot.get(LEFTOVERS_KEY);
-  if (!leftovers) return sections;
-  const entry = { label: 'Answers', key: LEFTOVERS_KEY, isAnswered: true, ...statusOf(leftovers) };
-  const deciding = tree.undecidedFor(tree.leftovers);
-  if (deciding.length === 0) return [...sections, { title: 'No longer asked', entries: [entry] }];
-  return [
-    ...sections,
-    { title: 'Not asked yet', entries: [{ ...entry, lacks: `answer ${quotedLabels(deciding)} first` }] },
-  ];
+  const entryOf = (key: string) => ({ label: 'Answers', key, isAnswered: true, ...statusOf(byRoot.get(key)!) });
+  if (byRoot.has(WAITING_KEY)) {
+    const lacks = `answer ${quotedLabels(tree.undecidedFor(byRoot.get(WAITING_KEY)!.map(({ place }) => place)))} first`;
+    sections.push({ title: 'Not asked yet', entries: [{ ...entryOf(WAITING_KEY), lacks }] });
+  }
+  if (byRoot.has(LEFTOVERS_KEY)) sections.push({ title: 'No longer asked', entries: [entryOf(LEFTOVERS_KEY)] });
+  return sections;
 }
 
 export const countsOf = (entries: Counts[]): Counts => ({

@@ -6,7 +6,7 @@ import { isWorkAtRisk, KEEP_TAB_OPEN } from '../../api/storage';
 import { DiscardButton } from '../../components/answers/discard-button';
 import { RemovalText } from '../../components/answers/removal-text';
 import { contentOf, FormTree, quotedLabels, type Answer, type Question } from '../../rules/tree';
-import { LEFTOVERS_KEY } from '../../components/answers/outline';
+import { LEFTOVERS_KEY, WAITING_KEY } from '../../components/answers/outline';
 import { Button } from '../../ui/controls';
 import { dateTime } from '../../rules/format';
 import { useLoad, type Action } from '../../ui/hooks';
@@ -114,30 +114,40 @@ export function ConflictCopies({ draft, tree, action }: Props) {
 /** Answers to hidden questions are kept, so a wrong click on their parent costs nothing. */
 /** `removed` are the questions of earlier versions, which give the answers their wording. */
 export function LeftoverAnswers({ draft, tree, action, removed }: Props & { removed: Question[] }) {
-  const leftover = tree.leftovers;
-  const undecided = tree.undecidedFor(leftover);
-  const isUndecided = undecided.length > 0;
+  const waiting = tree.leftovers.filter((answer) => tree.undecidedAbove(answer));
+  const ruledOut = tree.leftovers.filter((answer) => !tree.undecidedAbove(answer));
+  const deciding = quotedLabels(tree.undecidedFor(waiting));
   const named = useMemo(
     () => (removed.length > 0 ? new FormTree([...tree.questions.values(), ...removed], tree.answers) : tree),
     [tree, removed],
   );
-  return leftover.length === 0 ? null : (
-    <Note tone="warn">
-      <div class="grow" data-answer={LEFTOVERS_KEY} tabIndex={-1}>
-        {isUndecided
-          ? `Answer ${quotedLabels(undecided)} first. That decides whether these answers still apply.`
-          : 'These answers no longer apply. Remove them before you complete the form.'}
-        <AnswerList tree={named} answers={leftover} />
-      </div>
-      <Button
-        action={action}
-        disabled={!draft.state.canEdit}
-        confirm={isUndecided ? `Remove these answers without answering ${quotedLabels(undecided)}?` : undefined}
-        onClick={() => leftover.forEach((answer) => draft.withdraw(answer))}
-      >
-        Remove them
-      </Button>
-    </Note>
+  const note = (key: string, answers: Answer[], advice: string, confirm?: string) =>
+    answers.length > 0 && (
+      <Note tone="warn">
+        <div class="grow" data-answer={key} tabIndex={-1}>
+          {advice}
+          <AnswerList tree={named} answers={answers} />
+        </div>
+        <Button
+          action={action}
+          disabled={!draft.state.canEdit}
+          confirm={confirm}
+          onClick={() => answers.forEach((answer) => draft.withdraw(answer))}
+        >
+          Remove them
+        </Button>
+      </Note>
+    );
+  return (
+    <>
+      {note(
+        WAITING_KEY,
+        waiting,
+        `Answer ${deciding} first. That decides whether these answers still apply.`,
+        `Remove these answers without answering ${deciding}?`,
+      )}
+      {note(LEFTOVERS_KEY, ruledOut, 'These answers no longer apply. Remove them before you complete the form.')}
+    </>
   );
 }
 
