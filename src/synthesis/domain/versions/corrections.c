@@ -12,16 +12,21 @@
  * A number is found again by what it measures, in the arm of its key: first with its unit, whose label may have been
  * corrected, and then without. Failing that, by its arm's name, by its place in the form, and last by its value.
  */
-enum { BY_ARM_KEY, BY_ANY_UNIT, BY_SUBJECT, BY_PLACE, BY_VALUE, KEYS };
+enum key { BY_ARM_KEY, BY_ANY_UNIT, BY_SUBJECT, BY_PLACE, BY_VALUE };
 
 struct number {
     const struct evd_study_result *result;
     struct evd_analysis_number *value;
-    evd_uuid keys[KEYS];
     struct number *match, *next_alike;
 };
 
+struct side {
+    const struct evd_study_data *study;
+    const struct evd_sorted_arms *sorted;
+};
+
 struct numbers {
+    struct side side;
     struct number *items;
     size_t count;
 };
@@ -41,11 +46,6 @@ static evd_uuid subject_key(const struct evd_study_result *result, const struct 
                                      value->question};
     return evd_uuid_derive("numberSubject", parts, EVD_COUNT_OF(parts));
 }
-
-struct side {
-    const struct evd_study_data *study;
-    const struct evd_sorted_arms *sorted;
-};
 
 /* An arm that has another role, as after a mix-up of names, counts as another. */
 static evd_uuid role_key(struct side side, const struct evd_study_arm *arm) {
@@ -88,40 +88,47 @@ static evd_uuid value_key(const struct evd_study_result *result, const struct ev
     return evd_uuid_derive("numberValue", parts, EVD_COUNT_OF(parts));
 }
 
+static evd_uuid key_of(struct side side, const struct number *number, enum key key) {
+    switch (key) {
+    case BY_ARM_KEY:
+    case BY_ANY_UNIT: return keyed_subject(side, number->result, number->value, key == BY_ARM_KEY);
+    case BY_SUBJECT: return subject_key(number->result, number->value);
+    case BY_PLACE: return place_key(number->value);
+    case BY_VALUE: break;
+    }
+    return value_key(number->result, number->value);
+}
+
 static struct numbers numbers_of(struct side side, struct evd_arena *scratch) {
     const struct evd_study_data *study = side.study;
-    struct numbers numbers = {0};
+    struct numbers numbers = {.side = side};
     size_t most = 0;
     for (size_t i = 0; i < study->result_count; i++)
         most += study->results[i].number_count;
     numbers.items = EVD_NEW_ARRAY(scratch, struct number, most);
     for (const struct evd_study_result *result = study->results; numbers.count < most; result++)
         for (size_t i = 0; i < result->number_count; i++)
-            numbers.items[numbers.count++] =
-                (struct number){.result = result,
-                                .value = &result->numbers[i],
-                                .keys = {[BY_ARM_KEY] = keyed_subject(side, result, &result->numbers[i], true),
-                                         [BY_ANY_UNIT] = keyed_subject(side, result, &result->numbers[i], false),
-                                         [BY_SUBJECT] = subject_key(result, &result->numbers[i]),
-                                         [BY_PLACE] = place_key(&result->numbers[i]),
-                                         [BY_VALUE] = value_key(result, &result->numbers[i])}};
+            numbers.items[numbers.count++] = (struct number){.result = result, .value = &result->numbers[i]};
     return numbers;
 }
 
-/* Numbers with one key are matched in their order. */
-static void match(struct numbers before, struct numbers after, size_t key, struct evd_arena *scratch) {
+/* Numbers with one key are matched in their order. A key costs several digests, so only unmatched numbers get one. */
+static void match(struct numbers before, struct numbers after, enum key key, struct evd_arena *scratch) {
     struct evd_uuid_map open;
     evd_uuid_map_init(&open, scratch, before.count + 1);
     for (size_t left = before.count; left > 0; left--) {
         struct number *number = &before.items[left - 1];
         if (number->match != NULL) continue;
-        number->next_alike = evd_uuid_map_get(&open, number->keys[key]);
-        evd_uuid_map_put(&open, number->keys[key], number);
+        const evd_uuid id = key_of(before.side, number, key);
+        number->next_alike = evd_uuid_map_get(&open, id);
+        evd_uuid_map_put(&open, id, number);
     }
     for (struct number *number = after.items; number < after.items + after.count; number++) {
-        struct number *earlier = number->match != NULL ? NULL : evd_uuid_map_get(&open, number->keys[key]);
+        if (number->match != NULL) continue;
+        const evd_uuid id = key_of(after.side, number, key);
+        struct number *earlier = evd_uuid_map_get(&open, id);
         if (earlier == NULL) continue;
-        evd_uuid_map_put(&open, number->keys[key], earlier->next_alike);
+        evd_uuid_map_put(&open, id, earlier->next_alike);
         earlier->match = number;
         number->match = earlier;
     }
@@ -226,7 +233,7 @@ static void compare_study(struct side earlier, struct side later, evd_uuid form,
     const struct numbers before = numbers_of(earlier, scratch), after = numbers_of(later, scratch);
     struct evd_number_correction correction = {
         .study = later.study->id, .study_label = later.study->label, .form = form};
-    for (size_t key = 0; key < KEYS; key++)
+    for (enum key key = BY_ARM_KEY; key <= BY_VALUE; key++)
         match(before, after, key, scratch);
     const struct evd_uuid_map unchanged = index_unchanged(after, scratch);
     for (const struct number *number = after.items; number < after.items + after.count; number++) {
