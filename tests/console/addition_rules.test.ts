@@ -83,6 +83,17 @@ test('a hidden answer is not undecided if it goes whatever the missing answer is
   assert.equal(undecided('moved', treated('yes'), dose), undefined, 'it has left that group');
 });
 
+test('an answer from when a question was split does not decide its condition', () => {
+  const questions = [
+    text('design', { kind: 'choice' }),
+    text('masked', { parent: { questionId: 'design', anyOf: ['trial'] } }),
+  ];
+  const old = { question: 'design', path: [{ question: 'design', element: 'cohort' }], value: 'cohort' };
+  const masked = { question: 'masked', value: 'Placebo' };
+  assert.equal(new FormTree(questions, [old, masked]).undecidedAbove(masked)?.id, 'design');
+  assert.equal(new FormTree(questions, [old, masked, { question: 'design', value: 'trial' }]).asks(masked), true);
+});
+
 test('the additions show the earlier questions that decide whether a new one is asked', () => {
   const when = (questionId: string) => ({ parent: { questionId, anyOf: ['yes'] } });
   const before = [

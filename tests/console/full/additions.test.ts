@@ -225,9 +225,10 @@ story('the reconciler’s additions also show a question that a load left open',
   assert.equal(await question(page, 'Country').count(), 0);
 });
 
-async function askCountryOnlyOfTrials(review: Review) {
+async function askCountryOnlyOfTrials(review: Review, design = {}) {
   const parent = { questionId: 'design', anyOf: ['trial'] };
-  const questions = CHARTED.map((each) => (each.id === 'country' ? { ...each, parent } : each));
+  const changes: Record<string, object> = { country: { parent }, design };
+  const questions = CHARTED.map((each) => ({ ...each, ...changes[each.id] }));
   await republish(review, [...questions, LATE[0]!], { policy: { completed: 'keepCounted', askAdditions: true } });
 }
 
@@ -248,6 +249,16 @@ story('an answer under a new condition is kept by answering the question that de
   await sees(page, 'You have nothing more to add');
   const { answers }: Schemas['SessionView'] = await body(reviewer.get(review.session()));
   assert.deepEqual(answers.map(({ question }) => question).sort(), ['country', 'design']);
+});
+
+story('answers that wait for a required question are not offered for removal', async () => {
+  const { review, reviewer } = await Charted.of(daemon, [{ country: 'Norway' }]);
+  await askCountryOnlyOfTrials(review, { required: true });
+  const page = await show(review, reviewer, `additions/${review.stage}`);
+  await sees(page, 'Answer “Design” first. That decides whether these answers still apply.');
+  await click(page, 'Complete');
+  await sees(page, /^Answer “Design” first\.$/);
+  assert.equal(await page.getByRole('button', { name: 'Remove them' }).count(), 0);
 });
 
 story('Finalise asks before it drops an answer whose condition is unanswered', async () => {

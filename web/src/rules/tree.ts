@@ -289,7 +289,7 @@ export class FormTree {
     const depth = this.frame(question).length;
     return hasElements(question)
       ? path[depth]?.element
-      : this.#byNode.get(keyOf({ question: question.id, path: path.slice(0, depth) }))?.[0]?.value;
+      : this.answerAt({ question: question.id, path: path.slice(0, depth) })?.value;
   }
 
   #applies(question: Question, path: Path): boolean {

@@ -130,6 +130,7 @@ export function SubmitError({ error, tree }: { error: unknown; tree: FormTree })
   const elsewhere = errors.filter((found) => found.code !== 'required' && !tree.asks(found));
   const texts = elsewhere.map((found) => {
     const undecided = tree.undecidedAbove(found);
+    if (undecided?.required) return `Answer “${undecided.label}” first.`;
     if (undecided) return `Answer “${undecided.label}”, or remove the answers that depend on it.`;
     return (found.question ? `${tree.fullLabel(found)}: ` : '') + found.message;
   });

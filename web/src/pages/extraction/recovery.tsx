@@ -116,37 +116,44 @@ export function ConflictCopies({ draft, tree, action }: Props) {
 export function LeftoverAnswers({ draft, tree, action, removed }: Props & { removed: Question[] }) {
   const waiting = tree.leftovers.filter((answer) => tree.undecidedAbove(answer));
   const ruledOut = tree.leftovers.filter((answer) => !tree.undecidedAbove(answer));
-  const deciding = quotedLabels(tree.undecidedFor(waiting));
+  const undecided = tree.undecidedFor(waiting);
+  const deciding = quotedLabels(undecided);
+  // A required question must be answered anyway, so removing what waits for it could only lose work.
+  const mustAnswer = undecided.some(({ required }) => required);
   const named = useMemo(
     () => (removed.length > 0 ? new FormTree([...tree.questions.values(), ...removed], tree.answers) : tree),
     [tree, removed],
   );
-  const note = (key: string, answers: Answer[], advice: string, confirm?: string) =>
-    answers.length > 0 && (
-      <Note tone="warn">
-        <div class="grow" data-answer={key} tabIndex={-1}>
-          {advice}
-          <AnswerList tree={named} answers={answers} />
-        </div>
-        <Button
-          action={action}
-          disabled={!draft.state.canEdit}
-          confirm={confirm}
-          onClick={() => answers.forEach((answer) => draft.withdraw(answer))}
-        >
-          Remove them
-        </Button>
-      </Note>
-    );
+  const removeButton = (answers: Answer[], confirm?: string) => (
+    <Button
+      action={action}
+      disabled={!draft.state.canEdit}
+      confirm={confirm}
+      onClick={() => answers.forEach((answer) => draft.withdraw(answer))}
+    >
+      Remove them
+    </Button>
+  );
   return (
     <>
-      {note(
-        WAITING_KEY,
-        waiting,
-        `Answer ${deciding} first. That decides whether these answers still apply.`,
-        `Remove these answers without answering ${deciding}?`,
+      {waiting.length > 0 && (
+        <Note tone="warn">
+          <div class="grow" data-answer={WAITING_KEY} tabIndex={-1}>
+            Answer {deciding} first. That decides whether these answers still apply.
+            <AnswerList tree={named} answers={waiting} />
+          </div>
+          {!mustAnswer && removeButton(waiting, `Remove these answers without answering ${deciding}?`)}
+        </Note>
       )}
-      {note(LEFTOVERS_KEY, ruledOut, 'These answers no longer apply. Remove them before you complete the form.')}
+      {ruledOut.length > 0 && (
+        <Note tone="warn">
+          <div class="grow" data-answer={LEFTOVERS_KEY} tabIndex={-1}>
+            These answers no longer apply. Remove them before you complete the form.
+            <AnswerList tree={named} answers={ruledOut} />
+          </div>
+          {removeButton(ruledOut)}
+        </Note>
+      )}
     </>
   );
 }
