@@ -456,6 +456,26 @@ test('an imported study is asked for additions, and keeps its numbers', async ()
   await verified(review);
 });
 
+for (const [design, estimates] of [
+  ['parallel', [0.5]],
+  ['cluster', []],
+] as const)
+  test(`an imported study whose design is first given as ${design} ${estimates.length > 0 ? 'stays in' : 'leaves'} its plot`, async () => {
+    const { review, get, results } = await importFile(
+      daemon,
+      revManFile([{ drug: 'Aspirin', rows: { Aas: [10, 20] } }]),
+    );
+    const { publishedVersionId } = await get(`/forms/${review.form}`);
+    const { questions }: { questions: Schemas['QuestionInput'][] } = await get(
+      `/forms/${review.form}/versions/${publishedVersionId}`,
+    );
+    await republish(review, [...questions, FUNDER], { policy: ASK });
+    const [{ studyId }] = (await get('/work')).items;
+    const { id } = questions.find(({ measures }) => measures === 'design')!;
+    await answer(review, review.admin, { funder: 'A charity', [id]: design }, studyId);
+    assert.deepEqual(estimatesOf((await results()).filter(({ pooled }) => pooled)), estimates);
+  });
+
 test('a unit changes only if the request says that its label was wrong, and its plot follows', async () => {
   const { review, estimate } = await finished();
   const outcomes = [{ id: 'pain', label: 'Pain', outcome: { type: 'meanSd', unit: 'NRS', direction: 'lower' } }];

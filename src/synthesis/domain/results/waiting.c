@@ -45,6 +45,11 @@ static void add_role(evd_uuid *sum, const struct evd_element *arm, struct evd_ar
     }
 }
 
+/* A study without a design is analysed as parallel groups, so saying that it has them disputes no number. */
+static bool is_assumed(enum evd_measure measure, struct evd_text value) {
+    return measure == EVD_MEASURE_DESIGN && evd_text_equal(value, EVD_TEXT("parallel"));
+}
+
 /* Everything that the result's row is made of, apart from the names in its key. */
 static void add_content(evd_uuid *sum, const struct evd_found_result *found, const struct arms *arms,
                         struct evd_arena *scratch) {
@@ -53,7 +58,7 @@ static void add_content(evd_uuid *sum, const struct evd_found_result *found, con
         const struct evd_text value = evd_measure_is_in(measure, EVD_RESULT_DESCRIPTIONS)
                                           ? result->reported->values[measure]
                                           : evd_result_reported(result, measure);
-        if (value.size_bytes > 0)
+        if (value.size_bytes > 0 && !is_assumed(measure, value))
             add_term(sum, (struct evd_text[]){evd_text_from(evd_names_measure.names[measure]), value}, 2);
     }
     /* An estimate that names no arms is taken to compare the study's only ones. */

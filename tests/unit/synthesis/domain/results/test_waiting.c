@@ -137,6 +137,7 @@ static const struct {
     {"{'o=5/t':'2 years'}", "Death T; Death U; bias"},
     {"{'o=5/unit':'VAS'}", "Death T; Death U; bias"},
     {"{'design':'cluster'}", "bias"},
+    {"{'design':null}", ALL},
     {"{'bias':'high'}", "Death T; Death U; Pain T; "},
 };
 
