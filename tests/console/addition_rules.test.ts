@@ -141,13 +141,15 @@ test('the additions hide the earlier questions and outcomes', () => {
   assert.deepEqual([shows('country'), shows('events', 'death'), shows('events', 'stroke')], [false, false, true]);
 });
 
-test('additions are asked for, unless required questions replace others', () => {
+test('additions are asked for, unless required questions replace others that mattered', () => {
   const added = { questionId: 'funder', after: text('funder', { required: true }) };
   const removed = { questionId: 'country', before: text('country') };
   const suggested = (...changes: object[]) => suggestedPolicy(changes as Parameters<typeof suggestedPolicy>[0]);
   assert.equal(suggested(added), 'askAdditions');
   assert.equal(suggested(removed), 'keepCounted');
-  assert.equal(suggested(added, removed), 'needsUpdating');
+  assert.equal(suggested(added, removed), 'askAdditions');
+  for (const mattered of [{ required: true }, { measures: 'events' }])
+    assert.equal(suggested(added, { ...removed, before: text('country', mattered) }), 'needsUpdating');
 });
 
 test('the question after the folded outcome tables has the next number', () => {

@@ -244,6 +244,12 @@ story('an answer under a new condition is kept by answering the question that de
   await page.getByRole('button', { name: 'Remove them' }).click();
   await sees(page.getByRole('alertdialog'), 'Remove these answers without answering “Design”?');
   await page.getByRole('button', { name: 'Cancel' }).click();
+  await page.getByLabel('Cohort', { exact: true }).check();
+  await click(page, 'Complete');
+  await sees(page, /^Remove the answers that no longer apply\. They are listed at the end of the form\.$/);
+  await page.getByRole('button', { name: 'Remove them' }).click();
+  await sees(page.getByRole('alertdialog'), 'Remove 1 answer? Changing an earlier choice will not undo this.');
+  await page.getByRole('button', { name: 'Cancel' }).click();
   await page.getByLabel('Trial', { exact: true }).check();
   await click(page, 'Complete');
   await sees(page, 'You have nothing more to add');

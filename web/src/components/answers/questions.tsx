@@ -132,6 +132,8 @@ export function SubmitError({ error, tree }: { error: unknown; tree: FormTree })
     const undecided = tree.undecidedAbove(found);
     if (undecided?.required) return `Answer “${undecided.label}” first.`;
     if (undecided) return `Answer “${undecided.label}”, or remove the answers that depend on it.`;
+    if (found.question && tree.answerAt(found))
+      return 'Remove the answers that no longer apply. They are listed at the end of the form.';
     return (found.question ? `${tree.fullLabel(found)}: ` : '') + found.message;
   });
   if (errors.length === 0) return <ErrorNote error={error} />;

@@ -8,7 +8,7 @@ import { RemovalText } from '../../components/answers/removal-text';
 import { contentOf, FormTree, quotedLabels, type Answer, type Question } from '../../rules/tree';
 import { LEFTOVERS_KEY, WAITING_KEY } from '../../components/answers/outline';
 import { Button } from '../../ui/controls';
-import { dateTime } from '../../rules/format';
+import { count, dateTime } from '../../rules/format';
 import { useLoad, type Action } from '../../ui/hooks';
 import { ErrorNote, Note } from '../../ui/layout';
 import { tracked } from '../../api/commands';
@@ -120,6 +120,8 @@ export function LeftoverAnswers({ draft, tree, action, removed }: Props & { remo
   const deciding = quotedLabels(undecided);
   // A required question must be answered anyway, so removing what waits for it could only lose work.
   const mustAnswer = undecided.some(({ required }) => required);
+  const hidden = ruledOut.filter(({ question }) => tree.questions.has(question));
+  const aboutHidden = `Remove ${count(ruledOut.length, 'answer')}? Changing an earlier choice will not undo this.`;
   const named = useMemo(
     () => (removed.length > 0 ? new FormTree([...tree.questions.values(), ...removed], tree.answers) : tree),
     [tree, removed],
@@ -151,7 +153,7 @@ export function LeftoverAnswers({ draft, tree, action, removed }: Props & { remo
             These answers no longer apply. Remove them before you complete the form.
             <AnswerList tree={named} answers={ruledOut} />
           </div>
-          {removeButton(ruledOut)}
+          {removeButton(ruledOut, hidden.length > 0 ? aboutHidden : undefined)}
         </Note>
       )}
     </>

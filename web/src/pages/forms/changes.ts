@@ -97,10 +97,11 @@ function narrows({ before, after }: Change, questions: Question[]): boolean {
   return !earlier?.length || anyOf.every((answer) => earlier.includes(answer));
 }
 
-/** Where required questions replace others, the earlier answers are of little use. */
+/** Where required questions replace some that were required or measured, the earlier answers are of little use. */
 export function suggestedPolicy(changes: Change[], questions: Question[] = []): Policy {
   const replaces =
-    changes.some(({ after }) => !after) && changes.some(({ before, after }) => !before && after?.required);
+    changes.some(({ before, after }) => !after && (before?.required || before?.measures)) &&
+    changes.some(({ before, after }) => !before && after?.required);
   if (replaces) return 'needsUpdating';
   const withoutNarrowing = changes.map((change) =>
     narrows(change, questions) ? { ...change, after: { ...change.after!, parent: change.before!.parent } } : change,
