@@ -214,6 +214,11 @@ export class FormTree {
     return [...new Set(places.flatMap((place) => this.undecidedAbove(place) ?? []))];
   }
 
+  /** A required question must be answered anyway, so removing the answers that wait for it could only lose work. */
+  get waitsForRequired(): boolean {
+    return this.undecidedFor(this.leftovers).some(({ required }) => required);
+  }
+
   label(place: Place): string {
     return this.questions.get(place.question)?.label ?? 'A removed question';
   }

@@ -51,14 +51,14 @@ static bool is_assumed(enum evd_measure measure, struct evd_text value) {
 }
 
 /* Everything that the result's row is made of, apart from the names in its key. */
-static void add_content(evd_uuid *sum, const struct evd_found_result *found, const struct arms *arms,
+static void add_content(evd_uuid *sum, const struct evd_found_result *found, const struct arms *arms, bool is_alone,
                         struct evd_arena *scratch) {
     const struct evd_result *result = &found->result;
     for (enum evd_measure measure = EVD_NONE_OF_measure + 1; measure < EVD_END_OF_measure; measure++) {
         const struct evd_text value = evd_measure_is_in(measure, EVD_RESULT_DESCRIPTIONS)
                                           ? result->reported->values[measure]
                                           : evd_result_reported(result, measure);
-        if (value.size_bytes > 0 && !is_assumed(measure, value))
+        if (value.size_bytes > 0 && !(is_alone && is_assumed(measure, value)))
             add_term(sum, (struct evd_text[]){evd_text_from(evd_names_measure.names[measure]), value}, 2);
     }
     /* An estimate that names no arms is taken to compare the study's only ones. */
@@ -94,7 +94,7 @@ struct results {
     struct evd_uuid_map contents; /* by id; repeated results share a sum */
 };
 
-static struct results results_of(const struct evd_effect_form *form, const struct evd_elements *elements,
+static struct results results_of(const struct evd_effect_form *form, const struct evd_elements *elements, bool is_alone,
                                  struct evd_arena *scratch) {
     const struct arms arms = arms_of(elements);
     struct results results = {0};
@@ -107,14 +107,15 @@ static struct results results_of(const struct evd_effect_form *form, const struc
             sum = EVD_NEW(scratch, evd_uuid);
             evd_uuid_map_put(&results.contents, id, sum);
         }
-        add_content(sum, &results.items[i], &arms, scratch);
+        add_content(sum, &results.items[i], &arms, is_alone, scratch);
     }
     return results;
 }
 
-static void mark_results(struct evd_waiting *waiting, const struct evd_elements *amended, struct evd_arena *scratch) {
-    const struct results before = results_of(waiting->effects, waiting->gold, scratch),
-                         after = results_of(waiting->effects, amended, scratch);
+static void mark_results(struct evd_waiting *waiting, const struct evd_elements *amended, bool is_alone,
+                         struct evd_arena *scratch) {
+    const struct results before = results_of(waiting->effects, waiting->gold, is_alone, scratch),
+                         after = results_of(waiting->effects, amended, is_alone, scratch);
     struct evd_uuid_map grown;
     evd_uuid_map_init(&grown, scratch, after.count + 1);
     for (struct evd_found_result *each = after.items; each < after.items + after.count; each++)
@@ -189,10 +190,11 @@ struct evd_waiting *evd_waiting_new(const struct evd_effect_form *effects, const
     return waiting;
 }
 
-void evd_waiting_add(struct evd_waiting *waiting, const struct evd_elements *amended, struct evd_arena *scratch) {
+void evd_waiting_add(struct evd_waiting *waiting, const struct evd_elements *amended, bool is_alone,
+                     struct evd_arena *scratch) {
     assert(amended->dataset == waiting->gold->dataset);
     struct evd_arena_mark mark = evd_arena_mark(scratch);
-    if (waiting->effects->has_results) mark_results(waiting, amended, scratch);
+    if (waiting->effects->has_results) mark_results(waiting, amended, is_alone, scratch);
     if (waiting->bias->count > 0) mark_bias_rows(waiting, amended, scratch);
     mark_questions(waiting, amended, scratch);
     evd_arena_rewind(scratch, mark);

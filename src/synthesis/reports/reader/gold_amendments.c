@@ -36,7 +36,7 @@ static void apply_shared(struct evd_candidate *candidate, struct evd_shared_corr
 
 static bool add_candidate(struct evd_waiting *waiting, const struct evd_study_naming *naming,
                           struct evd_revision_list gold, const struct evd_comparison *compared,
-                          const struct evd_candidate *now, struct evd_arena *arena) {
+                          const struct evd_candidate *now, bool is_alone, struct evd_arena *arena) {
     const struct evd_dataset *dataset = waiting->gold->dataset;
     struct evd_revision_list amended;
     struct evd_dataset_session session;
@@ -45,7 +45,7 @@ static bool add_candidate(struct evd_waiting *waiting, const struct evd_study_na
         return false;
     const struct evd_elements elements = evd_elements_of(dataset, &session, arena);
     evd_elements_identify(&elements, naming, arena);
-    evd_waiting_add(waiting, &elements, arena);
+    evd_waiting_add(waiting, &elements, is_alone, arena);
     return true;
 }
 
@@ -78,7 +78,8 @@ static bool read_in_scope(struct evd_call *call, const struct evd_gold_subject *
     for (size_t i = 0; i < current.candidate_count; i++) {
         struct evd_arena_mark mark = evd_arena_mark(evd_call_arena(call));
         apply_shared(&current.candidates[i], trust->shared[i]);
-        if (!add_candidate(waiting, naming, gold, &compared, &current.candidates[i], evd_call_arena(call)))
+        if (!add_candidate(waiting, naming, gold, &compared, &current.candidates[i], current.candidate_count == 1,
+                           evd_call_arena(call)))
             return false;
         evd_arena_rewind(evd_call_arena(call), mark);
     }

@@ -124,16 +124,23 @@ export function Questions({ form, error, disabled, readOnly, hasToolbar, compari
   );
 }
 
+type SubmitErrorProps = {
+  error: unknown;
+  tree: FormTree;
+  /** Whether the page lists the answers that are not asked. Otherwise it drops them itself. */
+  listsLeftovers?: boolean;
+};
+
 /** The failure of a Save or Complete, without repeating what is shown beside the questions. */
-export function SubmitError({ error, tree }: { error: unknown; tree: FormTree }) {
+export function SubmitError({ error, tree, listsLeftovers }: SubmitErrorProps) {
   const errors = answerErrors(error);
   const elsewhere = errors.filter((found) => found.code !== 'required' && !tree.asks(found));
-  const texts = elsewhere.map((found) => {
+  const texts = elsewhere.flatMap((found) => {
     const undecided = tree.undecidedAbove(found);
-    if (undecided?.required) return `Answer “${undecided.label}” first.`;
+    if (undecided && (!listsLeftovers || tree.waitsForRequired)) return `Answer “${undecided.label}” first.`;
     if (undecided) return `Answer “${undecided.label}”, or remove the answers that depend on it.`;
     if (found.question && tree.answerAt(found))
-      return 'Remove the answers that no longer apply. They are listed at the end of the form.';
+      return listsLeftovers ? 'Remove the answers that no longer apply. They are listed at the end of the form.' : [];
     return (found.question ? `${tree.fullLabel(found)}: ` : '') + found.message;
   });
   if (errors.length === 0) return <ErrorNote error={error} />;

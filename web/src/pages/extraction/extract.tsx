@@ -173,7 +173,7 @@ function Editor({
         {canEdit && <TableReader form={form} />}
         <FigureReader form={form} disabled={!canEdit} />
         <DraftWarnings {...shared} />
-        <SubmitError error={action.error} tree={tree} />
+        <SubmitError error={action.error} tree={tree} listsLeftovers />
         <ChangedElsewhere {...shared} shown={form.lastRead} />
         <span class="status" role="status">
           <SaveStatus state={draft.state} idle={opened.additions ? undefined : savedAs(draft.state)} />{' '}

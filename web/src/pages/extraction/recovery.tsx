@@ -116,10 +116,7 @@ export function ConflictCopies({ draft, tree, action }: Props) {
 export function LeftoverAnswers({ draft, tree, action, removed }: Props & { removed: Question[] }) {
   const waiting = tree.leftovers.filter((answer) => tree.undecidedAbove(answer));
   const ruledOut = tree.leftovers.filter((answer) => !tree.undecidedAbove(answer));
-  const undecided = tree.undecidedFor(waiting);
-  const deciding = quotedLabels(undecided);
-  // A required question must be answered anyway, so removing what waits for it could only lose work.
-  const mustAnswer = undecided.some(({ required }) => required);
+  const deciding = quotedLabels(tree.undecidedFor(waiting));
   const hidden = ruledOut.filter(({ question }) => tree.questions.has(question));
   const aboutHidden = `Remove ${count(ruledOut.length, 'answer')}? Changing an earlier choice will not undo this.`;
   const named = useMemo(
@@ -144,7 +141,7 @@ export function LeftoverAnswers({ draft, tree, action, removed }: Props & { remo
             Answer {deciding} first. That decides whether these answers still apply.
             <AnswerList tree={named} answers={waiting} />
           </div>
-          {!mustAnswer && removeButton(waiting, `Remove these answers without answering ${deciding}?`)}
+          {!tree.waitsForRequired && removeButton(waiting, `Remove these answers without answering ${deciding}?`)}
         </Note>
       )}
       {ruledOut.length > 0 && (

@@ -24,7 +24,12 @@ struct evd_waiting {
 struct evd_waiting *evd_waiting_new(const struct evd_effect_form *effects, const struct evd_bias_form *bias,
                                     const struct evd_elements *gold, struct evd_arena *arena);
 
-/** Mark what differs in `amended`, which is the gold with one reviewer's changes. Keeps nothing in `scratch`. */
-void evd_waiting_add(struct evd_waiting *waiting, const struct evd_elements *amended, struct evd_arena *scratch);
+/**
+ * Mark what differs in `amended`, which is the gold with one reviewer's changes. Keeps nothing in `scratch`.
+ * is_alone: she is the study's only reviewer. Only then do results stay if she states the design that was assumed,
+ * because their staying would tell a colleague her answer.
+ */
+void evd_waiting_add(struct evd_waiting *waiting, const struct evd_elements *amended, bool is_alone,
+                     struct evd_arena *scratch);
 
 #endif

@@ -76,7 +76,7 @@ static struct evd_elements elements_of(const struct evd_dataset *dataset, struct
 }
 
 /* The rows that are still analysed, as `outcome arm; `, and then `bias` if the judgement is. */
-static const char *analysed_after(const char *changes) {
+static const char *analysed_after(const char *changes, bool is_alone) {
     const struct evd_form_version *version = form_of(questions);
     struct evd_result_form form = {.definition = evd_definition_compile(version, &arena)};
     evd_dataset_init(&form.dataset, &arena);
@@ -93,7 +93,7 @@ static const char *analysed_after(const char *changes) {
     struct evd_result_study study = {.gold = &snapshot, .elements = elements_of(&form.dataset, gold)};
     const struct evd_elements changed = elements_of(&form.dataset, amended);
     struct evd_waiting *waiting = evd_waiting_new(&form.effects, &form.bias, &study.elements, &arena);
-    evd_waiting_add(waiting, &changed, &arena);
+    evd_waiting_add(waiting, &changed, is_alone, &arena);
     study.waiting = waiting;
     evd_result_study_tabulate(&study, &form, EVD_GOLD_OUTDATED, &arena);
 
@@ -144,10 +144,17 @@ static const struct {
 START_TEST(only_the_results_that_a_change_affects_wait) {
     for (size_t i = 0; i < EVD_COUNT_OF(cases); i++) {
         begin();
-        const char *analysed = analysed_after(cases[i].changes);
+        const char *analysed = analysed_after(cases[i].changes, true);
         ck_assert_msg(strcmp(analysed, cases[i].analysed) == 0, "%s leaves %s", cases[i].changes, analysed);
         end();
     }
+}
+END_TEST
+
+START_TEST(beside_a_colleague_every_change_of_design_waits) {
+    begin();
+    ck_assert_str_eq(analysed_after("{'design':null}", false), "bias");
+    end();
 }
 END_TEST
 
@@ -165,4 +172,5 @@ START_TEST(the_effect_of_a_change_is_unknown_in_an_instance_that_the_gold_left_o
 END_TEST
 
 EVD_TEST_MAIN("domain: waiting results", only_the_results_that_a_change_affects_wait,
+              beside_a_colleague_every_change_of_design_waits,
               the_effect_of_a_change_is_unknown_in_an_instance_that_the_gold_left_out)

@@ -23,7 +23,7 @@ export function ToolList({ draft, catalogue, disabled }: Props) {
     const names = displaced.map(toolName).join(' and ');
     const instead =
       names &&
-      `, and replaces ${names} for its designs. Judgements under ${names} then apply only to studies with one of the other designs. To change that, edit the tool’s “Used for”`;
+      `, and replaces ${names} for its designs. Judgements under ${names} no longer apply to a study that has one of those designs. To change that, edit the tool’s “Used for”`;
     draft.edit(questions);
     setReport({ text: `${toolName(tool)} is added${instead}.`, of: draft.questions });
     addButton.current?.focus();
