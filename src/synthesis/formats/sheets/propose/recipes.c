@@ -2,6 +2,8 @@
 #include "evidenced/base/array.h"
 #include "synthesis/formats/sheets/propose/propose.h"
 
+#include <assert.h>
+
 enum { MOST_MAPPED = 200 };
 
 #define HAS(set, role) (((set)&EVD_COLUMN_BIT(EVD_HOLDS_##role)) != 0)
@@ -244,6 +246,7 @@ static void add_arms(const struct writing *writing) {
     struct evd_recipe *recipe = writing->recipe;
     enum evd_side sides[EVD_SHEET_GROUPS];
     bool has_sides = false;
+    assert(recipe->arm_count == 0);
     for (size_t group = 1; group <= sheet->group_count; group++) {
         const bool is_named = has_results(writing->draft, group) ||
                               (writing->draft->columns[0][EVD_HOLDS_ESTIMATE] != NULL && is_of_pair(sheet, group));
