@@ -148,7 +148,7 @@ test('additions are asked for, unless required questions replace others that mat
   assert.equal(suggested(added), 'askAdditions');
   assert.equal(suggested(removed), 'keepCounted');
   assert.equal(suggested(added, removed), 'askAdditions');
-  for (const mattered of [{ required: true }, { measures: 'events' }])
+  for (const mattered of [{ required: true }, { measures: 'events' }, { kind: 'unit' }, { unit: 'arm' }])
     assert.equal(suggested(added, { ...removed, before: text('country', mattered) }), 'needsUpdating');
 });
 

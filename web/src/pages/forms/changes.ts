@@ -97,10 +97,12 @@ function narrows({ before, after }: Change, questions: Question[]): boolean {
   return !earlier?.length || anyOf.every((answer) => earlier.includes(answer));
 }
 
-/** Where required questions replace some that were required or measured, the earlier answers are of little use. */
+const isRemark = ({ kind, required, measures, unit }: Question) => kind === 'text' && !required && !measures && !unit;
+
+/** Where required questions replace more than remarks, the earlier answers are of little use. */
 export function suggestedPolicy(changes: Change[], questions: Question[] = []): Policy {
   const replaces =
-    changes.some(({ before, after }) => !after && (before?.required || before?.measures)) &&
+    changes.some(({ before, after }) => before && !after && !isRemark(before)) &&
     changes.some(({ before, after }) => !before && after?.required);
   if (replaces) return 'needsUpdating';
   const withoutNarrowing = changes.map((change) =>
