@@ -135,9 +135,10 @@ type SubmitErrorProps = {
 export function SubmitError({ error, tree, listsLeftovers }: SubmitErrorProps) {
   const errors = answerErrors(error);
   const elsewhere = errors.filter((found) => found.code !== 'required' && !tree.asks(found));
+  const offersRemoval = elsewhere.length > 0 && listsLeftovers && !tree.waitsForRequired;
   const texts = elsewhere.flatMap((found) => {
     const undecided = tree.undecidedAbove(found);
-    if (undecided && (!listsLeftovers || tree.waitsForRequired)) return `Answer “${undecided.label}” first.`;
+    if (undecided && !offersRemoval) return `Answer “${undecided.label}” first.`;
     if (undecided) return `Answer “${undecided.label}”, or remove the answers that depend on it.`;
     if (found.question && tree.answerAt(found))
       return listsLeftovers ? 'Remove the answers that no longer apply. They are listed at the end of the form.' : [];
