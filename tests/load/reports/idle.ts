@@ -36,8 +36,15 @@ async function increase(daemon: Daemon, counters: string[], work: () => Promise<
 const perSecond = async (daemon: Daemon, counters: string[], duration: number) =>
   (await increase(daemon, counters, () => setTimeout(duration * 1000))) / duration;
 
-async function awaitQuiet(daemon: Daemon): Promise<void> {
-  while ((await perSecond(daemon, ['reads'], 3)) > QUIET_READS_PER_SECOND);
+async function awaitQuiet(daemons: Daemon[]): Promise<void> {
+  for (const daemon of daemons) while ((await perSecond(daemon, ['reads'], 3)) > QUIET_READS_PER_SECOND);
+}
+
+/** The jobs that run once a minute visit each project that was written to, also by a catch-up at start-up. */
+async function awaitSettled(daemons: Daemon[]): Promise<void> {
+  await awaitQuiet(daemons);
+  await setTimeout(61_000);
+  await awaitQuiet(daemons);
 }
 
 async function awaitReady(daemon: Daemon): Promise<void> {
@@ -109,8 +116,7 @@ async function measure(projects: number): Promise<Costs> {
   const admin = new Client(daemon);
   await addProjects(admin, projects - 1);
   const { path, save } = await addUsedProject(admin);
-  await setTimeout(61_000); // the jobs that run once a minute visit each new project
-  await awaitQuiet(daemon);
+  await awaitSettled([daemon]);
   const idle = await perSecond(daemon, CALLS, seconds);
   const saving = await increase(daemon, ['records_read'], async () => {
     for (let i = 0; i < SAVES; i++) await Promise.all([save(), setTimeout(SAVE_PAUSE_MS)]);
@@ -120,8 +126,7 @@ async function measure(projects: number): Promise<Costs> {
   await awaitReady(fresh);
   const searchSeconds = await firstSearchSeconds(new Client(fresh, admin.id, daemon), path);
   if (fresh === daemon) return daemon.done().then(() => ({ ...costs, searchSeconds }));
-  await awaitQuiet(fresh);
-  await awaitQuiet(daemon);
+  await awaitSettled([daemon, fresh]);
   const both = await Promise.all([daemon, fresh].map((each) => perSecond(each, CALLS, seconds)));
   await fresh.done();
   await daemon.done();
