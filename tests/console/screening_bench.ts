@@ -14,7 +14,7 @@ const VOTES = Number(process.argv[2]),
   SETTLE_MS = 6000,
   TARGET_RATIO = 1.5;
 /** Read on a timer, whether or not anybody votes. */
-const POLLED = /\/(overview|inbox|highlights|progress|profiles\/[^/]+)(\?|$)/;
+const POLLED = /\/(overview|inbox|highlights|progress|votes|profiles\/[^/]+)(\?|$)/;
 const ABSTRACT =
   'Adults with asthma were randomised to breathing exercises or usual care and followed for one year. '.repeat(18);
 
