@@ -9,6 +9,8 @@
 _Static_assert(sizeof(SHA256_CTX) <= sizeof(struct evd_sha256_running), "OpenSSL's state fits");
 _Static_assert(_Alignof(SHA256_CTX) <= _Alignof(struct evd_sha256_running), "and lies where it may");
 
+enum { GATHERED_BYTES = 256 };
+
 void evd_sha256_begin(struct evd_sha256_running *running) {
     if (SHA256_Init((SHA256_CTX *)(void *)running) != 1) abort();
 }
@@ -31,14 +33,27 @@ struct evd_sha256 evd_sha256_of(const void *bytes, size_t size_bytes) {
     return evd_sha256_so_far(&running);
 }
 
+/* Short parts are gathered, because a call of OpenSSL costs more than hashing a few bytes. */
 struct evd_sha256 evd_sha256_of_parts(const struct evd_text *parts, size_t count) {
     struct evd_sha256_running running;
+    uint8_t gathered[GATHERED_BYTES];
+    size_t size_bytes = 0;
     evd_sha256_begin(&running);
     for (size_t i = 0; i < count; i++) {
-        uint64_t length = htobe64(parts[i].size_bytes);
-        evd_sha256_add(&running, &length, sizeof length);
-        evd_sha256_add(&running, parts[i].bytes, parts[i].size_bytes);
+        const uint64_t length = htobe64(parts[i].size_bytes);
+        if (size_bytes + sizeof length + parts[i].size_bytes > sizeof gathered) {
+            evd_sha256_add(&running, gathered, size_bytes);
+            evd_sha256_add(&running, &length, sizeof length);
+            evd_sha256_add(&running, parts[i].bytes, parts[i].size_bytes);
+            size_bytes = 0;
+            continue;
+        }
+        memcpy(gathered + size_bytes, &length, sizeof length);
+        size_bytes += sizeof length;
+        if (parts[i].size_bytes > 0) memcpy(gathered + size_bytes, parts[i].bytes, parts[i].size_bytes);
+        size_bytes += parts[i].size_bytes;
     }
+    evd_sha256_add(&running, gathered, size_bytes);
     return evd_sha256_so_far(&running);
 }
 

@@ -46,14 +46,6 @@ void evd_uuid_format(evd_uuid uuid, char ret_text[EVD_UUID_TEXT_BYTES + 1]) {
     *out = '\0';
 }
 
-bool evd_uuid_equal(evd_uuid a, evd_uuid b) {
-    return memcmp(a.bytes, b.bytes, sizeof a.bytes) == 0;
-}
-
-bool evd_uuid_is_nil(evd_uuid uuid) {
-    return evd_uuid_equal(uuid, evd_uuid_nil());
-}
-
 int evd_uuid_compare(evd_uuid a, evd_uuid b) {
     return memcmp(a.bytes, b.bytes, sizeof a.bytes);
 }

@@ -8,6 +8,7 @@
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <string.h>
 
 struct evd_random;
 
@@ -28,8 +29,14 @@ static inline evd_uuid evd_uuid_nil(void) {
     return (evd_uuid){{0}};
 }
 
-bool evd_uuid_equal(evd_uuid a, evd_uuid b);
-bool evd_uuid_is_nil(evd_uuid uuid);
+static inline bool evd_uuid_equal(evd_uuid a, evd_uuid b) {
+    return memcmp(a.bytes, b.bytes, sizeof a.bytes) == 0;
+}
+
+static inline bool evd_uuid_is_nil(evd_uuid uuid) {
+    return evd_uuid_equal(uuid, evd_uuid_nil());
+}
+
 int evd_uuid_compare(evd_uuid a, evd_uuid b); /* byte order */
 unsigned evd_uuid_version(evd_uuid uuid);     /* the version nibble, 0–15 */
 

@@ -123,6 +123,28 @@ START_TEST(digests_are_those_of_the_standard) {
 }
 END_TEST
 
+START_TEST(parts_of_any_size_are_hashed_each_behind_its_length) {
+    enum { MOST_BYTES = 300, LENGTH_BYTES = 8 };
+    char bytes[MOST_BYTES];
+    for (size_t i = 0; i < sizeof bytes; i++)
+        bytes[i] = (char)(i * 7);
+    for (size_t size = 0; size <= MOST_BYTES; size++) {
+        const struct evd_text parts[] = {EVD_TEXT("type"), {bytes, size}, {NULL, 0}, {bytes, size / 2}, EVD_TEXT("z")};
+        uint8_t joined[COUNT(parts) * (LENGTH_BYTES + MOST_BYTES)] = {0};
+        size_t end = 0;
+        for (size_t i = 0; i < COUNT(parts); i++) {
+            end += LENGTH_BYTES;
+            joined[end - 2] = (uint8_t)(parts[i].size_bytes >> 8);
+            joined[end - 1] = (uint8_t)parts[i].size_bytes;
+            for (size_t at = 0; at < parts[i].size_bytes; at++)
+                joined[end++] = (uint8_t)parts[i].bytes[at];
+        }
+        const struct evd_sha256 digest = evd_sha256_of_parts(parts, COUNT(parts)), whole = evd_sha256_of(joined, end);
+        ck_assert_msg(evd_sha256_equal(&digest, &whole), "with %zu bytes", size);
+    }
+}
+END_TEST
+
 START_TEST(a_digest_taken_piece_by_piece_is_the_whole_ones) {
     static char bytes[1000];
     struct evd_sha256_running running;
@@ -144,4 +166,4 @@ EVD_TEST_MAIN("base: ids and digests", a_uuid_is_read_in_its_canonical_form_only
               uuids_compare_by_bytes, random_uuids_are_version_4_and_repeat_with_their_source,
               derived_ids_are_version_8_and_the_same_for_ever,
               keys_that_differ_only_in_where_their_parts_end_give_different_ids, digests_are_those_of_the_standard,
-              a_digest_taken_piece_by_piece_is_the_whole_ones)
+              parts_of_any_size_are_hashed_each_behind_its_length, a_digest_taken_piece_by_piece_is_the_whole_ones)
