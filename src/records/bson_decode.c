@@ -192,12 +192,13 @@ static bool read_field(struct decoding *decoding, const struct evd_field *field,
     return false;
 }
 
-/* Fields mostly come in the table's order, so the search begins behind the last hit. */
+/* Fields mostly come in the table's order, so the search begins behind the last hit. The absent ones that it
+ * passes mostly differ in their first letter, which saves a call. */
 static const struct evd_field *find_field(const struct evd_type *type, const char *key, size_t *guess) {
     for (size_t tried = 0; tried < type->field_count; tried++) {
         size_t at = *guess + tried;
         if (at >= type->field_count) at -= type->field_count;
-        if (strcmp(type->fields[at].key, key) != 0) continue;
+        if (type->fields[at].key[0] != key[0] || strcmp(type->fields[at].key, key) != 0) continue;
         *guess = at + 1;
         return &type->fields[at];
     }
