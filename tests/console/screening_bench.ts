@@ -10,10 +10,11 @@ import { body, Screening } from '../http/support/screening.js';
 import { launch, newProfile, sees } from './browser.js';
 
 const VOTES = Number(process.argv[2]),
+  MOST_POLLS = Math.ceil(VOTES / 2),
   ADDED_MS = 100,
   SETTLE_MS = 6000,
   TARGET_RATIO = 1.5;
-/** Read on a timer, whether or not anybody votes. */
+/** Read about twice a minute, however many votes there are. More than MOST_POLLS count as the votes' requests. */
 const POLLED = /\/(overview|inbox|highlights|progress|votes|profiles\/[^/]+)(\?|$)/;
 const ABSTRACT =
   'Adults with asthma were randomised to breathing exercises or usual care and followed for one year. '.repeat(18);
@@ -81,7 +82,7 @@ async function measure(
   }
   await sees(page, `You have screened ${VOTES}, 10 are left`);
   const usedMs = (await threadMs()) - startMs;
-  const polls = requests.filter((url) => POLLED.test(url)).length;
+  const polls = Math.min(MOST_POLLS, requests.filter((url) => POLLED.test(url)).length);
   await page.context().close();
   times.sort((a, b) => a - b);
   const quantile = (share: number) => Math.round(times[Math.ceil(share * VOTES) - 1]! * 10) / 10;
