@@ -62,6 +62,7 @@ struct candidates {
     struct evd_uuids versions;
     const struct evd_form_session **sessions; /* by version */
     int64_t *form_version_seqs, *sought_seqs; /* likewise */
+    bool has_unfinished;                      /* beside them */
 };
 
 static struct candidates candidates_at(struct evd_call *call, const struct reading *reading,
@@ -75,6 +76,7 @@ static struct candidates candidates_at(struct evd_call *call, const struct readi
     for (size_t i = 0; i < sessions.count; i++) {
         if (sessions.items[i] == NULL) continue;
         struct evd_session_at session = evd_session_at(call, sessions.items[i], stamp);
+        found.has_unfinished |= session.is_unfinished;
         if (!session.is_completed || !evd_form_history_counts(reading->history, stamp, session.form_version_seq, arena))
             continue;
         found.sessions[found.versions.count] = sessions.items[i];
@@ -265,6 +267,7 @@ static struct evd_gold_trust trust_of(struct evd_call *call, struct reading *rea
         is_queried(call, reading, subject))
         return trust;
     trust.versions = current.versions;
+    trust.is_alone = current.versions.count == 1 && !current.has_unfinished;
     trust.shared = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_shared_corrections, current.versions.count);
     for (size_t i = 0; i < current.versions.count; i++)
         trust.shared[i] = evd_shared_corrections_read(call, &reading->shared, subject->study, current.sessions[i]);

@@ -476,6 +476,25 @@ for (const [design, estimates] of [
     assert.deepEqual(estimatesOf((await results()).filter(({ pooled }) => pooled)), estimates);
   });
 
+test('a plot does not tell a colleague who is still extracting that the design was given as parallel', async () => {
+  const review = await Review.create(daemon);
+  await body(review.admin.post(`${review.path}/blinding`, { blinding: 'strict' }));
+  const [ada, ben] = [await review.member('reviewer'), await review.member('reviewer')];
+  await review.addForm({ target: 1, cap: 2 }, QUESTIONS);
+  await review.addStudies([{ title: 'A trial' }]);
+  await body(ben.post(`${review.session()}/save`, review.body({}, { answers: flatten({ children: true }) })));
+  const { design, ...others } = means({ Drug: 30, Placebo: 40 }, { listed: 'pain' })();
+  await complete(review, ada, review.studies[0]!, others);
+  await approve(review);
+  await analyseAll(review);
+  const [{ id }] = (await read(review, '/analyses')).items;
+  const pooled = async () => (await read(review, `/analyses/${id}/result`)).rows.length;
+
+  assert.equal(await pooled(), 1);
+  await answer(review, ada, { design: design! });
+  assert.equal(await pooled(), 0);
+});
+
 test('a unit changes only if the request says that its label was wrong, and its plot follows', async () => {
   const { review, estimate } = await finished();
   const outcomes = [{ id: 'pain', label: 'Pain', outcome: { type: 'meanSd', unit: 'NRS', direction: 'lower' } }];

@@ -78,7 +78,7 @@ static bool read_in_scope(struct evd_call *call, const struct evd_gold_subject *
     for (size_t i = 0; i < current.candidate_count; i++) {
         struct evd_arena_mark mark = evd_arena_mark(evd_call_arena(call));
         apply_shared(&current.candidates[i], trust->shared[i]);
-        if (!add_candidate(waiting, naming, gold, &compared, &current.candidates[i], current.candidate_count == 1,
+        if (!add_candidate(waiting, naming, gold, &compared, &current.candidates[i], trust->is_alone,
                            evd_call_arena(call)))
             return false;
         evd_arena_rewind(evd_call_arena(call), mark);
