@@ -97,7 +97,7 @@ void evd_methods_add_extraction(const struct evd_methods_form *form, enum evd_me
                           "They are not counted here.");
     evd_prose_counted_gap(builder, EVD_PLACE_CHECKS, "The final answers of some studies are outdated or queried",
                           form->in_doubt,
-                          "They are not counted here. The results that are in doubt are left out of the analyses.");
+                          "They are not counted here. If a result is in doubt, the analyses leave it out.");
 }
 
 /* Items. */
