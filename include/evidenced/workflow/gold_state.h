@@ -24,7 +24,7 @@ struct evd_gold_trust {
      */
     struct evd_uuids versions;
     struct evd_shared_corrections *shared; /* by version */
-    bool is_alone;                         /* there is one, and no colleague is at work on the study */
+    bool is_alone;                         /* there is one, and no colleague has saved an unfinished session */
 };
 
 /** As evd_gold_states_read, for a reader that goes on to ask which results wait. */
