@@ -24894,7 +24894,7 @@ paths:
         - Protocol
       summary: Replace the protocol's statements
       description: |-
-        A member that is left out or blank is cleared, but `kind` and `subjects` are kept. So is an omitted `subjectsName` or `proportionName`, which an
+        A member that is left out or blank is cleared, but `kind` and `subjects` are kept. So is an omitted `subjectsName`, `proportionName` or `aiUse`, which an
         empty text clears. Exports as of an earlier time keep the earlier statements.
 
         Needs the role `admin`. The body has at most 1 MiB.
@@ -36559,7 +36559,8 @@ components:
           commandId: 4e5f6071-8293-44a5-b6c7-d8e9f0011223
     Amendment:
       type: object
-      description: A net difference from the plan as it stood when the work on its subject began, or from the last version.
+      description: A net change to what the protocol stated when the work on its subject began, or at the last version. A
+        change that has a reason stays one.
       required:
         - id
         - kind
@@ -54998,8 +54999,7 @@ components:
           description: Likewise for amendments.
         analysesEnteredLate:
           type: boolean
-          description: The first analysis was stored after the first save of its form, so entering one before the first version is
-            no amendment.
+          description: The first analysis was stored after the first save of its form.
         undoneSettings:
           type: integer
           format: int64
@@ -55139,6 +55139,11 @@ components:
           maxLength: 40
           x-max-bytes: 40
           description: What sentences call a proportion if `kind` is `singleGroup`, such as "prevalence" or "five-year incidence".
+        aiUse:
+          type: string
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: Which AI tools were used, for what, and how their output was checked; or that none were.
     ProtocolStatementsInput:
       type: object
       description: What only the authors can state.
@@ -55255,6 +55260,13 @@ components:
           maxLength: 40
           x-max-bytes: 40
           description: What sentences call a proportion if `kind` is `singleGroup`, such as "prevalence" or "five-year incidence".
+        aiUse:
+          type:
+            - string
+            - "null"
+          maxLength: 8000
+          x-max-bytes: 8000
+          description: Which AI tools were used, for what, and how their output was checked; or that none were.
       additionalProperties: false
     PublicationInProgress:
       type: object

@@ -12,6 +12,7 @@ export const STATEMENTS = {
   authorContact: 'We did not contact the authors of the trials, who are fictional.',
   funding: 'This fictional review had no funding.',
   interests: 'Its fictional authors have no competing interests.',
+  aiUse: 'Its fictional authors used no AI tools.',
   dataAvailability: 'The forms, the extracted data and the R scripts are in the fictional supplement.',
 } satisfies Schemas['ProtocolStatementsInput'];
 

@@ -453,8 +453,8 @@ static bool attempt(struct evd_call *call) {
 }
 
 void evd_call_exchange(struct evd_call *call, struct evd_invocation *other) {
-    struct evd_invocation current = {call->command, call->request,    call->state,   call->ids,
-                                     call->caller,  call->membership, call->approved};
+    struct evd_invocation current = {call->command, call->request,    call->state,    call->ids,
+                                     call->caller,  call->membership, call->approved, call->was_requested_with_token};
     call->command = other->command;
     call->request = other->request;
     call->state = other->state;
@@ -462,6 +462,7 @@ void evd_call_exchange(struct evd_call *call, struct evd_invocation *other) {
     call->caller = other->caller;
     call->membership = other->membership;
     call->approved = other->approved;
+    call->was_requested_with_token = other->was_requested_with_token;
     call->outer = call->outer == NULL ? other : NULL;
     *other = current;
 }

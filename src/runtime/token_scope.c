@@ -57,3 +57,7 @@ void evd_attempt_admit_token(struct evd_call *call) {
     struct evd_outcome outcome = refuse(call, evd_account_find_token(account, call->personal_token, call->now_ms));
     if (outcome.code != EVD_OK) evd_attempt_settle(call, outcome);
 }
+
+bool evd_call_uses_token(const struct evd_call *call) {
+    return call->approved ? call->was_requested_with_token : !evd_uuid_is_nil(call->personal_token);
+}

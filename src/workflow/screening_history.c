@@ -235,6 +235,7 @@ size_t evd_vote_ratings_read(struct evd_call *call, const struct evd_profile *pr
             if (!vote->unblinded) EVD_LIST_PUT(arena, history, NULL, &submission);
             EVD_LIST_PUT(arena, all, NULL, &submission);
             is_first_informed = vote->unblinded;
+            doubts.with_token |= vote->with_token;
         }
         doubts.is_informed |= is_first_informed;
     }

@@ -115,7 +115,7 @@ test('a conclusion whose row is removed is no longer drawn', async () => {
   assert.match(await section(), /: no longer drawn\. Before: The intervention reduces/);
 });
 
-test('undone settings are one note, and an analysis that follows a version is an amendment', async () => {
+test('undone settings are one note, and a version makes a plan of its analyses', async () => {
   const published = await Published.of(daemon, [30, 33], { model: 'inverseVariance' });
   const { review, get, post } = published;
   const protocol = async () => {
@@ -140,10 +140,9 @@ test('undone settings are one note, and an analysis that follows a version is an
   await published.redefine({ model: 'inverseVariance' });
   await add('After publication');
   const changed = `The analysis “${definition.name}” was changed in its statistical model.`;
-  const added = 'The analysis “After publication” was added.';
-  assert.deepEqual(await protocol(), [1, changed, changed, added]);
+  assert.deepEqual(await protocol(), [1, changed]);
   assert.deepEqual(
     (await published.changes(version)).amendments.map(({ summary }) => summary),
-    [changed, added],
+    [changed],
   );
 });

@@ -254,7 +254,7 @@ test('a subgroup of an imported study’s joined answers is a gap', async () => 
   assert.doesNotMatch(text, /The test for differences between subgroups/);
 });
 
-test('the first choice of a correlation that the import assumed is no amendment, but the second is', async () => {
+test('changing or deleting an analysis that an import made is no amendment', async () => {
   const rows = ['Lee', 'Kim', 'Roy'].flatMap((name, at) => [1, 2].map((each) => `${name} 2020,Pain,-${at + each},1`));
   const sheet = ['Study,Outcome,Mean difference,SE', ...rows].join('\n');
   const { review, results, get } = await importFile(daemon, sheet, { direction: 'lower', repeats: 'effects' });
@@ -263,8 +263,8 @@ test('the first choice of a correlation that the import assumed is no amendment,
   await redefine(review, id, { name: 'Any pain' });
   await redefine(review, id, { rowCorrelation: '0.8' });
   assert.deepEqual((await get('/protocol')).amendments, []);
-  await redefine(review, id, { rowCorrelation: '0.6' });
-  assert.match(textOf(await manuscriptOf(review), 'amendments'), /: 0\.6 \(previously 0\.8\)/);
+  await body(review.admin.post(`${review.path}/analyses/${id}/delete`, { baseVersion: 3 }));
+  assert.deepEqual((await get('/protocol')).amendments, []);
 });
 
 test('renaming an outcome that the import named is no amendment', async () => {

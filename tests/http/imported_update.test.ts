@@ -219,18 +219,14 @@ test('the published review can be saved after work has begun, and has none of th
   });
 });
 
-test('the unknown certainty of an imported review differs from nothing, and a new analysis amends it', async () => {
+test('the unknown certainty of an imported review differs from nothing, and a new analysis amends nothing', async () => {
   const { review, get, post, changes } = await updating();
   const table = await post('/grade-tables', { definition: (await summaryOf(review)).proposals[0]!.definition });
   const first = (await summaryOf(review)).tables[0]!.rows[0]!;
   await post(`/grade-tables/${table.id}/rate`, { ...seen(first), judgement: judgement() });
   await post('/analyses', { definition: { ...(await get('/analyses')).items[0].definition, name: 'Later' } });
   const { ratings, conclusions, amendments } = await changes();
-  assert.deepEqual([ratings, conclusions], [[], undefined]);
-  assert.deepEqual(
-    amendments.map(({ summary }) => summary),
-    ['The analysis “Later” was added.'],
-  );
+  assert.deepEqual([ratings, conclusions, amendments], [[], undefined, []]);
   const section = textOf(await manuscriptOf(review), 'changes');
   assert.match(section, /^No summary of findings is recorded for “Published review”, so its conclusions/);
   assert.doesNotMatch(section, /differ/);

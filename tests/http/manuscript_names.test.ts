@@ -34,7 +34,7 @@ const rowNames = async (review: Review) =>
   (await summaryOf(review)).tables[0]!.rows.map(({ cells }) => cells[0]!.lines[0]);
 const section = async (review: Review, id: string) => textOf(await manuscriptOf(review), id);
 
-test('a finding follows the times of its analysis, and an amendment has them all', async () => {
+test('a finding follows the times of its analysis, and pooling a further time is no amendment', async () => {
   const late = at(deaths(20, 30), '2 years');
   const review = await reviewOf(daemon, [late, late, at(deaths(2, 3), '36 weeks')]);
   const { definition } = (await proposed(review)).proposals[0]!;
@@ -48,13 +48,14 @@ test('a finding follows the times of its analysis, and an amendment has them all
     /planned in advance: the data were entered first.*\[Say whether the protocol was amended/,
   );
 
+  await body(review.admin.post(`${review.path}/versions`, { name: 'Published' }));
   await pool(1, '2 years', '36 weeks');
   assert.deepEqual(await rowNames(review), ['Death at 36 weeks to 2 years']);
   assert.match(
     (await summaryOf(review)).tables[0]!.rows[0]!.suggestions![0]!.statement,
     /^Death at 36 weeks to 2 years \(Drug versus Placebo\): the risk ratio is about 0\.67, which favours the intervention\.$/,
   );
-  assert.match(await section(review, 'amendments'), /\nTimes: 2 years; 36 weeks \(previously 2 years\)/);
+  assert.match(await section(review, 'amendments'), /no amendment is recorded/);
 
   await pool(2, '36 weeks');
   assert.deepEqual(await rowNames(review), ['Death at 36 weeks']);

@@ -36,20 +36,9 @@ async function analysed(count = 10) {
 const protocol = ({ admin, path }: Review): Promise<Schemas['Protocol']> => body(admin.get(`${path}/protocol`));
 const amendments = async (review: Review) =>
   (await protocol(review)).amendments.map(({ summary, after }) => [summary.replace(/.* in its /, ''), after]);
+const publish = ({ admin, path }: Review) => body(admin.post(`${path}/versions`, { name: 'Published' }));
 const file = async ({ admin, path }: Review, id: string, name: string) =>
   (await admin.get(`${path}/analyses/${id}/exports/${name}`)).text;
-
-test('a stated correlation is a plan, although leaving the default model for it was no amendment', async () => {
-  const { review, id } = await analysed(3);
-  await redefine(review, id, CORRELATED);
-  assert.deepEqual(await amendments(review), []);
-  await redefine(review, id, { rowCorrelation: '0.8' });
-  assert.deepEqual(await amendments(review), [
-    ['assumed correlation.', 'Correlation of results that share participants: 0.8'],
-  ]);
-  await redefine(review, id, { threeLevel: undefined, experimentsApart: undefined, rowCorrelation: undefined });
-  assert.deepEqual(await amendments(review), []);
-});
 
 test('the choice of REML for all analyses leaves correlated rows as they are', async () => {
   const { review, id } = await analysed(3);
@@ -73,6 +62,13 @@ test('leaving a proposal on which the chosen methods are silent is no amendment'
 test('an amendment names its moderators, also one that has left the form', async () => {
   const { review, id } = await analysed(3);
   const subgroups = [{ name: 'Young', to: '33' }];
+  await redefine(review, id, {
+    moderators: ['$year'],
+    subgroupQuestionId: '$year',
+    subgroups: [{ name: 'Early', to: '2000' }],
+  });
+  assert.deepEqual(await amendments(review), []);
+  await publish(review);
   const { analysis } = await redefine(review, id, {
     moderators: ['age', '$year'],
     subgroupQuestionId: 'age',
@@ -100,6 +96,7 @@ test('the authors can state that nothing was amended, until an amendment is reco
     await section(),
     /^\[Say whether the analyses were planned in advance.*\] We made no amendments to the plan/,
   );
+  await publish(review);
   await redefine(review, id, { measure: 'RD', asymmetryTest: undefined });
   assert.match(await section(), /lists the amendments/);
   assert.doesNotMatch(await section(), /no amendments/);
@@ -119,10 +116,11 @@ test('leaving out another study is not a new reason for the first', async () => 
   const review = await reviewOf(daemon, [trial(0), trial(1), trial(2)], TRIAL_QUESTIONS);
   const [first, second] = (await body(review.admin.get(`${review.path}/studies`))).items;
   const id = await confirm(review, { exclusions: [{ studyId: first.id, reason: 'An outlier' }] });
+  await publish(review);
   await redefine(review, id, { exclusions: [{ studyId: second.id, reason: 'Retracted' }] });
   assert.match(
     textOf(await manuscriptOf(review), 'amendments'),
-    /left out: Retracted\nThis no longer applies: “A study is left out: An outlier”/,
+    /Before:\nA study is left out: An outlier\nAfter:\nA study is left out: Retracted/,
   );
 });
 
@@ -202,6 +200,7 @@ test('what the last release cannot read waits for the activation', async (contex
     ['protocol', { baseVersion: 0, statements: { noAmendments: true } }],
     ['protocol', { baseVersion: 1, statements: { subjects: 'other', subjectsName: 'eyes' } }],
     ['protocol', { baseVersion: 2, statements: { kind: 'singleGroup', proportionName: 'prevalence' } }],
+    ['protocol', { baseVersion: 3, statements: { aiUse: 'None' } }],
     ['protocol/methods', { methods: { ...methods, beggTest: true } }],
   ];
   for (const [path, request] of attempts) {

@@ -183,6 +183,7 @@ test('an amendment names the comparison of an analysis that shares its name', as
     revManFile(['Aspirin', 'Heparin'].map((drug) => ({ drug, rows: { [`${drug} trial`]: [9, 14] } }))),
   );
   const [first, second] = (await get('/analyses')).items;
+  await body(review.admin.post(`${review.path}/versions`, { name: 'Published' }));
   await redefine(review, first.id, { name: 'Death' });
   await redefine(review, second.id, { name: 'Death', measure: 'OR' });
   const [{ summary }] = (await get('/protocol')).amendments;

@@ -45,6 +45,15 @@ test('of two edits of one version, one is stored and the other is refused', asyn
   assert.deepEqual([version, statements], [1, { question: replies[0]!.status === 200 ? 'A' : 'B' }]);
 });
 
+test('the declaration on AI outlasts a client that does not know it, until an empty text clears it', async () => {
+  const review = await Review.create(daemon);
+  await body(state(review, 0, { aiUse: 'None' }));
+  await body(state(review, 1, { funding: 'A grant' }));
+  assert.deepEqual((await read(review)).statements, { funding: 'A grant', aiUse: 'None' });
+  await body(state(review, 2, { aiUse: '' }));
+  assert.deepEqual((await read(review)).statements, {});
+});
+
 test('bad input is refused with its cause', async () => {
   const review = await Review.create(daemon);
   const { id } = await importCsv(review, 'title\nA\n');
@@ -164,11 +173,8 @@ test('outcomes and analyses are amended after the first saved form, however long
   await update({ model: 'inverseVariance' });
   await body(post(review, 'analyses', { definition: { ...definition, name: 'More' } }));
   await republish(review, listing('falls', 'deaths'));
-  const [changed, added, outcomes, ...others] = await summaries(review);
-  assert.deepEqual(
-    [changed, added, others],
-    ['The analysis “Falls” was changed in its statistical model.', 'The analysis “More” was added.', []],
-  );
+  const [changed, outcomes, ...others] = await summaries(review);
+  assert.deepEqual([changed, others], ['The analysis “Falls” was changed in its statistical model.', []]);
   assert.match(outcomes!, /^Outcomes were added to the form/);
 });
 

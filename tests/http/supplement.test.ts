@@ -201,7 +201,7 @@ test('choosing a published review’s own model is no amendment', { skip: soreTh
   await chooseMethods(review, { model: 'derSimonianLaird', beggTest: true });
   assert.deepEqual(await amendments(), []);
   await chooseMethods(review, { model: 'reml' }, true);
-  assert.deepEqual(await amendments(), ['The statistical methods of several analyses were changed together.']);
+  assert.deepEqual(await amendments(), ['The statistical methods were changed.']);
 
   const { id } = (await body(review.admin.get(`${review.path}/analyses`))).items[0]!;
   const { event } = await redefine(review, id, { event: { name: 'sore throat', is: 'unwanted' } });

@@ -36,6 +36,7 @@ enum {
     EVD_LEVEL_DUTIES = 9,           /* level 8 compares every blank, also a successor's, and finds such gold damaged */
     EVD_LEVEL_NUMBERED_EFFECTS = 9, /* level 8 takes an arm's several effects at one time for repeats */
     EVD_LEVEL_LATE_SWEEP = 9,       /* level 8 would end a publication without the future-dated studies it skipped */
+    EVD_LEVEL_AI_USE = 9,           /* level 8 drops the declaration on AI when it saves the protocol */
 
     EVD_RECORDS_LEVEL = 9, /* of this version */
     EVD_RECORDS_FLOOR = 6  /* the lowest level at which this version writes; never above the last release's level */

@@ -155,12 +155,13 @@ struct evd_call {
     int64_t token_expires_ms; /* when the bearer token expires, on the wall clock; 0: no token */
     evd_uuid personal_token;  /* the personal token's digest, checked in every attempt; nil: none was used */
     bool may_create_projects;
-    bool is_operator;      /* it came through the control socket; see `operator_may` */
-    bool is_background;    /* a job or a hidden operation: passes no crash points */
-    bool approved;         /* runs as an approved change request, so a Completed stage does not refuse it */
-    bool sends_mail;       /* this and the next two: only for a command that `uses_profile` */
-    struct evd_text email; /* from the token; empty: it has no usable address */
-    struct evd_text name;  /* from the token */
+    bool is_operator;              /* it came through the control socket; see `operator_may` */
+    bool is_background;            /* a job or a hidden operation: passes no crash points */
+    bool approved;                 /* runs as an approved change request, so a Completed stage does not refuse it */
+    bool was_requested_with_token; /* that change request was sent with a personal token */
+    bool sends_mail;               /* this and the next two: only for a command that `uses_profile` */
+    struct evd_text email;         /* from the token; empty: it has no usable address */
+    struct evd_text name;          /* from the token */
     struct evd_text body;
     bool body_is_mapped;  /* from the spool: see evd_call_evict_body */
     enum evd_media media; /* of the body */
@@ -294,7 +295,7 @@ struct evd_invocation {
     struct evd_ids ids;
     evd_uuid caller;
     const struct evd_membership *membership;
-    bool approved;
+    bool approved, was_requested_with_token;
 };
 
 /**
@@ -302,6 +303,9 @@ struct evd_invocation {
  * arena.
  */
 void evd_call_exchange(struct evd_call *call, struct evd_invocation *other);
+
+/** Did the caller send this work with a personal token? Of an approved change request, that is its requester. */
+bool evd_call_uses_token(const struct evd_call *call);
 
 /**
  * Returns Locked if a bulk update holds the study, which may be NULL. The runtime itself checks the studies of a call's

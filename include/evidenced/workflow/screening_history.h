@@ -25,6 +25,7 @@ const struct evd_study *evd_screened_study_at(struct evd_call *call, const struc
 struct evd_vote_doubts {
     bool is_unknown;  /* a verdict among the ratings is not known to be independent */
     bool is_informed; /* a reviewer saw others' votes before her first, or before a correction that counted */
+    bool with_token;  /* one of the votes, or one that it corrects, was sent with a personal token */
 };
 
 /**

@@ -58,6 +58,7 @@ static void requested_read(struct evd_call *call, struct change *change, const s
     requested->ids = (struct evd_ids){
         .project = call->ids.project, .stage = record->stage, .study = record->study, .form = record->form};
     requested->approved = true;
+    requested->was_requested_with_token = record->with_token;
     requested->caller = record->requested_by;
     EVD_WANT(call, MEMBERSHIP, evd_membership_id(call->ids.project, requested->caller), &requested->membership);
     EVD_WANT(call, STUDY, record->study, &change->study);
@@ -102,6 +103,7 @@ static void request_read(struct evd_call *call) {
                                     .state = evd_name_of(EVD_CHANGE_OPEN),
                                     .reason = request->reason,
                                     .requested_by = call->caller,
+                                    .with_token = evd_call_uses_token(call),
                                     .requested_at = call->now_ms};
     requested_read(call, change, request->change);
 }

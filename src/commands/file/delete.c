@@ -1,6 +1,7 @@
 /* Deleting a file. A job frees its bytes. */
 #include "commands/support.h"
 #include "evidenced/domain/studies/file.h"
+#include "evidenced/records/list.h"
 
 struct deletion {
     const struct evd_study_file *file;
@@ -28,6 +29,13 @@ static struct evd_outcome delete_refuse(struct evd_call *call) {
     return evd_study_refuse_locked(call, state->study);
 }
 
+/* A quote outlives its file, and the checks tell it from a quote of a file that the study never had. */
+static void remember_digest(struct evd_study *study, struct evd_text sha256, struct evd_arena *arena) {
+    if (study->deleted_files.count == EVD_LIMIT_STUDY_FILES)
+        EVD_LIST_PUT(arena, study->deleted_files, study->deleted_files.items, NULL);
+    EVD_LIST_PUT(arena, study->deleted_files, NULL, &sha256);
+}
+
 /* Nothing is derived from the study's counts of files, and its retrieval status stays. */
 static void delete_derive(struct evd_call *call) {
     const struct deletion *state = call->state;
@@ -38,6 +46,7 @@ static void delete_derive(struct evd_call *call) {
         return;
     }
     study.file_count--;
+    remember_digest(&study, state->file->sha256, evd_call_arena(call));
     study.report_count -= state->file->kind.value == EVD_FILE_REPORT;
     if (--content.file_count == 0) {
         content.sweep_at = call->now_ms;

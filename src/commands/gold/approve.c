@@ -114,6 +114,7 @@ static bool carry_choices(struct evd_call *call, struct batch *batch, size_t at,
     batch->choices[at] = evd_arena_copy(evd_call_arena(call), &choices, sizeof choices);
     snapshot->saved = evd_reconciliation_version_id(read, call->command_id);
     snapshot->by_consensus = gold->by_consensus;
+    snapshot->with_token = gold->with_token;
     snapshot->published_by = batch->reconcilers[at] = gold->published_by; /* withdrawing her work retracts it */
     return true;
 }

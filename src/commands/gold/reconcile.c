@@ -235,6 +235,7 @@ static struct evd_outcome prepare(struct evd_call *call, struct reconciling *sta
                                        .by_duty = state->comparison.by_duty,
                                        .form_version = evd_definition_version(state->comparison.definition)->seq,
                                        .published_by = call->caller,
+                                       .with_token = evd_call_uses_token(call),
                                        .reason = reason_of(request),
                                        .by_consensus = is_consensus(call, state),
                                        .completed_anyway = !evd_uuid_equal(request->inputs, state->current_etag)});

@@ -46,6 +46,7 @@ static void read_decision(struct evd_call *call, struct deciding *state) {
     decision->route_stage = state->at.rules->stage->base.id;
     decision->preview_seq = state->at.rules->profile->preview_seq;
     decision->author = call->caller;
+    decision->with_token = evd_call_uses_token(call);
     decision->command_id = call->command_id;
     decision->decided_at = call->now_ms;
     EVD_WANT(call, PROFILE_VERSION, evd_profile_version_id(state->at.rules->profile, decision->profile_seq),

@@ -110,6 +110,8 @@ static void write_version(struct evd_call *call, const struct evd_session_reads 
         .after_seq = session->after_seq,
         .saved_at = call->now_ms,
         .pack_count = outcome->pack_count,
+        .with_token =
+            (is_own && evd_call_uses_token(call)) || (read->base_version != NULL && read->base_version->with_token),
         .is_released = outcome->is_released};
     mark_exposure(call, read, outcome, &version);
     EVD_INSERT_RECORD(call, form_session_version, &version);

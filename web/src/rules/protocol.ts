@@ -110,6 +110,12 @@ export const DECLARATION_FIELDS: TextField[] = [
   { ...STATEMENT, name: 'interests', label: 'Competing interests' },
   {
     ...STATEMENT,
+    name: 'aiUse',
+    label: 'Use of AI',
+    hint: 'Which tools and versions you used, for what, and how you checked them. If you used none, say so.',
+  },
+  {
+    ...STATEMENT,
     name: 'dataAvailability',
     label: 'Availability of data',
     hint: 'Which forms, data and code are public, and where.',

@@ -25,7 +25,7 @@ operations:
     summary: Replace the protocol's statements
     audit: Changed the protocol
     description: |
-      A member that is left out or blank is cleared, but `kind` and `subjects` are kept. So is an omitted `subjectsName` or `proportionName`, which an
+      A member that is left out or blank is cleared, but `kind` and `subjects` are kept. So is an omitted `subjectsName`, `proportionName` or `aiUse`, which an
       empty text clears. Exports as of an earlier time keep the earlier statements.
     request: {baseVersion: 0, statements: *statements}
     response: &stored {commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d, stamp: "117203451199488002", id: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f, version: 1}
@@ -54,7 +54,7 @@ types:
       amendments: Oldest first. Under strict blinding, a saved form begins no work while its study's votes are hidden from the caller.
       unlistedSearches: How many older searches are left out, beyond the limit of 1,000.
       unlistedAmendments: Likewise for amendments.
-      analysesEnteredLate: The first analysis was stored after the first save of its form, so entering one before the first version is no amendment.
+      analysesEnteredLate: The first analysis was stored after the first save of its form.
       modelChosenLate: An analysis left the default model after the work began, before the review had chosen methods or a version. That is no amendment.
       undoneSettings: How many settings were changed after the work began and then restored. They are no amendments.
   protocol_statements:
@@ -78,6 +78,7 @@ types:
       funding: Who supported the review, and their role in it.
       interests: The authors' competing interests.
       dataAvailability: Which forms, data and code are public, and where.
+      aiUse: Which AI tools were used, for what, and how their output was checked; or that none were.
   search_details:
     description: How a search was run.
     members:
@@ -96,7 +97,7 @@ types:
       importIds: The imports of its files.
       recordedAt: When it was first imported or entered.
   amendment:
-    description: A net difference from the plan as it stood when the work on its subject began, or from the last version.
+    description: A net change to what the protocol stated when the work on its subject began, or at the last version. A change that has a reason stays one.
     members:
       id: The `amendmentId` for ExplainAmendment.
       kind: What was changed.

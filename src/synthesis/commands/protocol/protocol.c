@@ -55,6 +55,8 @@ static struct evd_outcome edit_refuse(struct evd_call *call) {
         (stated->subjects_name.size_bytes + stated->proportion_name.size_bytes > 0 || stated->has_no_amendments) &&
         evd_call_level(call) < EVD_LEVEL_METHODS)
         return evd_call_require_level(call, EVD_LEVEL_METHODS);
+    if (stated != NULL && stated->ai_use.size_bytes > 0 && evd_call_level(call) < EVD_LEVEL_AI_USE)
+        return evd_call_require_level(call, EVD_LEVEL_AI_USE);
     const struct evd_outcome size = refuse_size(call, edit);
     if (size.code != EVD_OK) return size;
     evd_errors_init(errors, evd_call_arena(call));
@@ -118,10 +120,11 @@ static void set_protocol_read(struct evd_call *call) {
     base = evd_protocol_entry_read_scope(call, base);
     if (statements->kind.value == 0) statements->kind = base->statements->kind;
     if (statements->subjects.value == 0) statements->subjects = base->statements->subjects;
-    /* Those of 0.7.0 do not know these. A blank name clears its member. */
+    /* Those of 0.7.0 do not know these, nor those of 0.8.0 the last. A blank text clears its member. */
     if (request->statements->proportion_name.bytes == NULL)
         statements->proportion_name = base->statements->proportion_name;
     if (request->statements->subjects_name.bytes == NULL) statements->subjects_name = base->statements->subjects_name;
+    if (request->statements->ai_use.bytes == NULL) statements->ai_use = base->statements->ai_use;
 }
 
 /* A search. */

@@ -201,10 +201,8 @@ void evd_imported_labels_add(struct evd_uuid_map *labels, const struct evd_form_
     }
 }
 
-/* Returns whether one of them replaces an imported label. */
-static bool add_renamings(struct evd_change_text *wording, const struct evd_form_version *before,
+static void add_renamings(struct evd_change_text *wording, const struct evd_form_version *before,
                           const struct evd_form_version *after, struct evd_imported_labels imported) {
-    bool replaces_imported = false;
     for (size_t i = 0; i < before->questions.count; i++) {
         const struct evd_question *question = &before->questions.items[i];
         for (size_t at = 0; question->measures.value == EVD_MEASURE_LISTED_OUTCOME && at < question->options.count;
@@ -217,7 +215,6 @@ static bool add_renamings(struct evd_change_text *wording, const struct evd_form
             if (evd_text_equal(was, is)) continue;
             const bool is_imported =
                 imported.keys != NULL && evd_uuid_map_get(imported.keys, label_key(question, option)) != NULL;
-            replaces_imported |= is_imported;
             if (is_imported && !imported.are_planned) continue;
             wording->settings |= 1;
             evd_lines_separate(&wording->summary, " ");
@@ -225,7 +222,6 @@ static bool add_renamings(struct evd_change_text *wording, const struct evd_form
                              EVD_TEXT_ARG(was), EVD_TEXT_ARG(is));
         }
     }
-    return replaces_imported;
 }
 
 static const struct evd_appraisal_tool *tool_in(const struct evd_form_version *version, struct evd_text id) {
@@ -272,7 +268,7 @@ struct evd_protocol_change evd_outcomes_change(const struct evd_form_version *be
                                                            : "changed in";
         evd_buffer_print(&wording.summary, "Outcomes were %s the form “" EVD_TEXT_FMT "”.", verb, EVD_TEXT_ARG(name));
     }
-    const bool replaces_imported = add_renamings(&wording, before, after, imported);
+    add_renamings(&wording, before, after, imported);
     const struct evd_text cut_offs = cut_off_lines(after, before, after, arena);
     if (evd_change_text_compare(&wording, cut_off_lines(before, after, after, arena), cut_offs)) {
         wording.settings |= 2;
@@ -283,8 +279,6 @@ struct evd_protocol_change evd_outcomes_change(const struct evd_form_version *be
     }
     struct evd_protocol_change change = evd_change_of(EVD_AMENDED_OUTCOMES, &after->base, after->form, &wording);
     const struct evd_text finds[] = {found, cut_off_lines(before, before, before, arena)}, leaves[] = {left, cut_offs};
-    change.leaves_default = replaces_imported;
-    change.first_choices = replaces_imported && !imported.are_planned ? 1 : 0;
     change.finds = evd_uuid_derive("outcomes", finds, 2);
     change.leaves = evd_uuid_derive("outcomes", leaves, 2);
     return change;

@@ -1,6 +1,7 @@
 #include "synthesis/domain/amendments/change_text.h"
 
 #include "evidenced/base/uuid_map.h"
+#include "evidenced/synthesis/domain/analysis/plan.h"
 
 #include <assert.h>
 
@@ -45,25 +46,6 @@ struct evd_protocol_change evd_change_of(enum evd_amendment_kind kind, const str
                                         .scope = kind == EVD_AMENDED_QUESTION ? evd_uuid_nil() : subject};
 }
 
-static struct evd_text joined(struct evd_text first, const char *separator, struct evd_text second,
-                              struct evd_arena *arena) {
-    struct evd_buffer out;
-    if (second.size_bytes == 0 || first.size_bytes > SHOWN_BYTES) return first;
-    if (first.size_bytes > 0 && strstr(evd_text_copy(arena, first).bytes, evd_text_copy(arena, second).bytes) != NULL)
-        return first;
-    evd_buffer_init(&out, arena, 0);
-    evd_buffer_add_text(&out, first);
-    evd_lines_separate(&out, separator);
-    evd_buffer_add_text(&out, second);
-    return shortened(&out);
-}
-
-void evd_amendment_join(struct evd_amendment *amendment, const struct evd_amendment *other, struct evd_arena *arena) {
-    amendment->summary = joined(amendment->summary, " ", other->summary, arena);
-    amendment->before = joined(amendment->before, "\n", other->before, arena);
-    amendment->after = joined(amendment->after, "\n", other->after, arena);
-}
-
 /* Lines. */
 
 /* Takes the first line off the text, and returns it trimmed. */
@@ -94,4 +76,19 @@ bool evd_change_text_compare(struct evd_change_text *wording, struct evd_text be
     add_own_lines(&wording->before, before, after);
     add_own_lines(&wording->after, after, before);
     return wording->before.size_bytes + wording->after.size_bytes > size_bytes;
+}
+
+static struct evd_text joined(struct evd_text first, struct evd_text second, struct evd_arena *arena) {
+    struct evd_buffer out;
+    if (first.size_bytes > SHOWN_BYTES) return first;
+    evd_buffer_init(&out, arena, 0);
+    evd_buffer_add_text(&out, first);
+    add_own_lines(&out, second, first);
+    return shortened(&out);
+}
+
+void evd_amendment_join(struct evd_amendment *amendment, const struct evd_amendment *other, struct evd_arena *arena) {
+    amendment->summary = evd_names_join(amendment->summary, " ", other->summary, arena);
+    amendment->before = joined(amendment->before, other->before, arena);
+    amendment->after = joined(amendment->after, other->after, arena);
 }

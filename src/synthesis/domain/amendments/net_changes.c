@@ -13,27 +13,16 @@ struct run {
     struct evd_net_changes net;
 };
 
-bool evd_edit_counts(const struct evd_plan_edit *edit, evd_stamp planned) {
-    const struct evd_protocol_change *change = &edit->change;
-    if (edit->period > 0) return true;
-    return edit->began < change->amendment.stamp && (!change->adds_analysis || planned < edit->began);
-}
-
-bool evd_edits_leave_plan(const struct evd_plan_edit *first, const struct evd_plan_edit *last) {
-    for (const struct evd_plan_edit *edit = first; edit <= last; edit++)
-        if (edit->follows_own_version || (edit->has_reason && edit->change.leaves_default)) return true;
-    return false;
+/* An edit counts once its work has begun, and always after a version. */
+static bool counts(const struct evd_plan_edit *edit) {
+    return edit->period > 0 || edit->began < edit->change.amendment.stamp;
 }
 
 static struct evd_protocol_change difference(const struct run *run, const struct evd_plan_edit *first,
-                                             const struct evd_plan_edit *last) {
+                                             const struct evd_plan_edit *last, enum evd_plan_basis basis) {
     assert(first <= last);
-    const bool edits_analysis = first->change.amendment.kind.value == EVD_AMENDED_ANALYSIS &&
-                                !first->change.adds_analysis && !first->change.removes_analysis;
-    const bool renames_import =
-        first->change.amendment.kind.value == EVD_AMENDED_OUTCOMES && first->change.leaves_default;
-    const bool may_be_first_choice = !evd_edits_leave_plan(first, last) && (edits_analysis || renames_import);
-    return first == last && !may_be_first_choice ? first->change : run->history.compare(run->history.self, first, last);
+    if (first == last && basis == EVD_BASIS_EXPLAINED) return first->change;
+    return run->history.compare(run->history.self, first, last, basis);
 }
 
 /* It takes the id and time of the last edit that it shows. */
@@ -48,20 +37,21 @@ static void add_amendment(struct run *run, struct evd_protocol_change net, const
     run->net.items[run->net.count++] = net.amendment;
 }
 
-static void add_period(struct run *run, const struct evd_plan_edit *first, const struct evd_plan_edit *last) {
-    const struct evd_protocol_change net = difference(run, first, last);
+static void add_period(struct run *run, const struct evd_plan_edit *first, const struct evd_plan_edit *last,
+                       enum evd_plan_basis basis) {
+    const struct evd_protocol_change net = difference(run, first, last, EVD_BASIS_EXPLAINED);
     unsigned tried = 0;
     for (const struct evd_plan_edit *edit = first; edit <= last; edit++)
         tried |= edit->change.settings;
     /* The settings of an analysis that came or went are no changes of the plan. */
     if (!first->change.adds_analysis && !last->change.removes_analysis)
-        run->net.undone_count += __builtin_popcount(tried & ~(net.settings | net.first_choices));
-    run->net.has_late_choices |= net.first_choices != 0 && net.precedes_methods;
+        run->net.undone_count += __builtin_popcount(tried & ~net.settings);
+    run->net.has_late_choices |= net.leaves_default && basis < EVD_BASIS_PUBLISHED && !last->has_reason;
     if (net.amendment.summary.size_bytes == 0) return;
     const struct evd_plan_edit *start = first;
     for (const struct evd_plan_edit *edit = first; edit <= last; edit++) {
         if (!edit->has_reason && edit != last) continue;
-        add_amendment(run, start == first && edit == last ? net : difference(run, start, edit), start, edit);
+        add_amendment(run, difference(run, start, edit, edit->has_reason ? EVD_BASIS_EXPLAINED : basis), start, edit);
         start = edit + 1;
     }
 }
@@ -71,31 +61,22 @@ static bool continues(const struct evd_plan_edit *edit, const struct evd_plan_ed
     return edit->period == next->period && evd_uuid_equal(edit->change.leaves, next->change.finds);
 }
 
-/* Leaving the default model amends nothing, but the correlation that it states is a plan for as long as it is kept. */
-static bool states_lasting_correlation(const struct evd_plan_edit *edit, const struct evd_plan_edit *last) {
-    if (!edit->change.states_correlation || edit->follows_own_version) return false;
-    for (; edit < last && continues(edit, edit + 1); edit++)
-        if (edit[1].change.withdraws_correlation) return false;
-    return true;
-}
-
-static bool is_tried_analysis(const struct evd_plan_edit *first, const struct evd_plan_edit *last, evd_stamp planned) {
-    return first->change.adds_analysis && last->change.removes_analysis && first->period == last->period &&
-           (first->began < first->change.amendment.stamp || evd_edit_counts(first, planned));
-}
-
 static void add_subject(struct run *run, const struct evd_plan_edit *first, const struct evd_plan_edit *last) {
-    if (is_tried_analysis(first, last, run->history.planned)) {
-        run->net.undone_count++;
+    const struct evd_plan_edit *origin = first;
+    if (first->change.adds_analysis && last->change.removes_analysis && first->period == last->period &&
+        counts(first)) {
+        run->net.undone_count += !first->is_imported;
         return;
     }
-    while (first <= last && !evd_edit_counts(first, run->history.planned))
+    const enum evd_plan_basis basis = counts(first) || first->is_imported ? EVD_BASIS_NONE : EVD_BASIS_PLANNED;
+    /* An addition changes nothing that was stated. */
+    while (first <= last && (!counts(first) || (first->change.adds_analysis && !first->has_reason)))
         first++;
     for (const struct evd_plan_edit *edit = first; edit <= last; edit++) {
-        /* The settings of an analysis that came are a part of its addition. */
-        const bool is_plan = !first->change.adds_analysis && states_lasting_correlation(edit, last);
-        if (edit != last && continues(edit, edit + 1) && !is_plan) continue;
-        add_period(run, first, edit);
+        if (edit != last && continues(edit, edit + 1)) continue;
+        const bool is_published =
+            edit->follows_own_version && (!origin->change.adds_analysis || origin->period < edit->period);
+        add_period(run, first, edit, is_published ? EVD_BASIS_PUBLISHED : basis);
         first = edit + 1;
     }
 }

@@ -1,6 +1,5 @@
 #include "synthesis/domain/amendments/setting_lines.h"
 
-#include "evidenced/synthesis/domain/amendments/amendment.h"
 #include "evidenced/synthesis/domain/analysis/method.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
 #include "evidenced/synthesis/domain/manuscript/meta_text.h"
@@ -165,7 +164,7 @@ struct evd_text evd_setting_lines(const struct evd_analysis_definition *definiti
     for (size_t i = 0; i < definition->restrictions.count; i++)
         add_restriction(&out, definition, &definition->restrictions.items[i], names);
     for (size_t i = 0; i < definition->exclusions.count; i++)
-        evd_lines_add(&out, EVD_AMENDMENT_EXCLUSION, definition->exclusions.items[i].reason);
+        evd_lines_add(&out, "A study is left out: ", definition->exclusions.items[i].reason);
     return evd_buffer_text(&out);
 }
 

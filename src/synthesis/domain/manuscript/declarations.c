@@ -1,10 +1,7 @@
 #include "evidenced/synthesis/domain/manuscript/declarations.h"
 
-#include "evidenced/synthesis/domain/amendments/amendment.h"
 #include "evidenced/synthesis/domain/manuscript/prose.h"
 #include "evidenced/synthesis/domain/wording/dates.h"
-
-#include <string.h>
 
 static void add_registration(const struct evd_protocol_statements *statements, struct evd_builder *builder) {
     bool has_registry = !evd_prose_is_blank(statements->registry),
@@ -43,68 +40,14 @@ static void add_wording(const char *name, struct evd_text lines, struct evd_buil
     evd_builder_text(builder, evd_text_trim(lines));
 }
 
-/* Takes the first line off the text. */
-static struct evd_text take_line(struct evd_text *text) {
-    const char *end = memchr(text->bytes, '\n', text->size_bytes);
-    const struct evd_text line = {text->bytes, end == NULL ? text->size_bytes : (size_t)(end - text->bytes)};
-    const size_t taken = line.size_bytes + (end != NULL);
-    *text = (struct evd_text){text->bytes + taken, text->size_bytes - taken};
-    return line;
-}
-
-/* "Model: " of "Model: REML". Empty for a line without one. */
-static struct evd_text label_of(struct evd_text line) {
-    for (size_t at = 0; at + 1 < line.size_bytes; at++)
-        if (line.bytes[at] == ':' && line.bytes[at + 1] == ' ') return (struct evd_text){line.bytes, at + strlen(": ")};
-    return EVD_TEXT("");
-}
-
-/* The value of the only line with the label. Otherwise empty. */
-static struct evd_text value_of(struct evd_text lines, struct evd_text label) {
-    struct evd_text value = EVD_TEXT("");
-    size_t count = 0;
-    while (lines.size_bytes > 0 && label.size_bytes > 0) {
-        const struct evd_text line = take_line(&lines);
-        if (!evd_text_starts_with(line, label)) continue;
-        value = (struct evd_text){line.bytes + label.size_bytes, line.size_bytes - label.size_bytes};
-        count++;
-    }
-    return count == 1 ? value : EVD_TEXT("");
-}
-
-static bool is_replaced(const struct evd_amendment *amendment, struct evd_text label) {
-    if (evd_text_equal(label, EVD_TEXT(EVD_AMENDMENT_EXCLUSION))) return false; /* the lines may mean two studies */
-    return value_of(amendment->before, label).size_bytes > 0 && value_of(amendment->after, label).size_bytes > 0;
-}
-
-/* "Interval: Hartung-Knapp (previously Wald)" */
-static void add_settings(const struct evd_amendment *amendment, struct evd_builder *builder) {
-    for (struct evd_text rest = amendment->after; rest.size_bytes > 0;) {
-        const struct evd_text line = take_line(&rest), label = label_of(line);
-        evd_builder_print(builder, "\n" EVD_TEXT_FMT, EVD_TEXT_ARG(line));
-        if (!is_replaced(amendment, label)) continue;
-        const struct evd_text earlier = value_of(amendment->before, label);
-        evd_builder_print(builder, " (previously " EVD_TEXT_FMT ")", EVD_TEXT_ARG(earlier));
-    }
-    for (struct evd_text rest = amendment->before; rest.size_bytes > 0;) {
-        const struct evd_text line = take_line(&rest);
-        if (!is_replaced(amendment, label_of(line)))
-            evd_builder_print(builder, "\nThis no longer applies: “" EVD_TEXT_FMT "”", EVD_TEXT_ARG(line));
-    }
-}
-
 static void add_amendment(const struct evd_amendment *amendment, struct evd_builder *builder) {
     evd_builder_row(builder);
     evd_builder_cell(builder);
     evd_builder_text(builder, evd_day_in_words(amendment->at, evd_builder_arena(builder)));
     evd_builder_cell(builder);
     evd_builder_text(builder, amendment->summary);
-    if (amendment->kind.value == EVD_AMENDED_ANALYSIS) {
-        add_settings(amendment, builder);
-    } else {
-        add_wording(evd_prose_is_blank(amendment->after) ? "Removed" : "Before", amendment->before, builder);
-        add_wording(evd_prose_is_blank(amendment->before) ? "Added" : "After", amendment->after, builder);
-    }
+    add_wording(evd_prose_is_blank(amendment->after) ? "Removed" : "Before", amendment->before, builder);
+    add_wording(evd_prose_is_blank(amendment->before) ? "Added" : "After", amendment->after, builder);
     evd_builder_cell(builder);
     evd_builder_text(builder, amendment->reason);
     if (evd_prose_is_blank(amendment->reason)) evd_builder_gap(builder, EVD_PLACE_AMENDMENTS, "Give the reason.");
@@ -168,6 +111,9 @@ void evd_declarations_write(const struct evd_protocol *protocol, bool has_import
     add_statement(statements->funding, "State the support for the review, and the role of its funders.", builder);
     evd_prose_section(builder, 2, "interests", "Competing interests");
     add_statement(statements->interests, "Declare the authors' competing interests.", builder);
+    evd_prose_section(builder, 2, "ai", "Use of artificial intelligence");
+    add_statement(statements->ai_use,
+                  "Say which AI tools were used, for what, and how they were checked, or that none were.", builder);
     evd_prose_section(builder, 2, "availability", "Availability of data and code");
     add_statement(statements->availability, "Say which forms, data and code are public, and where.", builder);
 }

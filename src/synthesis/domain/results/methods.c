@@ -56,7 +56,8 @@ void evd_methods_add_votes(struct evd_methods_screening *screening, const struct
         return;
     }
     int64_t rated = screening->ratings.items;
-    if (!votes->is_removed) evd_rating_table_add(&screening->ratings, votes->ratings, votes->rating_count);
+    if (!votes->is_removed && !votes->has_token_vote)
+        evd_rating_table_add(&screening->ratings, votes->ratings, votes->rating_count);
     if (votes->is_adopted)
         screening->rated_adopted += screening->ratings.items - rated;
     else if (votes->is_unknown)
@@ -67,6 +68,9 @@ void evd_methods_add_votes(struct evd_methods_screening *screening, const struct
         screening->removed += votes->is_removed;
         return;
     }
+    const bool is_settled_by_token = votes->has_token_adjudication && !evd_uuid_is_nil(outcome->adjudication);
+    screening->with_token += votes->has_token_vote || is_settled_by_token;
+    if (votes->has_token_vote) return;
     struct evd_uuids authors = {EVD_NEW_ARRAY(scratch, evd_uuid, entry->votes.count), 0};
     for (size_t i = 0; i < entry->votes.count; i++)
         if (evd_vote_counts(&entry->votes.items[i], profile))
@@ -76,7 +80,7 @@ void evd_methods_add_votes(struct evd_methods_screening *screening, const struct
         return;
     }
     add_work(&screening->team, authors, screening->ratings.counters->arena);
-    add_settlement(screening, votes, profile, outcome);
+    if (!is_settled_by_token) add_settlement(screening, votes, profile, outcome);
     screening->adopted += votes->is_adopted;
     screening->informed += votes->is_informed;
 }
@@ -88,18 +92,22 @@ void evd_methods_add_gold(struct evd_methods_form *form, const struct evd_gold_s
         return;
     }
     if (form->newest_seq > 1) evd_late_items_count(form->late_items, form->newest_seq, &authors.versions);
+    const struct evd_gold_snapshot *first = authors.settlement != NULL ? authors.settlement : gold;
+    const bool is_settled_by_token = gold->with_token || first->with_token;
+    form->with_token += authors.with_token || is_settled_by_token;
     if (authors.has_import) {
         form->imported_and_revised += authors.revises_first_gold;
         *(authors.ids.count > 0 ? &form->imported_and_extracted : &form->imported) += 1;
         return;
     }
+    if (authors.with_token) return;
     add_work(&form->team, authors.ids, arena);
     add_people(&form->team, authors.successors, arena);
     form->moved_in += authors.has_moved_in;
     /* Nothing is known of how answers were given in another tool. */
     if (authors.has_moved_in) authors.worst_class = evd_exposure_worse(authors.worst_class, EVD_EXPOSURE_UNKNOWN);
     form->by_class[authors.worst_class] += authors.ids.count > 1;
-    const struct evd_gold_snapshot *first = authors.settlement != NULL ? authors.settlement : gold;
+    if (is_settled_by_token) return;
     bool is_approved = evd_uuid_is_nil(first->saved);
     /* One reviewer has nobody to agree with. */
     bool is_own_revision = !is_approved && first->by_consensus && authors.ids.count == 1;

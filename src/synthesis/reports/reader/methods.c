@@ -96,14 +96,13 @@ struct evd_report_methods *evd_report_methods_new(struct evd_report *report, str
 static void prefetch_votes(struct evd_call *call, struct evd_decision_copy *copy, const struct evd_profile *profile,
                            struct evd_cut_studies studies) {
     const struct evd_decision **votes =
-        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_decision *, studies.count *EVD_PREFETCHED_PEOPLE);
+        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_decision *, studies.count *(EVD_PREFETCHED_PEOPLE + 1));
     size_t count = 0;
     for (size_t i = 0; i < studies.count; i++) {
         const struct evd_profile_summary *entry = evd_screening_find(studies.items[i].screened, profile->base.id);
         for (size_t at = 0; at < entry->votes.count && at < EVD_PREFETCHED_PEOPLE; at++)
             evd_decision_copy_want(copy, entry->votes.items[at].decision, &votes[count++]);
-        if (entry->votes.count == 0 && entry->adjudication != NULL)
-            evd_decision_copy_want(copy, entry->adjudication->decision, &votes[count++]);
+        if (entry->adjudication != NULL) evd_decision_copy_want(copy, entry->adjudication->decision, &votes[count++]);
     }
     while (count > 0) {
         size_t fetched = count;
@@ -129,8 +128,7 @@ static struct evd_methods_votes read_votes(struct evd_call *call, const struct e
     const struct evd_decision **decisions = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_decision *, count);
     const struct evd_decision *adjudication = NULL;
     struct evd_rating *ratings;
-    if (study->origin != NULL && votes.entry->adjudication != NULL)
-        EVD_WANT(call, DECISION, votes.entry->adjudication->decision, &adjudication);
+    if (votes.entry->adjudication != NULL) EVD_WANT(call, DECISION, votes.entry->adjudication->decision, &adjudication);
     for (size_t i = 0; i < count; i++)
         EVD_WANT(call, DECISION, votes.entry->votes.items[i].decision, &decisions[i]);
     evd_reader_fetch(call);
@@ -138,11 +136,13 @@ static struct evd_methods_votes read_votes(struct evd_call *call, const struct e
         votes.is_adopted |= !evd_uuid_is_nil(decisions[i]->adopted_by);
         votes.is_merged |= !evd_uuid_equal(decisions[i]->study, decisions[0]->study);
     }
-    votes.is_imported = adjudication != NULL && !evd_uuid_is_nil(adjudication->adopted_by);
+    votes.has_token_adjudication = adjudication != NULL && adjudication->with_token;
+    votes.is_imported = study->origin != NULL && adjudication != NULL && !evd_uuid_is_nil(adjudication->adopted_by);
     struct evd_vote_doubts doubts;
     votes.rating_count = evd_vote_ratings_read(call, profile, decisions, count, &ratings, &doubts);
     votes.is_unknown = doubts.is_unknown;
     votes.is_informed = doubts.is_informed;
+    votes.has_token_vote = doubts.with_token;
     votes.ratings = ratings;
     return votes;
 }
@@ -339,6 +339,7 @@ static void read_loaded_additions(struct evd_call *call, const struct evd_form_s
 
 static void add_author(struct evd_call *call, const struct evd_report_methods *draft, const struct evd_study *study,
                        const struct evd_form_session_version *version, struct evd_methods_authors *authors) {
+    authors->with_token |= version->with_token;
     if (version->after_seq > 0) {
         const struct evd_coverage coverage = evd_coverage_of(version);
         EVD_LIST_PUT(evd_call_arena(call), authors->versions.of_successors, NULL, &coverage);

@@ -76,11 +76,12 @@ static bool is_whole(evd_collection in, const void *version) {
 
 /* Of a question, criteria or outcomes. */
 static struct evd_protocol_change compare(const struct history *history, const void *before, const void *after,
-                                          unsigned *stated, bool are_defaults_planned, struct evd_arena *arena) {
+                                          unsigned *stated, enum evd_plan_basis basis, struct evd_arena *arena) {
     if (history->in == EVD_IN_PROTOCOL_ENTRY) return evd_question_change(before, after, stated, arena);
     if (history->in == EVD_IN_PROFILE_VERSION) return evd_criteria_change(before, after, history->name, arena);
     return evd_outcomes_change(before, after, history->name,
-                               (struct evd_imported_labels){history->imported_labels, are_defaults_planned}, arena);
+                               (struct evd_imported_labels){history->imported_labels, basis >= EVD_BASIS_PUBLISHED},
+                               arena);
 }
 
 static const void *scoped(const struct source *source, const void *version, struct evd_arena *arena) {
@@ -137,7 +138,7 @@ static void add_plan_edits(struct changes *changes, const struct source *source,
     const struct evd_analysis_plan *before = labelled(changes, earlier, later),
                                    *after = labelled(changes, later, later);
     const struct evd_plan_ends ends = {
-        .before = before, .after = after, .are_defaults_planned = true, .names = &changes->names};
+        .before = before, .after = after, .basis = EVD_BASIS_EXPLAINED, .names = &changes->names};
     read_names_of_plan(changes, later);
     add_edit(changes, source, evd_plan_change(ends, evd_methods_subject(), arena));
     if (after->analyses.count > 0 && later->base.stamp < changes->planned) changes->planned = later->base.stamp;
@@ -159,7 +160,8 @@ static void add_edits(struct changes *changes, const struct history *history, in
         add_plan_edits(changes, &source, before == NULL ? &no_plan : before, after);
     else if (before != NULL)
         add_edit(changes, &source,
-                 compare(history, before, after, &changes->stated, true, evd_call_arena(changes->reading->call)));
+                 compare(history, before, after, &changes->stated, EVD_BASIS_EXPLAINED,
+                         evd_call_arena(changes->reading->call)));
 }
 
 /* Compares the versions after `first` with their predecessors. Returns false at the cut. */
@@ -199,7 +201,7 @@ static void read_history(struct changes *changes, struct history history) {
 }
 
 static struct evd_protocol_change compare_ends(void *self, const struct evd_plan_edit *first,
-                                               const struct evd_plan_edit *last) {
+                                               const struct evd_plan_edit *last, enum evd_plan_basis basis) {
     struct changes *changes = self;
     struct evd_call *call = changes->reading->call;
     const struct source *start = first->source, *end = last->source;
@@ -219,12 +221,12 @@ static struct evd_protocol_change compare_ends(void *self, const struct evd_plan
     else if (history->in == EVD_IN_ANALYSIS_PLAN)
         net = evd_plan_change((struct evd_plan_ends){.before = labelled(changes, before, after),
                                                      .after = labelled(changes, after, after),
-                                                     .are_defaults_planned = evd_edits_leave_plan(first, last),
+                                                     .basis = basis,
                                                      .names = &changes->names},
                               first->change.amendment.subject, evd_call_arena(call));
     else
         net = compare(history, scoped(start, before, evd_call_arena(call)), scoped(end, after, evd_call_arena(call)),
-                      &stated, evd_edits_leave_plan(first, last), evd_call_arena(call));
+                      &stated, basis, evd_call_arena(call));
     net = kept(changes, net);
     evd_reader_scope_end(call, &scope);
     return net;
@@ -285,8 +287,7 @@ static bool is_undecided(const struct changes *changes, unsigned kinds) {
     for (size_t i = 0; i < count; i++) {
         const struct evd_protocol_change *change = &edits[i].change;
         if ((kinds & 1U << change->amendment.kind.value) == 0) continue;
-        if (began_in(changes, change->scope) >= (change->adds_analysis ? changes->planned : change->amendment.stamp))
-            return true;
+        if (began_in(changes, change->scope) >= change->amendment.stamp) return true;
     }
     return false;
 }
@@ -393,12 +394,13 @@ static void read_changes(struct changes *changes) {
 
 static struct evd_net_changes net_changes_of(struct changes *changes) {
     struct evd_protocol_reading *reading = changes->reading;
-    struct evd_plan_history history = {.planned = changes->planned, .compare = compare_ends, .self = changes};
+    struct evd_plan_history history = {.compare = compare_ends, .self = changes};
     history.edits = edits_of(changes, &history.edit_count);
     for (size_t i = 0; i < history.edit_count; i++) {
         struct evd_plan_edit *edit = &history.edits[i];
         const struct evd_protocol_entry *explained = evd_uuid_map_get(&reading->entries, edit->change.amendment.id);
         edit->began = began_in(changes, edit->change.scope);
+        edit->is_imported = changes->origin != NULL && edit->change.amendment.at <= changes->origin->imported_at;
         edit->has_reason = explained != NULL && explained->reason.size_bytes > 0;
         if (edit->change.adds_analysis && edit->change.amendment.stamp == changes->planned)
             reading->protocol.has_late_analyses |= edit->began < changes->planned;

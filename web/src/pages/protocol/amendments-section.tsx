@@ -21,8 +21,8 @@ export function AmendmentsSection({ protocol }: { protocol: Schemas['Protocol'] 
   return (
     <Section id="amendments" title="Amendments">
       <p class="muted">
-        {amendments.length === 0 && 'None so far. '}A change to the question, criteria, outcomes or analyses is listed
-        here if it lasted, and was made after the work on them began or after a version.
+        {amendments.length === 0 && 'None so far. '}A change to the question, criteria, outcomes, chosen methods or
+        planned analyses is listed here if it lasted, and was made after the work on them began or after a version.
       </p>
       {undoneSettings && <p class="muted">{count(undoneSettings, 'setting was', 'settings were')} tried and undone.</p>}
       {unlistedAmendments && <p class="muted">Not shown: {count(unlistedAmendments, 'older amendment')}.</p>}

@@ -20,7 +20,7 @@ export function StatementsSection({ id, title, fields, protocol: { version, stat
   const hasText = fields.some(({ name, kind }) => kind !== 'choice' && name in statements);
   // The daemon keeps these if they are omitted.
   const cleared = Object.fromEntries(
-    ['subjectsName', 'proportionName'].filter((name) => name in statements).map((name) => [name, '']),
+    ['subjectsName', 'proportionName', 'aiUse'].filter((name) => name in statements).map((name) => [name, '']),
   );
   return (
     <Section id={id} title={title}>

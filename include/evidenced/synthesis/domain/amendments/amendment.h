@@ -5,7 +5,7 @@
  *   question   any part that was stated before               the first vote or saved form
  *   criteria   their text, and the reasons for exclusion     the first vote under that profile
  *   outcomes   the listed outcomes                           the first saved answers on that form
- *   analysis   what is pooled, and how                       likewise
+ *   analysis   what a planned one stated, and its removal    likewise
  *   methods    any, once they were chosen                    likewise
  */
 #ifndef EVIDENCED_SYNTHESIS_DOMAIN_AMENDMENTS_AMENDMENT_H
@@ -17,19 +17,21 @@
 
 #define EVD_WORK_NOT_BEGUN UINT64_MAX
 
-/* Begins a line for each study that an analysis leaves out. */
-#define EVD_AMENDMENT_EXCLUSION "A study is left out: "
+/* What makes a plan of an analysis, in rising order. Chosen methods are one at every basis. */
+enum evd_plan_basis {
+    EVD_BASIS_NONE,      /* it was entered after the work began, or by an import */
+    EVD_BASIS_PLANNED,   /* the team entered it before the work began */
+    EVD_BASIS_PUBLISHED, /* a version of the team's own has it, and so states the default methods too */
+    EVD_BASIS_EXPLAINED, /* somebody gave a reason, so every difference counts */
+};
 
 /* A difference. The amendment's id is that of the record which made it, and its summary is empty if there is none. */
 struct evd_protocol_change {
     struct evd_amendment amendment;
-    evd_uuid scope;         /* the profile or form whose work counts; nil: all */
-    unsigned settings;      /* a bit for each part of the subject that differs */
-    unsigned first_choices; /* the same for defaults that were left, which is no amendment */
-    bool leaves_default;    /* whether or not that counts */
-    bool precedes_methods;  /* the review had chosen none */
+    evd_uuid scope;      /* the profile or form whose work counts; nil: all */
+    unsigned settings;   /* a bit for each part of the subject that differs */
+    bool leaves_default; /* a model that nobody chose */
     bool adds_analysis, removes_analysis;
-    bool states_correlation, withdraws_correlation; /* of an analysis's rows; stated in place of a default */
     /* Digests of the subject before and after, the second without what was stated for the first time. Nil for subjects
      * that have no such parts. */
     evd_uuid finds, leaves;
@@ -47,8 +49,7 @@ struct evd_protocol_change evd_criteria_change(const struct evd_profile_version 
                                                const struct evd_profile_version *after, struct evd_text name,
                                                struct evd_arena *arena);
 
-/* The labels that an import gave its outcomes. Like a default, they are a plan only where evd_edits_leave_plan says so.
- */
+/* The labels that an import gave its outcomes. Like a default, they are a plan only from EVD_BASIS_PUBLISHED on. */
 struct evd_imported_labels {
     const struct evd_uuid_map *keys; /* may be NULL */
     bool are_planned;
@@ -64,7 +65,7 @@ struct evd_protocol_change evd_outcomes_change(const struct evd_form_version *be
 
 struct evd_plan_ends {
     const struct evd_analysis_plan *before, *after;
-    bool are_defaults_planned;              /* as after a version, although nobody chose them */
+    enum evd_plan_basis basis;
     const struct evd_question_names *names; /* may be NULL */
 };
 
@@ -73,11 +74,12 @@ evd_uuid evd_methods_subject(void);
 
 /**
  * Of the methods, or of one analysis, which either plan may lack. Its name, its role, its layout, and how reported
- * arms, names and scales are matched to it do not count. Nor does leaving a default that nobody confirmed.
+ * arms, names and scales are matched to it do not count. Unless the change was explained, nor does an
+ * addition, or a setting that the protocol did not state.
  */
 struct evd_protocol_change evd_plan_change(struct evd_plan_ends ends, evd_uuid subject, struct evd_arena *arena);
 
-/** Append the sentences and lines of `other`, unless it has those. */
+/** Append the sentences of `other`, and the lines that it adds. */
 void evd_amendment_join(struct evd_amendment *amendment, const struct evd_amendment *other, struct evd_arena *arena);
 
 #endif

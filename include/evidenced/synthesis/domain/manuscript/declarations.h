@@ -1,4 +1,4 @@
-/* The sections that follow the results: registration, amendments, funding, interests and data. Pure. */
+/* The sections that follow the results: registration, amendments, funding, interests, AI and data. Pure. */
 #ifndef EVIDENCED_SYNTHESIS_DOMAIN_MANUSCRIPT_DECLARATIONS_H
 #define EVIDENCED_SYNTHESIS_DOMAIN_MANUSCRIPT_DECLARATIONS_H
 

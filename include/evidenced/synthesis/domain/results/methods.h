@@ -26,6 +26,7 @@ struct evd_methods_screening {
     int64_t by_adjudicator, by_consensus, by_majority, by_changed_vote, overruled, adopted;
     int64_t other_doubts;  /* adjudicated, although no reviewers disagreed */
     int64_t without_votes; /* decided here, but by no reviewer */
+    int64_t with_token;    /* decided, and a program sent a vote or the adjudication */
     int64_t removed;       /* at this step, without a final outcome */
     int64_t undecided;     /* in the ratings, but without a final outcome */
     struct evd_rating_table ratings;
@@ -41,6 +42,7 @@ struct evd_methods_form {
     int64_t imported, imported_and_extracted;
     int64_t imported_and_revised; /* among the `imported` */
     int64_t moved_in;             /* among the team's: some answers came from another tool */
+    int64_t with_token;           /* a program sent an extraction or the final answers */
     int64_t approved, by_reconciler, by_consensus, unfinished;
     int64_t revised; /* later, by one of the reviewers; also counted by how they were first settled */
     int64_t by_class[EVD_END_OF_exposure_class]; /* studies with several reviewers, by the worst class among them */
@@ -84,6 +86,7 @@ struct evd_methods_votes {
     bool is_hidden;   /* from the reader */
     bool is_removed;  /* after its first vote */
     bool is_merged;   /* the votes were cast on several records */
+    bool has_token_vote, has_token_adjudication; /* sent with a personal token, so perhaps by no person */
 };
 
 /** Count one study. Only its ratings count while it has no final outcome. What is kept goes to the ratings' arena. */
@@ -97,6 +100,7 @@ struct evd_methods_authors {
     enum evd_exposure_class worst_class;
     bool has_import;         /* it also rests on answers from the imported file, whose importer is not among `ids` */
     bool has_moved_in;       /* one of `ids` answered in another tool */
+    bool with_token;         /* one of the versions was sent with a personal token */
     bool revises_first_gold; /* with `has_import` and no `ids`: an answer was changed, removed or filled in */
     const struct evd_gold_snapshot *settlement; /* the earlier snapshot that a reviewer has since revised, or NULL */
     struct evd_answered_versions versions;

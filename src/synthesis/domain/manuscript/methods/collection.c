@@ -78,7 +78,7 @@ void evd_methods_add_extraction(const struct evd_methods_form *form, enum evd_me
                                 struct evd_builder *builder) {
     if (form->imported + form->imported_and_extracted > 0)
         add_imported(form, style, builder);
-    else if (form->team.reviewers.count == 0)
+    else if (form->team.reviewers.count == 0 && form->with_token == 0)
         evd_builder_gap(builder, EVD_PLACE_OVERVIEW, "The form “" EVD_TEXT_FMT "” has no usable answers yet. ",
                         EVD_TEXT_ARG(form->results->name));
     add_extractors(form, style, builder);
@@ -92,6 +92,8 @@ void evd_methods_add_extraction(const struct evd_methods_form *form, enum evd_me
         add_settlements(form, style, builder);
     else
         add_settling(form, builder);
+    evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS, "For some studies, a program sent answers with a personal token",
+                          form->with_token, EVD_METHODS_TOKEN_QUESTION);
     evd_methods_add_late_items(form, builder);
     evd_prose_counted_gap(builder, EVD_PLACE_OVERVIEW, "Some studies have no final answers yet", form->unfinished,
                           "They are not counted here.");

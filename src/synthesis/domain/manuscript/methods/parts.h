@@ -5,6 +5,8 @@
 #include "evidenced/synthesis/domain/manuscript/methods/methods.h"
 #include "evidenced/synthesis/domain/manuscript/prose.h"
 
+#define EVD_METHODS_TOKEN_QUESTION "Say who or what did that work, which is not counted as a reviewer's."
+
 /* methods.txt keeps its released sentences where the manuscript has other ones. */
 enum evd_methods_style { EVD_METHODS_MANUSCRIPT, EVD_METHODS_TEXT_FILE };
 

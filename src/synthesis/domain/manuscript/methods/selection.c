@@ -81,12 +81,18 @@ static void add_screening(const struct evd_methods *methods, const struct evd_me
     if (screening->name.size_bytes > 0 && style == EVD_METHODS_MANUSCRIPT && screening->team.reviewers.count > 0)
         evd_builder_strong(builder, EVD_TEXT_FMT ". ", EVD_TEXT_ARG(screening->name));
     bool has_nothing_new = methods->previous_end_ms != 0 && evd_methods_awaiting(methods) == 0;
-    if (screening->team.reviewers.count == 0 && methods->origin == NULL && !has_nothing_new) {
+    if (screening->team.reviewers.count == 0 && screening->with_token == 0 && methods->origin == NULL &&
+        !has_nothing_new) {
         evd_builder_print(builder, "%s ", start);
         evd_builder_gap(builder, EVD_PLACE_OVERVIEW, "no decision is final yet");
         evd_builder_print(builder, ". ");
     }
     evd_methods_add_team(start, &screening->team, style, builder);
+    evd_prose_counted_gap(builder, EVD_PLACE_AUTHORS,
+                          screening->is_full_text
+                              ? "On some full texts, a program sent a vote or decision with a personal token"
+                              : "On some titles and abstracts, a program sent a vote or decision with a personal token",
+                          screening->with_token, EVD_METHODS_TOKEN_QUESTION);
     evd_prose_counted(builder, "The exclusions also count records that were removed before a decision",
                       screening->removed, "");
     if (screening->hidden == 0) evd_methods_add_priority(&screening->priority, builder);
@@ -133,7 +139,8 @@ static void add_removed(const struct evd_methods *methods, struct evd_builder *b
     for (size_t i = 0; i < methods->screening_count; i++) {
         const struct evd_methods_screening *screening = &methods->screenings[i];
         has_agreement |= screening->ratings.items > 0;
-        has_screening |= screening->ratings.items > 0 || screening->team.reviewers.count > 0;
+        has_screening |=
+            screening->ratings.items > 0 || screening->team.reviewers.count > 0 || screening->with_token > 0;
     }
     evd_prose_counted_gap(
         builder, EVD_PLACE_AUTHORS,

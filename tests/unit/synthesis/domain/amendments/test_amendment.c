@@ -187,16 +187,21 @@ START_TEST(a_removal_is_reported_although_another_outcome_takes_the_label) {
 END_TEST
 
 /* NULL: the plan has no analysis. */
-static struct evd_protocol_change analysis_change(struct evd_analysis_definition *was,
-                                                  struct evd_analysis_definition *is) {
+static struct evd_protocol_change change_at(enum evd_plan_basis basis, struct evd_analysis_definition *was,
+                                            struct evd_analysis_definition *is) {
     struct evd_analysis before = {.id = {{1}}, .version = 1, .definition = was};
     struct evd_analysis after = {.id = {{1}}, .version = 2, .definition = is};
     return evd_plan_change(
-        (struct evd_plan_ends){.are_defaults_planned = true,
+        (struct evd_plan_ends){.basis = basis,
                                .before = &(struct evd_analysis_plan){.analyses = {&before, was != NULL}},
                                .after =
                                    &(struct evd_analysis_plan){.base.stamp = 20, .analyses = {&after, is != NULL}}},
         before.id, arena());
+}
+
+static struct evd_protocol_change analysis_change(struct evd_analysis_definition *was,
+                                                  struct evd_analysis_definition *is) {
+    return change_at(EVD_BASIS_EXPLAINED, was, is);
 }
 
 START_TEST(an_analysis_changes_with_its_method_and_not_with_its_name_or_layout) {
@@ -284,153 +289,157 @@ START_TEST(each_method_has_its_own_name_and_lines) {
 }
 END_TEST
 
-START_TEST(chosen_methods_plan_only_what_they_state) {
+START_TEST(only_what_the_protocol_stated_is_amended) {
     enum { PETERS = EVD_ASYMMETRY_PETERS, EGGER = EVD_ASYMMETRY_EGGER, UNTESTED = EVD_ASYMMETRY_UNTESTED };
+    static struct evd_text texts[] = {EVD_TEXT_INIT("8 weeks"), EVD_TEXT_INIT("$year")};
+    static struct evd_analysis_conversions medians = {.medians = true};
     static struct {
         struct evd_analysis_definition was, is;
-        bool amends;
+        const char *amends; /* if it was entered late, was planned, or follows chosen methods */
     } cases[] = {
-        {DEFINED(.prediction.value = EVD_PREDICTION_T), DEFINED(), false},
-        {DEFINED(.asymmetry_test.value = PETERS), DEFINED(.asymmetry_test.value = EGGER), false},
-        {DEFINED(), DEFINED(.experiments_apart = true), false},
-        {DEFINED(), DEFINED(.shared_control.value = EVD_SHARED_CONTROL_COMBINED), false},
-        {{.measure.value = EVD_EFFECT_PROPORTION, .glmm = true},
-         {.measure.value = EVD_EFFECT_PROPORTION, .freeman_tukey = true},
-         true},
-        {{.measure.value = EVD_EFFECT_PROPORTION, .glmm = true}, {.measure.value = EVD_EFFECT_PROPORTION}, false},
-        {DEFINED(), DEFINED(.conventions.value = EVD_CONVENTIONS_REVMAN5), true},
-        {{.measure.value = EVD_EFFECT_PROPORTION, .asymmetry_test.value = UNTESTED},
-         {.measure.value = EVD_EFFECT_PROPORTION, .asymmetry_test.value = PETERS},
-         false},
-        {DEFINED(.asymmetry_test.value = PETERS), DEFINED(.asymmetry_test.value = UNTESTED), true},
-        {DEFINED(.asymmetry_test.value = EGGER), DEFINED(.asymmetry_test.value = PETERS), true},
-        {DEFINED(), DEFINED(.hartung_knapp = true), true},
-        {DEFINED(), CORRELATED("0.5"), true},
+        {DEFINED(), DEFINED(.moderators = {&texts[1], 1}), "---"},
+        {DEFINED(.moderators = {&texts[1], 1}), DEFINED(), "-p-"},
+        {DEFINED(.times = {texts, 1}), DEFINED(.times = {texts, 2}), "---"},
+        {DEFINED(.times = {texts, 2}), DEFINED(.times = {texts, 1}), "-p-"},
+        {DEFINED(), {.measure.value = EVD_EFFECT_RD}, "-p-"},
+        {DEFINED(), DEFINED(.conversions = &medians), "---"},
+        {DEFINED(.prediction.value = EVD_PREDICTION_T), DEFINED(), "---"},
+        {DEFINED(), DEFINED(.experiments_apart = true), "---"},
+        {DEFINED(.asymmetry_test.value = PETERS), DEFINED(.asymmetry_test.value = EGGER), "---"},
+        {DEFINED(.asymmetry_test.value = PETERS), DEFINED(.asymmetry_test.value = UNTESTED), "--m"},
+        {{.measure.value = EVD_EFFECT_PROPORTION, .glmm = true}, {.measure.value = EVD_EFFECT_PROPORTION}, "---"},
+        {{.measure.value = EVD_EFFECT_PROPORTION}, {.measure.value = EVD_EFFECT_PROPORTION, .glmm = true}, "---"},
+        {DEFINED(), DEFINED(.hartung_knapp = true), "--m"},
+        {DEFINED(.model.value = EVD_POOLING_INVERSE_VARIANCE), DEFINED(), "-p-"},
+        {DEFINED(), CORRELATED("0.5"), "--m"},
+        {CORRELATED("0.5"), CORRELATED("0.8"), "-p-"},
     };
-    struct evd_review_methods methods = {.model.value = EVD_POOLING_REML, .regression_test = true};
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        struct evd_analysis before = {.version = 1, .definition = &cases[i].was},
-                            after = {.version = 2, .definition = &cases[i].is};
-        const struct evd_plan_ends ends = {
-            .before = &(struct evd_analysis_plan){.analyses = {&before, 1}, .methods = &methods},
-            .after = &(struct evd_analysis_plan){.analyses = {&after, 1}, .methods = &methods}};
-        const struct evd_protocol_change change = evd_plan_change(ends, before.id, arena());
-        ck_assert_msg((change.amendment.summary.size_bytes > 0) == cases[i].amends, "case %zu", i);
-    }
+    struct evd_review_methods chosen = {.model.value = EVD_POOLING_REML, .regression_test = true};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+        for (const char *each = "lpm", *expected = cases[i].amends; *each != '\0'; each++, expected++) {
+            struct evd_review_methods *methods = *each == 'm' ? &chosen : NULL;
+            struct evd_analysis before = {.version = 1, .definition = &cases[i].was},
+                                after = {.version = 2, .definition = &cases[i].is};
+            const struct evd_plan_ends ends = {
+                .basis = *each == 'p' ? EVD_BASIS_PLANNED : EVD_BASIS_NONE,
+                .before = &(struct evd_analysis_plan){.analyses = {&before, 1}, .methods = methods},
+                .after = &(struct evd_analysis_plan){.analyses = {&after, 1}, .methods = methods}};
+            const struct evd_protocol_change change = evd_plan_change(ends, before.id, arena());
+            ck_assert_msg((change.amendment.summary.size_bytes > 0) == (*expected != '-'), "case %zu, %c", i, *each);
+        }
 }
 END_TEST
 
-static bool counts(struct evd_protocol_change change, evd_stamp began, evd_stamp planned, size_t period) {
-    return evd_edit_counts(&(struct evd_plan_edit){.change = change, .began = began, .period = period}, planned);
-}
-
-START_TEST(a_change_amends_once_work_has_begun_and_an_addition_only_a_plan_or_a_version) {
-    struct evd_analysis_definition definition = {.name = EVD_TEXT("Pain")};
-    const struct evd_protocol_change removed = analysis_change(&definition, NULL);
-    const struct evd_protocol_change added = analysis_change(NULL, &definition);
-    ck_assert(counts(removed, 10, 15, 0));
-    ck_assert(!counts(removed, 30, 15, 0));
-    ck_assert(!counts(removed, EVD_WORK_NOT_BEGUN, 15, 0));
-    ck_assert(counts(removed, 30, 15, 1));
-    ck_assert(counts(removed, EVD_WORK_NOT_BEGUN, 15, 1));
-    ck_assert(counts(added, 10, 5, 0));
-    ck_assert(!counts(added, 10, 15, 0));
-    ck_assert(counts(added, 10, 15, 1));
+START_TEST(a_glmm_that_a_change_of_the_methods_skipped_has_not_changed) {
+    struct evd_analysis_definition glmm = {.measure.value = EVD_EFFECT_PROPORTION, .glmm = true};
+    struct evd_analysis before = {.version = 1, .definition = &glmm}, renamed = {.version = 2, .definition = &glmm};
+    struct evd_review_methods wald = {.model.value = EVD_POOLING_REML}, knapp = wald;
+    knapp.hartung_knapp = true;
+    const struct evd_plan_ends ends = {
+        .basis = EVD_BASIS_EXPLAINED,
+        .before = &(struct evd_analysis_plan){.analyses = {&before, 1}, .methods = &wald},
+        .after = &(struct evd_analysis_plan){.analyses = {&renamed, 1}, .methods = &knapp}};
+    ck_assert_str_eq(string(evd_plan_change(ends, before.id, arena()).amendment.summary), "");
 }
 END_TEST
 
-/* One analysis after each command. It was planned at stamp 1, the work began at 2, and command n has stamp 10 + n. */
+/* One analysis after each command, the first of which adds it. Command n has stamp 10 * n + 10. */
 struct state {
-    bool is_absent, hartung_knapp, without_high_risk, has_reason;
-    int model;
+    bool is_absent, hartung_knapp, without_high_risk, has_reason, is_imported;
     size_t period;
 };
 
-static struct evd_protocol_change compare_states(const struct state *was, const struct state *is) {
+enum { BEGUN = 5, PLANNED = 15, NOT_BEGUN = 1000 }; /* when the work begins */
+
+static const struct state absent = {.is_absent = true}, plain, knapp = {.hartung_knapp = true},
+                          low_risk = {.without_high_risk = true},
+                          both = {.hartung_knapp = true, .without_high_risk = true};
+
+static struct evd_protocol_change compare_states(const struct state *was, const struct state *is,
+                                                 enum evd_plan_basis basis) {
     struct evd_analysis_definition definitions[2];
     for (size_t i = 0; i < 2; i++) {
         const struct state *state = i == 0 ? was : is;
         definitions[i] = (struct evd_analysis_definition){.name = EVD_TEXT("Pain"),
                                                           .measure = evd_name_of(EVD_EFFECT_MD),
-                                                          .model = evd_name_of(state->model),
                                                           .hartung_knapp = state->hartung_knapp,
                                                           .without_high_risk = state->without_high_risk};
     }
-    return analysis_change(was->is_absent ? NULL : &definitions[0], is->is_absent ? NULL : &definitions[1]);
+    return change_at(basis, was->is_absent ? NULL : &definitions[0], is->is_absent ? NULL : &definitions[1]);
 }
 
 static struct evd_protocol_change compare_ends(void *self, const struct evd_plan_edit *first,
-                                               const struct evd_plan_edit *last) {
+                                               const struct evd_plan_edit *last, enum evd_plan_basis basis) {
     (void)self;
-    return compare_states((const struct state *)first->source - 1, last->source);
+    return compare_states((const struct state *)first->source - 1, last->source, basis);
 }
 
 /* "COMMAND: LINES THAT CAME, or the summary; " for each amendment, and then the undone settings. */
-static const char *net_of(const struct state *states, size_t count) {
+static const char *net_of(evd_stamp began, const struct state *states, size_t count) {
     struct evd_plan_edit *edits = EVD_NEW_ARRAY(arena(), struct evd_plan_edit, count);
     for (size_t i = 1; i < count; i++) {
-        edits[i] = (struct evd_plan_edit){.change = compare_states(&states[i - 1], &states[i]),
-                                          .began = 2,
+        edits[i] = (struct evd_plan_edit){.change = compare_states(&states[i - 1], &states[i], EVD_BASIS_EXPLAINED),
+                                          .began = began,
                                           .period = states[i].period,
+                                          .follows_own_version = states[i].period > 0,
                                           .has_reason = states[i].has_reason,
+                                          .is_imported = states[i].is_imported,
                                           .source = &states[i]};
         edits[i].change.amendment.id = (evd_uuid){{(uint8_t)i}};
-        edits[i].change.amendment.stamp = 10 + i;
+        edits[i].change.amendment.stamp = 10 * i;
     }
     const struct evd_net_changes net = evd_net_changes_of(
-        (struct evd_plan_history){.edits = edits + 1, .edit_count = count - 1, .planned = 1, .compare = compare_ends},
-        arena());
+        (struct evd_plan_history){.edits = edits + 1, .edit_count = count - 1, .compare = compare_ends}, arena());
     const char *text = "";
     for (const struct evd_amendment *each = net.items; each < net.items + net.count; each++)
-        text = evd_text_print(arena(), "%s%d: %s; ", text, (int)each->stamp - 10,
+        text = evd_text_print(arena(), "%s%d: %s; ", text, (int)each->stamp / 10 - 1,
                               string(each->after.size_bytes > 0 ? each->after : each->summary))
                    .bytes;
     return evd_text_print(arena(), "%s%d undone", text, (int)net.undone_count).bytes;
 }
 
-#define NET_OF(...) net_of((struct state[]){__VA_ARGS__}, sizeof((struct state[]){__VA_ARGS__}) / sizeof(struct state))
+#define NET_OF(began, ...)                                                                                             \
+    net_of(began, (struct state[]){absent, __VA_ARGS__},                                                               \
+           1 + sizeof((struct state[]){__VA_ARGS__}) / sizeof(struct state))
 
 START_TEST(settings_that_were_undone_are_counted_and_are_no_amendments) {
-    const struct state plain = {0}, knapp = {.hartung_knapp = true}, fixed = {.model = EVD_POOLING_INVERSE_VARIANCE},
-                       both = {.hartung_knapp = true, .without_high_risk = true};
-    ck_assert_str_eq(NET_OF(plain, knapp, plain, fixed, plain), "2 undone");
-    ck_assert_str_eq(NET_OF(plain, knapp, plain, knapp, plain), "1 undone");
-    ck_assert_str_eq(NET_OF(plain, knapp, both, knapp), "1: Interval: Hartung-Knapp; 1 undone");
-    ck_assert_str_eq(NET_OF(plain, knapp, both),
-                     "2: Interval: Hartung-Knapp\nStudies at high risk of bias: left out; 0 undone");
+    ck_assert_str_eq(NET_OF(PLANNED, both, knapp, both, low_risk, both), "2 undone");
+    ck_assert_str_eq(NET_OF(PLANNED, knapp, plain, knapp, plain, knapp), "1 undone");
+    ck_assert_str_eq(NET_OF(PLANNED, both, low_risk, plain, low_risk), "1: Interval: Wald; 1 undone");
+    ck_assert_str_eq(NET_OF(PLANNED, both, knapp, plain),
+                     "2: Interval: Wald\nStudies at high risk of bias: included; 0 undone");
+    ck_assert_str_eq(NET_OF(BEGUN, plain, knapp, absent), "1 undone");
 }
 END_TEST
 
-START_TEST(an_analysis_that_came_or_went_is_one_change) {
-    const struct state absent = {.is_absent = true}, plain = {0}, knapp = {.hartung_knapp = true};
-    ck_assert_str_eq(NET_OF(absent, plain, knapp), "1: The analysis “Pain” was added.; 0 undone");
-    ck_assert_str_eq(NET_OF(plain, knapp, absent), "2: The analysis “Pain” was removed.; 0 undone");
-    ck_assert_str_eq(NET_OF(absent, plain, knapp, absent), "1 undone");
+START_TEST(an_analysis_is_a_plan_if_the_team_entered_it_before_the_work_or_published_it) {
+    const struct state imported = {.is_imported = true}, removed_later = {.is_absent = true, .period = 1};
+    ck_assert_str_eq(NET_OF(PLANNED, plain, knapp, absent), "2: The analysis “Pain” was removed.; 0 undone");
+    ck_assert_str_eq(NET_OF(NOT_BEGUN, knapp, plain, absent), "0 undone");
+    ck_assert_str_eq(NET_OF(BEGUN, knapp, plain), "0 undone");
+    ck_assert_str_eq(NET_OF(PLANNED, imported, absent), "0 undone");
+    ck_assert_str_eq(NET_OF(BEGUN, plain, removed_later), "1: The analysis “Pain” was removed.; 0 undone");
 }
 END_TEST
 
 START_TEST(a_version_or_a_reason_ends_an_amendment) {
-    const struct state plain = {0}, knapp = {.hartung_knapp = true}, updated = {.period = 1},
-                       explained = {.hartung_knapp = true, .has_reason = true},
-                       both = {.hartung_knapp = true, .without_high_risk = true};
-    ck_assert_str_eq(NET_OF(plain, knapp, updated), "1: Interval: Hartung-Knapp; 2: Interval: Wald; 0 undone");
-    ck_assert_str_eq(NET_OF(plain, explained, both),
-                     "1: Interval: Hartung-Knapp; 2: Studies at high risk of bias: left out; 0 undone");
-    ck_assert_str_eq(NET_OF(plain, explained, plain), "1 undone");
+    const struct state updated = {.hartung_knapp = true, .period = 1},
+                       explained = {.without_high_risk = true, .has_reason = true};
+    ck_assert_str_eq(NET_OF(PLANNED, knapp, plain, updated), "1: Interval: Wald; 2: Interval: Hartung-Knapp; 0 undone");
+    ck_assert_str_eq(NET_OF(PLANNED, both, explained, plain),
+                     "1: Interval: Wald; 2: Studies at high risk of bias: included; 0 undone");
+    ck_assert_str_eq(NET_OF(PLANNED, both, explained, both), "1 undone");
 }
 END_TEST
 
-START_TEST(a_default_that_was_left_with_a_reason_was_a_plan) {
-    const struct evd_plan_edit edits[] = {{.period = 1, .has_reason = true},
-                                          {.has_reason = true, .change.leaves_default = true},
-                                          {.follows_own_version = true}};
-    ck_assert(!evd_edits_leave_plan(&edits[0], &edits[0]));
-    ck_assert(evd_edits_leave_plan(&edits[0], &edits[1]));
-    ck_assert(evd_edits_leave_plan(&edits[2], &edits[2]));
+START_TEST(a_change_that_somebody_explained_stays_an_amendment) {
+    const struct state added = {.has_reason = true}, explained = {.without_high_risk = true, .has_reason = true};
+    ck_assert_str_eq(NET_OF(BEGUN, added, knapp), "0: The analysis “Pain” was added.; 0 undone");
+    ck_assert_str_eq(NET_OF(BEGUN, plain, explained), "1: Studies at high risk of bias: left out; 0 undone");
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: amendments", a_default_that_was_left_with_a_reason_was_a_plan,
+EVD_TEST_MAIN("domain: amendments", a_change_that_somebody_explained_stays_an_amendment,
               stating_the_question_is_no_change_but_clearing_and_restating_it_is,
               the_kind_of_question_changes_only_if_it_was_stated, an_event_or_a_rank_changes_only_if_it_was_stated,
               a_first_event_is_a_change_only_if_it_reverses_the_sides_of_counts, criteria_are_compared_by_line,
@@ -438,7 +447,8 @@ EVD_TEST_MAIN("domain: amendments", a_default_that_was_left_with_a_reason_was_a_
               a_renamed_outcome_is_neither_removed_nor_added,
               a_removal_is_reported_although_another_outcome_takes_the_label,
               an_analysis_changes_with_its_method_and_not_with_its_name_or_layout,
-              each_method_has_its_own_name_and_lines, chosen_methods_plan_only_what_they_state,
-              a_change_amends_once_work_has_begun_and_an_addition_only_a_plan_or_a_version,
-              settings_that_were_undone_are_counted_and_are_no_amendments, an_analysis_that_came_or_went_is_one_change,
+              each_method_has_its_own_name_and_lines, only_what_the_protocol_stated_is_amended,
+              a_glmm_that_a_change_of_the_methods_skipped_has_not_changed,
+              settings_that_were_undone_are_counted_and_are_no_amendments,
+              an_analysis_is_a_plan_if_the_team_entered_it_before_the_work_or_published_it,
               a_version_or_a_reason_ends_an_amendment)

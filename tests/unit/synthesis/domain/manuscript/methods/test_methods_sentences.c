@@ -476,6 +476,8 @@ START_TEST(the_declarations_say_only_what_the_authors_stated) {
     removes("[State the support");
     review.statements.interests = EVD_TEXT("None");
     removes("[Declare the authors'");
+    review.statements.ai_use = EVD_TEXT("None");
+    removes("[Say which AI tools");
     review.statements.availability = EVD_TEXT("On request");
     removes("[Say which forms");
     end();

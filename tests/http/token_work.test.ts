@@ -1,0 +1,70 @@
+// Work that a program sent with a personal token is not reported as a reviewer's.
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { Browser, ORIGIN, operatorLink } from './support/browser.js';
+import { Caller } from './support/caller.js';
+import { Daemon } from './support/daemon.js';
+import { approve } from './support/gold.js';
+import { manuscriptOf, textOf } from './support/manuscript.js';
+import { Review } from './support/review.js';
+import { Screening, body } from './support/screening.js';
+
+let daemon: Daemon;
+before(async () => (daemon = await Daemon.start({ 'sign-in-url': ORIGIN })));
+after(() => daemon.done());
+
+/** A member who is signed in, and her script. */
+async function memberWithScript(review: Review): Promise<[Caller, Caller]> {
+  const { id, token } = await Browser.signedIn(daemon, await operatorLink(daemon, { newAccount: true }));
+  const person = Object.assign(new Caller(daemon), { id, token });
+  await body(review.admin.post(`${review.path}/members`, { investigatorId: id, roles: ['reviewer', 'reconciler'] }));
+  const request = { name: 'Script', readOnly: false, expiresInDays: 1, projectId: review.project };
+  const personal = await body(person.post('/v1/me/tokens', request));
+  return [person, Object.assign(new Caller(daemon), { id, token: personal.token })];
+}
+
+const section = async (review: Review, id: string) => textOf(await manuscriptOf(review), id);
+
+test('a vote by a token is in no count of reviewers and in no kappa, and shows only once the record is decided', async () => {
+  const review = await Review.create(daemon);
+  await body(review.admin.post(`${review.path}/blinding`, { blinding: 'strict' }));
+  const screening = await Screening.add(review, { agreement: { mode: 'dual' } });
+  await review.addStudies([{ title: 'A' }, { title: 'B' }]);
+  const [first, second] = review.studies as [string, string];
+  const [ada, script] = await memberWithScript(review);
+  const ben = await review.member('reviewer');
+  await body(screening.decide(script, first, 'include'));
+  assert.doesNotMatch(await section(review, 'selection'), /token/);
+
+  await body(screening.decide(ben, first, 'include'));
+  assert.match(await section(review, 'selection'), /personal token \(n = 1\)\. Say who or what did that work/);
+  assert.doesNotMatch(await section(review, 'selection'), /two reviewers|kappa|no decision is final/);
+
+  for (const person of [ada, ben]) await body(screening.decide(person, second, 'include'));
+  assert.match(await section(review, 'selection'), /by two reviewers \(1 \w+\).*token \(n = 1\).*independently \(1 /);
+});
+
+test('an adjudication by a token is not called a person’s', async () => {
+  const review = await Review.create(daemon);
+  const screening = await Screening.add(review, { agreement: { mode: 'dual' } });
+  await review.addStudies([{ title: 'A' }]);
+  const [, script] = await memberWithScript(review);
+  for (const vote of ['include', 'exclude'])
+    await body(screening.decide(await review.member('reviewer'), review.studies[0]!, vote));
+  const conflict = await body(script.get(`${review.path}/studies/${review.studies[0]}/profiles/${screening.profile}`));
+  await body(screening.adjudicate(script, conflict, 'include'));
+  assert.match(await section(review, 'selection'), /by two reviewers.*token \(n = 1\)/);
+  assert.doesNotMatch(await section(review, 'selection'), /by a person/);
+});
+
+test('answers that a token saved stay marked when their author completes them', async () => {
+  const review = await Review.ready(daemon, 1, { target: 2 });
+  const [ada, script] = await memberWithScript(review);
+  const { versionId } = await body(script.post(`${review.session()}/save`, review.body({ randomised: false })));
+  await body(ada.post(`${review.session()}/complete`, review.body({}, { baseVersion: versionId })));
+  const ben = await review.member('reviewer');
+  await body(ben.post(`${review.session()}/complete`, review.body({ randomised: false })));
+  await approve(review);
+  assert.match(await section(review, 'collection'), /sent answers with a personal token \(n = 1\)/);
+  assert.doesNotMatch(await section(review, 'collection'), /two reviewers|independently|no usable answers/);
+});
