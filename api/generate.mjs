@@ -207,6 +207,8 @@ function problem(outcome) {
       title: { type: 'string', description: about('title') },
       status: { type: 'integer', ...(statuses ? { enum: statuses } : { const: outcome.status }), description: about('status') },
       detail: { type: 'string', description: about('detail') },
+      advice: { type: 'string', description: about('advice') },
+      cause: { type: 'string', description: about('cause') },
       instance: { type: 'string', description: about('instance') },
       outcome: { type: 'string', const: outcome.name, description: about('outcome') },
       retryable: { type: 'boolean', const: outcome.retryable, description: about('retryable') },

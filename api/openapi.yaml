@@ -25142,8 +25142,8 @@ paths:
         - Checks
       summary: Accept a finding as intended
       description: |-
-        The finding stays listed with the reason, but is no longer open. When its facts change, it has another id and is open
-        again. An id that no finding has accepts nothing.
+        The finding stays listed with the reason, but is no longer open. When its facts change, it has another key and is open
+        again. A rename changes no key. An id that no finding has accepts nothing.
 
         Needs the role `admin`. The body has at most 1 MiB.
       parameters:
@@ -32668,7 +32668,7 @@ paths:
         Lists what is unfinished, doubtful or inconsistent, by the rules of the PRISMA flow and the exports. It reads the whole
         project, and shows nothing that blinding hides from the caller.
 
-        It covers the published forms that a stage uses. A finding about a group of studies gets a new id when one joins or
+        It covers the published forms that a stage uses. A finding about a group of studies gets a new key when one joins or
         leaves.
 
         Needs the role `admin` or `reconciler`.
@@ -32724,6 +32724,7 @@ paths:
                 open: 1
                 findings:
                   - id: 7c1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
+                    key: 7c1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f
                     kind: retracted
                     title: Included studies that are retracted
                     effect: They count as included.
@@ -35809,7 +35810,13 @@ components:
         findingId:
           type: string
           format: uuid
-          description: The finding's id.
+          description: The finding's id, from this or an earlier release.
+        key:
+          type:
+            - string
+            - "null"
+          format: uuid
+          description: Its key. Without it, an acceptance from before the activation of release 0.9.0 ends with a rename.
         reason:
           type: string
           maxLength: 2000
@@ -36532,7 +36539,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -39295,7 +39309,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -39460,7 +39481,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -39766,7 +39794,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -39907,6 +39942,16 @@ components:
           maxLength: 400
           x-max-bytes: 400
           description: The title.
+        sheet:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The sheet of the row, if it is not the first. The message then names both.
+        advice:
+          type: string
+          maxLength: 500
+          x-max-bytes: 500
+          description: What a program can do about it.
     BulkReleaseRequest:
       type: object
       description: The release of a quarantine.
@@ -40187,7 +40232,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -40235,7 +40287,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -41335,7 +41394,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -41471,7 +41537,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -41818,7 +41891,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -43399,7 +43479,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -43692,7 +43779,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -44076,7 +44170,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -44165,7 +44266,7 @@ components:
         - `measureOutsideOutcome`: This must be asked for each outcome: repeat it under the question that lists the outcomes.
         - `measureAlone`: This needs a question beside it for the number that it belongs to, such as the estimate or the median.
         - `measureOptionUnknown`: The effect table cannot read this option. Remove it, and ask for details in another question.
-        - `outcomeUnitChanged`: A published outcome keeps its unit, because its numbers are in that unit. Add another outcome with the new unit. If only its label was wrong, list the outcome in `correctedUnits`.
+        - `outcomeUnitChanged`: A published outcome keeps its unit, because its numbers are in that unit. Add another outcome with the new unit.
         - `additionsNotAskable`: Only a form can ask for additions, and only while its completed sessions still count.
         - `measureRepeated`: Another question beside this one measures the same.
         - `biasApart`: All judgements of one appraisal tool must repeat together, or not at all.
@@ -44218,14 +44319,14 @@ components:
         - `noSuchStudy`: This project has no such study.
         - `studyRemoved`: This study was merged into another or removed.
         - `notAReviewer`: This person is not a reviewer in this project.
-        - `stageOrProject`: Give either a stage, with or without a study, or `wholeProject`.
-        - `countOrStudies`: Give one of a count, a list of studies, or `all` without a reviewer.
+        - `stageOrProject`: Give either a stage, with or without a study, or the whole project.
+        - `countOrStudies`: Give one of a count, a list of studies, or all studies without a reviewer.
         - `blank`: A name is needed.
         - `empty`: This must not be empty.
         - `outOfRange`: The number is out of range; a cap must be at least the target.
         - `unknownRole`: Unknown role.
         - `roleMissing`: At least one role is needed.
-        - `weakSecret`: The secret must be a new random (version 4) UUID, other than the Idempotency-Key.
+        - `weakSecret`: The secret must be a new random (version 4) UUID.
         - `shortPassword`: A password needs at least 15 characters. A few unrelated words work well.
         - `passwordIsName`: The password must differ from the sign-in name.
         - `signInNameTaken`: This sign-in name belongs to an account. If it is yours, sign in to it. Otherwise choose another name.
@@ -44244,7 +44345,7 @@ components:
         - `notOutdated`: The session already holds the current answer.
         - `alreadyUpgraded`: The session is already on this version of the form.
         - `alreadyWithdrawn`: This session is withdrawn already.
-        - `blankValue`: A value is required. To remove the field, list it in `clear`.
+        - `blankValue`: A value is required.
         - `unknownMember`: A study has no such field.
         - `setAndCleared`: This request both sets and clears the field.
         - `heldByAnotherStudy`: Another study of the project holds this identifier.
@@ -44254,7 +44355,7 @@ components:
         - `tooManyHolders`: The limit of 2,000 studies that share one identifier is reached.
         - `tooManyTags`: The limits are 500 tags on a study and 500 tag names for one member.
         - `studyLocked`: A bulk update has locked this study, so it was not changed. Repeat this when the update has finished.
-        - `customIdOfAnother`: Another study has this customId, and another DOI or PMID.
+        - `customIdOfAnother`: Another study has this id of your own, and another DOI or PMID.
         - `notSettled`: This import is still running.
         - `nothingToUndo`: This import added nothing.
         - `alreadyUndone`: This import was undone already, or is being undone.
@@ -44266,11 +44367,11 @@ components:
         - `unknownProfile`: This project has no such screening profile.
         - `requiresItself`: A stage cannot depend on the outcome of its own screening profile, directly or through other stages.
         - `stageWithoutForm`: Target and cap belong to a form, and this stage binds none.
-        - `capacityLowered`: A lower target or cap can cost reviewers their claims; saved work and drafts are kept. Confirm it with `force`.
+        - `capacityLowered`: A lower target or cap can cost reviewers their claims; saved work and drafts are kept.
         - `stageWithoutProfile`: Priority order is for screening, and this stage has no screening profile.
         - `screeningClosed`: Screening is closed in this stage. Reopen it before you change the profile, the required inclusion or the order.
         - `recallTarget`: A recall target is a decimal from 0.5 to 0.999, with at most three places.
-        - `notClearable`: Only formId, profileId, requiresInclude and maxUnfinishedStudies can be cleared, and not while they are also set.
+        - `notClearable`: This setting cannot be cleared.
         - `noUpdate`: The project is not updating a version.
         - `notImported`: The project was not imported from a file.
         - `stageNotCompleted`: The stage is not completed.
@@ -44298,9 +44399,9 @@ components:
         - `changedUnderLock`: This study or its identifiers changed while it was locked, so it was not restored.
         - `notQuarantined`: This update is not quarantined.
         - `unusableColumn`: This column cannot be used as it is mapped.
-        - `openQuestion`: The table of results leaves a question open. Answer it with `answer`.
+        - `openQuestion`: The table of results leaves a question open.
         - `unmatchedRow`: No study matches this row. Import it first, or give its studyId.
-        - `unmappedReviewer`: The reviewer is unknown. Map the name with `member`, to an id or to `ignore`, or give a default with `reviewer`.
+        - `unmappedReviewer`: The reviewer is unknown.
         - `unitNotInRow`: The same row must name, in one column, the unit instance or option that this answer belongs to.
         - `elementNotClearable`: A unit instance or split option cannot be cleared. Undo the load that added it.
         - `tooManyValues`: The limits are 500 items in a cell, and 2,000 external answers or 1 MiB on a study.
@@ -45475,7 +45576,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -47016,7 +47124,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -48475,7 +48590,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -48972,7 +49094,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -49501,7 +49630,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -50027,7 +50163,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -50174,7 +50317,19 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          enum:
+            - expired
+            - released
+            - revoked
+            - superseded
+            - unknown
+          description: Why the lock is not held.
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -50190,15 +50345,6 @@ components:
           type: string
           format: uuid
           description: The `Idempotency-Key`, where one was sent.
-        cause:
-          type: string
-          enum:
-            - expired
-            - released
-            - revoked
-            - superseded
-            - unknown
-          description: Why the lock is not held.
       examples:
         - type: urn:evidenced:problem:lock-not-held
           title: The lock is not held
@@ -50252,7 +50398,19 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          enum:
+            - noHomeMap
+            - unreachable
+            - quarantine
+            - stopping
+            - notAcknowledged
+          description: What prevents a decision.
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -50268,15 +50426,6 @@ components:
           type: string
           format: uuid
           description: The `Idempotency-Key`, where one was sent.
-        cause:
-          type: string
-          enum:
-            - noHomeMap
-            - unreachable
-            - quarantine
-            - stopping
-            - notAcknowledged
-          description: What prevents a decision.
       examples:
         - type: urn:evidenced:problem:lock-unavailable
           title: Locking is unavailable
@@ -50341,7 +50490,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -50443,7 +50599,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -50468,6 +50631,18 @@ components:
         parameter:
           type: string
           description: The query parameter that is wrong.
+        position:
+          type: integer
+          description: Where `query` is wrong, in characters from 1.
+        length:
+          type: integer
+          description: How many characters are wrong there.
+        recipePath:
+          type: string
+          description: Where a recipe is wrong, such as `recipes[0].arms[1]`.
+        explanation:
+          type: string
+          description: What is wrong there, with slots in backticks.
       examples:
         - type: urn:evidenced:problem:malformed
           title: The request is malformed
@@ -51310,7 +51485,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -51662,7 +51844,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -51716,7 +51905,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -51764,7 +51960,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -52636,7 +52839,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -52856,7 +53066,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -52876,7 +53093,7 @@ components:
         - type: urn:evidenced:problem:outcome-unknown
           title: The result is not known yet
           status: 409
-          detail: It is not known yet whether this took effect. Retry with the same Idempotency-Key to find out.
+          detail: It is not known yet whether this took effect.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: OutcomeUnknown
           retryable: true
@@ -53682,7 +53899,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -54066,7 +54290,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -54157,7 +54388,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -54285,7 +54523,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -55292,7 +55537,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -56152,7 +56404,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -57041,7 +57300,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -58112,7 +58378,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -58323,6 +58596,7 @@ components:
       description: One thing to settle or accept.
       required:
         - id
+        - key
         - kind
         - title
         - effect
@@ -58332,12 +58606,23 @@ components:
         id:
           type: string
           format: uuid
-          description: A digest of the finding's facts.
+          description: What accepts or reopens it. That is its key, or the id that release 0.8.0 gives it if it was accepted under
+            that or release 0.9.0 is not activated.
+        key:
+          type: string
+          format: uuid
+          description: A digest of its kind, its cause, the ids of its subjects and its numbers. No name or sentence is part of it.
         kind:
           type: string
           maxLength: 100
           x-max-bytes: 100
           description: One of the kinds in docs/api/findings.md#checks. Later releases may add kinds.
+        cause:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: A code that tells the findings of one kind apart. For `analysis` it may be a reason for not pooling. Later
+            releases may add causes.
         title:
           type: string
           maxLength: 400
@@ -58353,6 +58638,16 @@ components:
           maxLength: 2000
           x-max-bytes: 2000
           description: What is particular to this finding.
+        explanation:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The detail without the name of its analysis or synthesis.
+        outcome:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The label of the outcome whose numbers it concerns.
         stageId:
           type: string
           format: uuid
@@ -60061,7 +60356,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -60232,7 +60534,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -60763,7 +61072,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -60857,7 +61173,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -61001,7 +61324,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -61098,7 +61428,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -61187,7 +61524,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -61235,7 +61579,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -61283,7 +61634,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -61383,7 +61741,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -62533,7 +62898,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -63224,7 +63596,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -63373,7 +63752,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -63609,6 +63995,9 @@ components:
         message:
           type: string
           description: A message for the user.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
         question:
           type:
             - string
@@ -63693,7 +64082,14 @@ components:
           description: The HTTP status.
         detail:
           type: string
-          description: A message for the user.
+          description: A message for the user. Its words may change, so do not branch on them.
+        advice:
+          type: string
+          description: What a program can do, in the terms of the API.
+        cause:
+          type: string
+          description: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or
+            `tokenScope`. Later releases may add causes."
         instance:
           type: string
           description: The request id, as it appears in the log.
@@ -63730,7 +64126,7 @@ components:
         - type: urn:evidenced:problem:validation-failed
           title: The content is not valid
           status: 409
-          detail: "Nothing was saved: see `errors` for details."
+          detail: Nothing was saved.
           instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
           outcome: ValidationFailed
           retryable: false
@@ -68575,7 +68971,7 @@ components:
         type: urn:evidenced:problem:outcome-unknown
         title: The result is not known yet
         status: 409
-        detail: It is not known yet whether this took effect. Retry with the same Idempotency-Key to find out.
+        detail: It is not known yet whether this took effect.
         instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
         outcome: OutcomeUnknown
         retryable: true
@@ -68690,7 +69086,7 @@ components:
         type: urn:evidenced:problem:validation-failed
         title: The content is not valid
         status: 409
-        detail: "Nothing was saved: see `errors` for details."
+        detail: Nothing was saved.
         instance: urn:evidenced:request:0f8fad5b-d9cb-469f-a165-70867728950e
         outcome: ValidationFailed
         retryable: false

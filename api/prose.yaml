@@ -424,7 +424,9 @@ problemMembers:
   type: "`urn:evidenced:problem:<name>`; the page is `/problems/<name>`."
   title: A fixed summary of the outcome.
   status: The HTTP status.
-  detail: A message for the user.
+  detail: A message for the user. Its words may change, so do not branch on them.
+  advice: What a program can do, in the terms of the API.
+  cause: "Narrows the outcome: `apiMisuse` (the detail is for the client's author), `accountDisabled` or `tokenScope`. Later releases may add causes."
   instance: The request id, as it appears in the log.
   outcome: The error type. Clients should branch on this.
   retryable: Whether the same request may succeed later.
@@ -651,6 +653,10 @@ outcomes:
       pointer: {type: string, description: A JSON pointer into the body; empty for the whole body.}
       header: {type: string, description: The header that is wrong.}
       parameter: {type: string, description: The query parameter that is wrong.}
+      position: {type: integer, description: "Where `query` is wrong, in characters from 1."}
+      length: {type: integer, description: How many characters are wrong there.}
+      recipePath: {type: string, description: "Where a recipe is wrong, such as `recipes[0].arms[1]`."}
+      explanation: {type: string, description: "What is wrong there, with slots in backticks."}
     example: {pointer: /baseVerison}
     detail: This request has no member of that name.
   Unauthenticated:
@@ -781,6 +787,7 @@ schemas:
       pointer: {type: string, description: A JSON pointer into the request body; empty for the whole body.}
       code: {$ref: "#/components/schemas/ErrorCode"}
       message: {type: string, description: A message for the user.}
+      advice: {type: string, description: "What a program can do, in the terms of the API."}
       question: {type: [string, "null"], description: The question's id.}
       path: {type: array, description: "The answer path, outermost step first.", items: {$ref: "#/components/schemas/PathStep"}}
       rule: {type: string, description: Which property of the question it breaks.}

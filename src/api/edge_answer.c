@@ -63,7 +63,7 @@ struct evd_edge_reply *evd_edge_reply_unless_cached(struct evd_edge_request *req
 static struct evd_outcome worded_for(const struct evd_command *command, struct evd_outcome outcome) {
     const bool is_view = command != NULL && command->commit == EVD_COMMIT_READ;
     if (is_view && outcome.code == EVD_VALIDATION_FAILED && outcome.detail.bytes == NULL)
-        outcome.detail = EVD_TEXT("Some values are not valid: see `errors` for details.");
+        outcome.detail = EVD_TEXT("Some values are not valid.");
     return outcome;
 }
 
@@ -94,7 +94,7 @@ struct evd_edge_reply *evd_edge_problem_of(struct evd_edge_request *request, enu
 
 struct evd_edge_reply *evd_edge_malformed(struct evd_edge_request *request, struct evd_text detail,
                                           struct evd_text members) {
-    struct evd_outcome outcome = {.code = EVD_MALFORMED, .detail = detail, .members = members};
+    struct evd_outcome outcome = evd_misuse(detail, members);
     return evd_edge_problem(request, &outcome, 0);
 }
 

@@ -113,7 +113,7 @@ static void read_request(void *self) {
     struct backup *backup = self;
     struct evd_edge_request *request = backup->request;
     struct evd_arena *arena = &request->exchange->arena;
-    struct evd_json_fault fault = {{0}, {0}};
+    struct evd_json_fault fault = {0};
     backup->asked = EVD_NEW(arena, struct evd_backup_request);
     const struct json_t *json = evd_json_parse(request->exchange->body, arena, &fault);
     if (json == NULL || !evd_json_read(&evd_type_backup_request, json, arena, backup->asked, &fault)) {

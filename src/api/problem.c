@@ -12,6 +12,7 @@ static void add_error(struct evd_buffer *buffer, const struct evd_error *error) 
     add_string(buffer, "{\"pointer\":", error->pointer);
     add_string(buffer, ",\"code\":", evd_text_from(error->code));
     add_string(buffer, ",\"message\":", error->message);
+    if (error->advice != NULL) add_string(buffer, ",\"advice\":", evd_text_from(error->advice));
     if (error->members.size_bytes > 0) {
         evd_buffer_add_byte(buffer, ',');
         evd_buffer_add_text(buffer, error->members);
@@ -37,16 +38,19 @@ static void add_command_id(struct evd_buffer *buffer, evd_uuid command_id) {
 void evd_problem_render(const struct evd_problem *problem, struct evd_buffer *buffer) {
     const struct evd_outcome *outcome = &problem->outcome;
     const struct evd_outcome_entry *entry = evd_outcome_entry_of(outcome->code);
-    const char *reason = evd_reason_name(outcome->reason);
+    const char *reason = evd_reason_name(outcome->reason), *cause = evd_cause_name(outcome->cause),
+               *advice = evd_outcome_advice(outcome);
     evd_buffer_print(buffer, "{\"type\":\"urn:evidenced:problem:%s\"", entry->kebab);
     add_string(buffer, ",\"title\":", evd_text_from(entry->title));
     evd_buffer_print(buffer, ",\"status\":%u", problem->status == 0 ? entry->status : problem->status);
     add_string(buffer, ",\"detail\":", outcome->detail.bytes == NULL ? evd_text_from(entry->detail) : outcome->detail);
+    if (advice != NULL) add_string(buffer, ",\"advice\":", evd_text_from(advice));
     if (problem->request_id.size_bytes > 0)
         evd_buffer_print(buffer, ",\"instance\":\"urn:evidenced:request:" EVD_TEXT_FMT "\"",
                          EVD_TEXT_ARG(problem->request_id));
     evd_buffer_print(buffer, ",\"outcome\":\"%s\"", entry->name);
     if (reason != NULL) evd_buffer_print(buffer, ",\"reason\":\"%s\"", reason);
+    if (cause != NULL) evd_buffer_print(buffer, ",\"cause\":\"%s\"", cause);
     evd_buffer_print(buffer, ",\"retryable\":%s", evd_outcome_is_retryable(outcome) ? "true" : "false");
     if (problem->command_id != NULL) add_command_id(buffer, *problem->command_id);
     if (outcome->members.size_bytes > 0) {

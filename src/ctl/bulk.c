@@ -47,7 +47,8 @@ static void show_lines(struct evd_ctl *ctl, const json_t *lines) {
                                                     {"OVERWRITES A CORRECTION", "overwritesCorrection"},
                                                     {"CANDIDATES", "candidateIds"},
                                                     {"HELD BY", "heldBy|lockedBy"},
-                                                    {"WHY", "message"}};
+                                                    {"WHY", "message"},
+                                                    {"ADVICE", "advice"}};
     if (json_array_size(lines) > 0) (void)fputc('\n', stdout);
     evd_ctl_show_table(ctl, lines, columns, EVD_COUNT_OF(columns));
     for (size_t i = 0; i < json_array_size(lines) && i < SHOWN_DOUBTS; i++)

@@ -55,8 +55,15 @@ struct evd_ctl_verdict evd_ctl_judge(const struct evd_ctl_call *call, const stru
 
 /* Sentences. */
 
+/* The sentence in this member, and the advice beside it. */
+static const char *advised(struct evd_ctl *ctl, const json_t *object, const char *member) {
+    const char *advice = evd_ctl_member(object, "advice");
+    return evd_text_print(&ctl->arena, "%s%s%s", evd_ctl_member(object, member), advice[0] == '\0' ? "" : " ", advice)
+        .bytes;
+}
+
 const char *evd_ctl_why(struct evd_ctl *ctl, const struct evd_ctl_answer *answer) {
-    const char *outcome = evd_ctl_member(answer->json, "outcome"), *detail = evd_ctl_member(answer->json, "detail");
+    const char *outcome = evd_ctl_member(answer->json, "outcome"), *detail = advised(ctl, answer->json, "detail");
     if (answer->trouble != EVD_CTL_NO_TROUBLE) return evd_text_print(&ctl->arena, "%s", answer->why).bytes;
     if (outcome[0] == '\0') return evd_text_print(&ctl->arena, "HTTP status %ld", answer->status).bytes;
     return evd_text_print(&ctl->arena, "%s: %s", outcome, detail).bytes;
@@ -69,7 +76,7 @@ static void tell_error(struct evd_ctl *ctl, const json_t *error) {
     bool has_row = row.size_bytes > 0, has_column = column[0] != '\0', has_pointer = pointer[0] != '\0';
     evd_ctl_add(ctl, "%s%s%s%s%s%s%s%s (%s)%s%s", pointer, has_row ? "row " : "", row.bytes,
                 has_row && has_column ? ", " : "", has_column ? "column " : "", column,
-                has_row || has_column || has_pointer ? ": " : "", evd_ctl_member(error, "message"),
+                has_row || has_column || has_pointer ? ": " : "", advised(ctl, error, "message"),
                 evd_ctl_member(error, "code"), candidates.size_bytes > 0 ? ": " : "", candidates.bytes);
 }
 
@@ -151,7 +158,7 @@ static void tell_refused(struct evd_ctl *ctl, const struct evd_ctl_answer *answe
     if (reason[0] == '\0')
         evd_ctl_complain(ctl, "%s", evd_ctl_why(ctl, answer));
     else
-        evd_ctl_complain(ctl, "%s (%s): %s", outcome, reason, evd_ctl_member(answer->json, "detail"));
+        evd_ctl_complain(ctl, "%s (%s): %s", outcome, reason, advised(ctl, answer->json, "detail"));
     tell_members(ctl, answer->json);
     tell_errors(ctl, answer->json);
     if (strcmp(outcome, "CommandDigestMismatch") == 0)
@@ -163,8 +170,7 @@ static void tell_refused(struct evd_ctl *ctl, const struct evd_ctl_answer *answe
     else if (strcmp(code, "noKnownColumn") == 0 || strcmp(code, "noTitleColumn") == 0 ||
              strcmp(code, "sameFieldTwice") == 0)
         evd_ctl_add(ctl, "To map a column, add --map COLUMN=FIELD, as in --map Heading=title.");
-    else if (strcmp(reason, "permission") == 0 &&
-             strstr(evd_ctl_member(answer->json, "detail"), "personal token") == NULL)
+    else if (strcmp(reason, "permission") == 0 && strcmp(evd_ctl_member(answer->json, "cause"), "tokenScope") != 0)
         evd_ctl_add(ctl, "Use --server with the token of a member who has the required role.");
 }
 

@@ -37,6 +37,24 @@ const char *evd_reason_name(enum evd_reason reason) {
     return NULL;
 }
 
+const char *evd_cause_name(enum evd_cause cause) {
+    switch (cause) {
+    case EVD_NO_CAUSE: return NULL;
+    case EVD_CAUSE_API_MISUSE: return "apiMisuse";
+    case EVD_CAUSE_ACCOUNT_DISABLED: return "accountDisabled";
+    case EVD_CAUSE_TOKEN_SCOPE: return "tokenScope";
+    }
+    return NULL;
+}
+
+const char *evd_outcome_advice(const struct evd_outcome *outcome) {
+    static const char *const usual[EVD_OUTCOME_COUNT] = {[EVD_OUTCOME_UNKNOWN] =
+                                                             "Retry with the same Idempotency-Key to find out.",
+                                                         [EVD_NOT_READY] = "See `operation.result.blockers`.",
+                                                         [EVD_VALIDATION_FAILED] = "See `errors` for details."};
+    return outcome->advice != NULL ? outcome->advice : usual[outcome->code];
+}
+
 struct evd_outcome evd_size_exceeded(struct evd_arena *arena, size_t limit, const char *what) {
     return (struct evd_outcome){.code = EVD_SIZE_LIMIT_EXCEEDED,
                                 .detail = evd_text_print(arena, "The limit is %zu %s.", limit, what)};

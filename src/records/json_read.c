@@ -43,13 +43,22 @@ static bool refuse(const struct reading *reading, const struct place *place, str
 
 #define REFUSE(reading, place, ...) refuse((reading), (place), evd_text_print((reading)->arena, __VA_ARGS__))
 
+static bool refuse_shape(const struct reading *reading, const struct place *place, struct evd_text message) {
+    (void)refuse(reading, place, message);
+    reading->fault->is_misuse = true;
+    return false;
+}
+
+#define REFUSE_SHAPE(reading, place, ...)                                                                              \
+    refuse_shape((reading), (place), evd_text_print((reading)->arena, __VA_ARGS__))
+
 static struct evd_text string_of(const json_t *json) {
     return (struct evd_text){json_string_value(json), json_string_length(json)};
 }
 
 static bool read_string(const struct reading *reading, const struct place *place, const json_t *json, uint32_t max,
                         struct evd_text *ret_text) {
-    if (!json_is_string(json)) return REFUSE(reading, place, "A string is expected here.");
+    if (!json_is_string(json)) return REFUSE_SHAPE(reading, place, "A string is expected here.");
     struct evd_text text = string_of(json);
     if (text.size_bytes > max && !reading->is_stored)
         return REFUSE(reading, place, "This text has %zu bytes; the limit is %u.", text.size_bytes, max);
@@ -59,7 +68,7 @@ static bool read_string(const struct reading *reading, const struct place *place
 
 static bool read_uuid(const struct reading *reading, const struct place *place, const json_t *json, evd_uuid *ret) {
     if (!json_is_string(json) || !evd_uuid_parse(string_of(json), ret))
-        return REFUSE(reading, place, "A UUID is expected here.");
+        return REFUSE_SHAPE(reading, place, "A UUID is expected here.");
     return true;
 }
 
@@ -76,7 +85,7 @@ static bool read_number(const struct reading *reading, const struct place *place
 
 static bool read_stamp(const struct reading *reading, const struct place *place, const json_t *json, evd_stamp *ret) {
     if (!json_is_string(json) || !evd_text_to_u64(string_of(json), ret))
-        return REFUSE(reading, place, "A stamp, a decimal number in a string, is expected here.");
+        return REFUSE_SHAPE(reading, place, "A stamp, a decimal number in a string, is expected here.");
     return true;
 }
 
@@ -96,15 +105,15 @@ static bool read_time(const struct reading *reading, const struct place *place, 
 
 static bool read_name(const struct reading *reading, const struct place *place, const json_t *json,
                       const struct evd_field *field, struct evd_name *ret_name) {
-    if (!json_is_string(json)) return REFUSE(reading, place, "A name is expected here.");
+    if (!json_is_string(json)) return REFUSE_SHAPE(reading, place, "A name is expected here.");
     int value = evd_names_find(field->names, string_of(json));
-    if (value == 0) return REFUSE(reading, place, "This is not a valid %s.", field->names->set);
+    if (value == 0) return REFUSE_SHAPE(reading, place, "This is not a valid %s.", field->names->set);
     *ret_name = (struct evd_name){.value = value};
     return true;
 }
 
 static bool open_array(const struct reading *reading, const struct place *place, const json_t *json, uint32_t max) {
-    if (!json_is_array(json)) return REFUSE(reading, place, "A list is expected here.");
+    if (!json_is_array(json)) return REFUSE_SHAPE(reading, place, "A list is expected here.");
     if (json_array_size(json) > max && !reading->is_stored)
         return REFUSE(reading, place, "This list has %zu elements; the limit is %u.", json_array_size(json), max);
     return true;
@@ -195,7 +204,7 @@ static bool read_member(const struct reading *reading, const struct place *place
     switch (field->kind) {
     case EVD_KIND_UUID: return read_uuid(reading, place, json, to);
     case EVD_KIND_BOOLEAN:
-        if (!json_is_boolean(json)) return REFUSE(reading, place, "true or false is expected here.");
+        if (!json_is_boolean(json)) return REFUSE_SHAPE(reading, place, "true or false is expected here.");
         *(bool *)to = json_is_true(json);
         return true;
     case EVD_KIND_STAMP: return read_stamp(reading, place, json, to);
@@ -216,7 +225,7 @@ static bool read_member(const struct reading *reading, const struct place *place
     case EVD_KIND_BYTES:
     case EVD_KIND_MEMBERS: break; /* only ever shown */
     }
-    return REFUSE(reading, place, "This member is not accepted.");
+    return REFUSE_SHAPE(reading, place, "This member is not accepted.");
 }
 
 static const struct evd_field *field_named(const struct evd_type *type, const char *key) {
@@ -230,9 +239,9 @@ static bool refuse_unknown(const struct reading *reading, const struct place *pl
     enum { SHOWN_BYTES = 60 };
     for (size_t i = 0; key[i] != '\0'; i++)
         if (i >= SHOWN_BYTES || key[i] == '~' || key[i] == '/' || key[i] < 0x20 || (uint8_t)key[i] >= 0x7F)
-            return REFUSE(reading, place, "This object has an unknown member.");
+            return REFUSE_SHAPE(reading, place, "This object has an unknown member.");
     struct place member = {.above = place, .member = evd_text_copy(reading->arena, evd_text_from(key)).bytes};
-    return REFUSE(reading, &member, "This request has no member of that name.");
+    return REFUSE_SHAPE(reading, &member, "This request has no member of that name.");
 }
 
 static bool read_object(const struct reading *reading, const struct place *place, const struct evd_type *type,
@@ -240,13 +249,14 @@ static bool read_object(const struct reading *reading, const struct place *place
     const char *key;
     json_t *value;
     size_t used = 0;
-    if (!json_is_object(json)) return REFUSE(reading, place, "An object is expected here.");
+    if (!json_is_object(json)) return REFUSE_SHAPE(reading, place, "An object is expected here.");
     for (size_t i = 0; i < type->field_count; i++) {
         const struct evd_field *field = &type->fields[i];
         struct place member = {.above = place, .member = field->key};
         const json_t *found = json_object_get(json, field->key);
         used += found != NULL;
-        if (found == NULL && field->need != EVD_OPTIONAL) return REFUSE(reading, &member, "This member is missing.");
+        if (found == NULL && field->need != EVD_OPTIONAL)
+            return REFUSE_SHAPE(reading, &member, "This member is missing.");
         if (found == NULL || (json_is_null(found) && field->need != EVD_REQUIRED)) continue;
         if (!read_member(reading, &member, field, found, (uint8_t *)to + field->offset)) return false;
     }

@@ -52,11 +52,10 @@ struct evd_outcome evd_memory_exhaustion(const struct evd_call *call) {
             call->runtime->results); /* or a request that would fit alone might never get its turn */
         return (struct evd_outcome){.code = EVD_BUSY, .detail = EVD_TEXT(EVD_BUDGET_BUSY_DETAIL)};
     case EVD_BUDGET_TOO_SMALL:
-        return (struct evd_outcome){
-            .code = EVD_OUT_OF_MEMORY,
-            .detail = EVD_TEXT(
-                "This request needs more memory than the server allows. Ask the "
-                "operator to raise memory-mib, and then send it again with the same Idempotency-Key, if it has one.")};
+        return (struct evd_outcome){.code = EVD_OUT_OF_MEMORY,
+                                    .detail = EVD_TEXT("This request needs more memory than the server allows. Ask the "
+                                                       "operator to raise memory-mib, and then send it again."),
+                                    .advice = "Use the same Idempotency-Key, if the request has one."};
     }
     return evd_outcome_of(EVD_OUT_OF_MEMORY);
 }

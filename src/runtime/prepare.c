@@ -18,7 +18,10 @@ static struct evd_outcome malformed(struct evd_call *call, const struct evd_json
     evd_buffer_init(members, call->arena, 128);
     evd_buffer_add_text(members, EVD_TEXT("\"pointer\":"));
     evd_json_write_string(fault->pointer, members);
-    return (struct evd_outcome){.code = EVD_MALFORMED, .detail = fault->message, .members = evd_buffer_text(members)};
+    return (struct evd_outcome){.code = EVD_MALFORMED,
+                                .cause = fault->is_misuse ? EVD_CAUSE_API_MISUSE : EVD_NO_CAUSE,
+                                .detail = fault->message,
+                                .members = evd_buffer_text(members)};
 }
 
 #define ID_NAME(id) #id,
@@ -156,7 +159,7 @@ static struct evd_outcome split_import_line(struct evd_call *call) {
 /* A command without a request type accepts `{}` as well as an empty body. Neither is part of its digest. */
 static struct evd_outcome check_empty_object(struct evd_call *call) {
     static const struct evd_type no_members = {.name = "no_members"};
-    struct evd_json_fault fault = {{0}, {0}};
+    struct evd_json_fault fault = {0};
     const struct json_t *json = evd_json_parse(call->body, &call->attempt_arena, &fault);
     if (json == NULL || !evd_json_read(&no_members, json, call->arena, NULL, &fault)) return malformed(call, &fault);
     return evd_ok();
@@ -164,7 +167,7 @@ static struct evd_outcome check_empty_object(struct evd_call *call) {
 
 static struct evd_outcome parse(struct evd_call *call) {
     const struct evd_command *command = call->command;
-    struct evd_json_fault fault = {{0}, {0}};
+    struct evd_json_fault fault = {0};
     assert(!command->of_service || command->path == NULL);
     if (command->arena_bytes > 0) call->attempt_arena.cap_bytes = command->arena_bytes;
     if (command->commit == EVD_COMMIT_OPERATION)

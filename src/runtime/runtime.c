@@ -269,7 +269,7 @@ static void task_stores_seal(struct evd_task *task) {
 /* The change is stored even if the wait timed out. A retry replays the receipt, and waits again. */
 void evd_runtime_answer(struct evd_call *call, bool is_over) {
     static const struct evd_text not_yet = EVD_TEXT_INIT("The change is stored, but earlier requests are still "
-                                                         "running. Retry with the same Idempotency-Key to confirm it.");
+                                                         "running.");
     if (!is_over && call->cut.is_sealed)
         call->cut.is_sealed = false;
     else if (!is_over)

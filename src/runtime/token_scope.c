@@ -19,6 +19,11 @@ static bool grants_access(const struct evd_command *command) {
     return false;
 }
 
+static struct evd_outcome out_of_scope(struct evd_text detail) {
+    return (struct evd_outcome){
+        .code = EVD_REFUSED, .reason = EVD_REASON_PERMISSION, .cause = EVD_CAUSE_TOKEN_SCOPE, .detail = detail};
+}
+
 static struct evd_outcome refuse(const struct evd_call *call, const struct evd_personal_token *token) {
     const struct evd_command *command = call->command;
     bool is_get = command->method == EVD_COMMAND_GET;
@@ -27,13 +32,11 @@ static struct evd_outcome refuse(const struct evd_call *call, const struct evd_p
     if (is_get && (strcmp(command->path, "/v1/me") == 0 || strcmp(command->path, "/v1/form-templates") == 0))
         return evd_ok();
     if (command->makes_project || !evd_uuid_equal(token->project, call->ids.project))
-        return evd_refused(EVD_REASON_PERMISSION,
-                           EVD_TEXT("A personal token works only in the project that it was made for."));
+        return out_of_scope(EVD_TEXT("A personal token works only in the project that it was made for."));
     if (is_get) return evd_ok();
-    if (token->is_read_only) return evd_refused(EVD_REASON_PERMISSION, EVD_TEXT("This personal token is read-only."));
+    if (token->is_read_only) return out_of_scope(EVD_TEXT("This personal token is read-only."));
     if (command->outside || grants_access(command))
-        return evd_refused(
-            EVD_REASON_PERMISSION,
+        return out_of_scope(
             EVD_TEXT("A personal token cannot change who has access, or delete the project. Use the console."));
     return evd_ok();
 }
@@ -43,16 +46,16 @@ static bool is_administrative(const struct evd_command *command) {
     return command->uses_sign_in || command->scope == EVD_WRITES_DEFINITIONS || command->needs == EVD_CAN_ADMINISTER;
 }
 
-static _Noreturn void reject(struct evd_call *call, struct evd_text detail) {
-    evd_attempt_settle(call, (struct evd_outcome){.code = EVD_UNAUTHENTICATED, .detail = detail});
+static _Noreturn void reject(struct evd_call *call, enum evd_cause cause, struct evd_text detail) {
+    evd_attempt_settle(call, (struct evd_outcome){.code = EVD_UNAUTHENTICATED, .cause = cause, .detail = detail});
 }
 
 void evd_attempt_admit_token(struct evd_call *call) {
     const struct evd_account *account = call->reads->account;
-    if (evd_account_is_disabled(account)) reject(call, EVD_TEXT(EVD_ACCOUNT_DISABLED_TEXT));
+    if (evd_account_is_disabled(account)) reject(call, EVD_CAUSE_ACCOUNT_DISABLED, EVD_TEXT(EVD_ACCOUNT_DISABLED_TEXT));
     if (!evd_uuid_is_nil(call->sign_in.session) && !is_administrative(call->command) &&
         !evd_account_has_session(account, call->sign_in.session, call->now_ms))
-        reject(call, EVD_TEXT("This browser was signed out."));
+        reject(call, EVD_NO_CAUSE, EVD_TEXT("This browser was signed out."));
     if (evd_uuid_is_nil(call->personal_token)) return;
     struct evd_outcome outcome = refuse(call, evd_account_find_token(account, call->personal_token, call->now_ms));
     if (outcome.code != EVD_OK) evd_attempt_settle(call, outcome);

@@ -30,11 +30,13 @@ struct evd_outcome evd_flow_rules_read(struct evd_call *call, evd_stamp stamp, s
     for (size_t i = 0; i < 2; i++)
         if (given[i] == NULL && evd_call_argument(call, parameters[i]).count > 0)
             return evd_flow_malformed(call, parameters[i], "This project has no such screening profile.");
-    if (!evd_flow_rules_init(rules, workflow, given[0], given[1]))
-        return evd_flow_malformed(
-            call, parameters[rules->screens],
-            "The stages do not put the screening profiles in one order. Name the profile for titles and "
-            "abstracts as `screening`, and the one for full texts as `eligibility`.");
+    if (!evd_flow_rules_init(rules, workflow, given[0], given[1])) {
+        struct evd_outcome refusal = evd_flow_malformed(call, parameters[rules->screens],
+                                                        "The stages do not put the screening profiles in one order.");
+        refusal.advice =
+            "Name the profile for titles and abstracts as `screening`, and the one for full texts as `eligibility`.";
+        return refusal;
+    }
     for (struct evd_flow_profile *profile = rules->profiles; profile < rules->profiles + rules->count; profile++) {
         int64_t newest = profile->head->published_seq;
         profile->versions = EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_profile_version *, (size_t)newest);

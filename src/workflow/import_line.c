@@ -6,7 +6,7 @@
 #include <jansson.h>
 
 static struct evd_outcome malformed(struct evd_text detail) {
-    return (struct evd_outcome){.code = EVD_MALFORMED, .detail = detail};
+    return evd_misuse(detail, (struct evd_text){0});
 }
 
 /* NULL if it is absent or null. */

@@ -174,11 +174,14 @@ test('a copy has a name of its own, so that its results join no others', () => {
 });
 
 test('a refusal names the arm and the slot in the words of the screen', () => {
-  assert.deepEqual(recipeProblem('recipes[0].arms[1]: `events` needs `participants`.', [COUNTS]), {
-    recipe: 0,
-    sentence: 'Rest: Events needs n.',
-  });
-  assert.equal(recipeProblem('The file is cut off.', [COUNTS]), undefined);
+  assert.deepEqual(
+    recipeProblem({ recipePath: 'recipes[0].arms[1]', explanation: '`events` needs `participants`.' }, [COUNTS]),
+    {
+      recipe: 0,
+      sentence: 'Rest: Events needs n.',
+    },
+  );
+  assert.equal(recipeProblem({}, [COUNTS]), undefined);
 });
 
 const doubt = (id: string, more: Partial<Question> = {}): Question => ({

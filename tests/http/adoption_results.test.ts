@@ -69,7 +69,8 @@ test('a row for each arm is loaded once its questions are answered', async () =>
     errors.map(({ code, asks }) => `${code} ${asks!.id}`),
     ['openQuestion control', 'openQuestion direction:Death', 'openQuestion design'],
   );
-  assert.equal(errors[0]!.message, 'Which arm is the control? Answer control=Drug | Usual care');
+  assert.equal(errors[0]!.message, 'Which arm is the control?');
+  assert.equal(errors[0]!.advice, 'Answer control=Drug | Usual care');
   const { changed, ignoredColumns, weakMatches } = await load(LONG, ...ANSWERS);
   assert.deepEqual([changed, ignoredColumns, weakMatches], [2, ['Funding'], undefined]);
   assert.equal((await load(LONG, ...ANSWERS)).changed, 0);

@@ -96,7 +96,7 @@ test('mail goes to the address in the token, and user text stays in the body', a
     { email: 'a@example.org,b@example.org' },
     { email: 'a@example.org', email_verified: false },
   ])
-    assert.match((await prefer(claims)).problem.detail, /`email` claim/);
+    assert.match((await prefer(claims)).problem.detail, /verified email address/);
   await body(prefer({ email: 'ada@example.org', email_verified: true }));
   const [logged, mail] = await Promise.all([daemon.logged('mail-sent'), received(), openBatch()]);
   assert.deepEqual(

@@ -44,7 +44,8 @@ test('an answer that is given twice is refused', async () => {
 
 test('only Complete says that nothing was saved', async () => {
   const validated = await ada.post(path, { formVersion: 1, answers: [] });
-  assert.equal(validated.json.detail, 'Some values are not valid: see `errors` for details.');
+  assert.equal(validated.json.detail, 'Some values are not valid.');
+  assert.equal(validated.json.advice, 'See `errors` for details.');
   const completed = await ada.post(`${review.session(review.studies[1])}/complete`, review.body({}));
   assert.match(completed.json.detail, /^Nothing was saved/);
 });

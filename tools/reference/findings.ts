@@ -24,8 +24,12 @@ function checks(): string {
 }
 
 function hints(): string {
-  const rows = commentedRowsOf(HINTS).map(({ values: [, advice], comment }) => [comment, advice!]);
-  return table(['Noticed when', 'The hint says'], rows);
+  const rows = commentedRowsOf(HINTS).map(({ values: [, cause, advice], comment }) => [
+    `\`${cause}\``,
+    comment,
+    advice!,
+  ]);
+  return table(['Cause', 'Noticed when', 'The hint says'], rows);
 }
 
 function unpooled(): string {

@@ -19,7 +19,10 @@ const char *evd_error_code_name(enum evd_error_code code);
 /** A sentence for the person. Static. */
 const char *evd_error_code_sentence(enum evd_error_code code);
 
-/** Note one more error, with its code's own sentence. As evd_errors_add. */
+/** What a program can do about it, in the API's terms. Static; NULL for most. */
+const char *evd_error_code_advice(enum evd_error_code code);
+
+/** Note one more error, with its code's own sentence and advice. As evd_errors_add. */
 struct evd_error *evd_errors_note(struct evd_errors *errors, struct evd_text pointer, enum evd_error_code code);
 
 #endif

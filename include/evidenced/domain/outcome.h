@@ -45,11 +45,20 @@ enum evd_reason {
     EVD_REASON_NOT_ACTIVATED
 };
 
+/* Why a call is refused, where clients must tell apart what the outcome and reason do not. */
+enum evd_cause {
+    EVD_NO_CAUSE,
+    EVD_CAUSE_API_MISUSE, /* only the calling program can correct it, so the detail is in the API's terms */
+    EVD_CAUSE_ACCOUNT_DISABLED,
+    EVD_CAUSE_TOKEN_SCOPE
+};
+
 /* One thing wrong with a request's content. `code` is one of a closed set, in api/openapi.yaml. */
 struct evd_error {
     struct evd_text pointer; /* JSON pointer into the body; empty: the whole */
     const char *code;
     struct evd_text message;
+    const char *advice;      /* as in an outcome */
     struct evd_text members; /* more rendered JSON members (question, path, expected, found), or empty */
 };
 
@@ -63,6 +72,8 @@ struct evd_errors {
 struct evd_outcome {
     enum evd_outcome_code code;
     enum evd_reason reason;
+    enum evd_cause cause;
+    const char *advice;              /* what a program can do, in the API's terms; may be NULL */
     struct evd_text detail;          /* instead of the outcome's own; bytes NULL: its own */
     struct evd_text members;         /* rendered JSON members the client needs to go on, or empty */
     const struct evd_errors *errors; /* ValidationFailed; NULL otherwise */
@@ -87,6 +98,12 @@ static inline bool evd_outcome_is_retryable(const struct evd_outcome *outcome) {
 /** `permission`, `writerFloor`, …; NULL for EVD_NO_REASON. */
 const char *evd_reason_name(enum evd_reason reason);
 
+/** `apiMisuse`, …; NULL for EVD_NO_CAUSE. */
+const char *evd_cause_name(enum evd_cause cause);
+
+/** The outcome's own advice, or else that of its code. May be NULL. */
+const char *evd_outcome_advice(const struct evd_outcome *outcome);
+
 static inline struct evd_outcome evd_ok(void) {
     return (struct evd_outcome){.code = EVD_OK};
 }
@@ -98,6 +115,12 @@ static inline struct evd_outcome evd_outcome_of(enum evd_outcome_code code) {
 /** Refused, for a reason, with a sentence for the person (a literal; bytes NULL: the outcome's own). */
 static inline struct evd_outcome evd_refused(enum evd_reason reason, struct evd_text detail) {
     return (struct evd_outcome){.code = EVD_REFUSED, .reason = reason, .detail = detail};
+}
+
+/** Malformed, because the calling program misuses the API. `members` may be empty. */
+static inline struct evd_outcome evd_misuse(struct evd_text detail, struct evd_text members) {
+    return (struct evd_outcome){
+        .code = EVD_MALFORMED, .cause = EVD_CAUSE_API_MISUSE, .detail = detail, .members = members};
 }
 
 /** SizeLimitExceeded, with the detail "The limit is <limit> <what>." in the arena. */

@@ -20,13 +20,17 @@
 /* An error or warning with its position. */
 struct evd_table_refusal {
     enum evd_error_code code;
-    struct evd_text message;    /* for the user: where, what, and how to fix it */
-    int64_t row;                /* row or line, from 1; 0: none */
-    size_t column;              /* from 1; 0: none */
-    struct evd_text name;       /* of the column or tag */
-    struct evd_text other;      /* SAME_FIELD_TWICE: the other column's name */
-    struct evd_text candidates; /* AMBIGUOUS_DELIMITER: the possible delimiters, one byte each */
+    struct evd_text message;     /* for the user: where, what, and how to fix it */
+    int64_t row;                 /* row or line, from 1; 0: none */
+    size_t column;               /* from 1; 0: none */
+    struct evd_text name;        /* of the column or tag */
+    struct evd_text other;       /* SAME_FIELD_TWICE: the other column's name */
+    struct evd_text path, fault; /* of a recipe: where it is wrong, as in "recipes[0].arms[1]", and how */
+    struct evd_text candidates;  /* AMBIGUOUS_DELIMITER: the possible delimiters, one byte each */
 };
+
+/** Malformed, with the message. The members of a wrong recipe are in the arena. */
+struct evd_outcome evd_table_refusal_malformed(const struct evd_table_refusal *refusal, struct evd_arena *arena);
 
 /* Detecting the encoding scans the whole content. `evict`, if set, is called every few MiB to drop mapped pages. */
 struct evd_page_eviction {

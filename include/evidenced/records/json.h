@@ -17,6 +17,7 @@ struct json_t;
 /* Why a text was refused. Both texts live in the arena. */
 struct evd_json_fault {
     struct evd_text pointer, message;
+    bool is_misuse; /* the shape is wrong, which no person's input can cause */
 };
 
 /**

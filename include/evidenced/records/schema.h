@@ -19,6 +19,7 @@
  *   EVD_REFS   (T, COLLECTION, name, "key", max, need) struct evd_uuids
  *   EVD_VALUE  (T, name, "key", need)                 struct evd_answer_value
  *   EVD_MEMBERS(T, name)                              struct evd_text of rendered JSON members, output only
+ *   EVD_INTERNAL(T, c_type, name)                     a C member that no codec reads or writes
  *   EVD_END    (T)
  *
  * need: EVD_REQUIRED (always there), EVD_NULLABLE (always there, may be null), EVD_OPTIONAL (may be left out or

@@ -22,6 +22,7 @@
 #define EVD_STRINGS(T, name, key, max, max_bytes, need) struct evd_texts name;
 #define EVD_REFS(T, COLLECTION, name, key, max, need)   struct evd_uuids name;
 #define EVD_VALUE(T, name, key, need)                   struct evd_answer_value name;
+#define EVD_INTERNAL(T, c_type, name)                   c_type name;
 #define EVD_MEMBERS(T, name)                            struct evd_text name;
 #define EVD_END(T)                                                                                                     \
     struct evd_unknown unknown;                                                                                        \

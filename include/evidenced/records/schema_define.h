@@ -37,7 +37,8 @@
 #define EVD_REFS(T, COLLECTION, name, key, most_items, need)                                                           \
     {EVD_ROW(T, EVD_KIND_UUIDS, name, key, need), .max = (most_items), .refers = EVD_IN_##COLLECTION},
 #define EVD_VALUE(T, name, key, need) {EVD_ROW(T, EVD_KIND_VALUE, name, key, need)},
-#define EVD_MEMBERS(T, name)          {EVD_ROW(T, EVD_KIND_MEMBERS, name, "", EVD_OPTIONAL)},
+#define EVD_INTERNAL(T, c_type, name)
+#define EVD_MEMBERS(T, name) {EVD_ROW(T, EVD_KIND_MEMBERS, name, "", EVD_OPTIONAL)},
 #define EVD_END(T)                                                                                                     \
     }                                                                                                                  \
     ;                                                                                                                  \

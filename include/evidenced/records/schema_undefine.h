@@ -12,5 +12,6 @@
 #undef EVD_STRINGS
 #undef EVD_REFS
 #undef EVD_VALUE
+#undef EVD_INTERNAL
 #undef EVD_MEMBERS
 #undef EVD_END

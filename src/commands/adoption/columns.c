@@ -71,6 +71,7 @@ struct evd_outcome evd_load_parameters_check(const struct evd_call *call) {
         if (parse_mapping(columns.texts[i]).name.size_bytes == 0)
             return (struct evd_outcome){
                 .code = EVD_MALFORMED,
+                .cause = EVD_CAUSE_API_MISUSE,
                 .detail = EVD_TEXT(
                     "`column` must be COLUMN=TARGET. The targets are studyId, externalId, reviewer, notes, ignore, "
                     "decision, reason, comment and question:ID. The last four may end in @ and a member's id."),
@@ -81,6 +82,7 @@ struct evd_outcome evd_load_parameters_check(const struct evd_call *call) {
         if (!(evd_uuid_parse(member, &id) || evd_cell_is(member, "ignore")) ||
             !evd_text_equal_ignoring_case(look_up(members, name), member))
             return (struct evd_outcome){.code = EVD_MALFORMED,
+                                        .cause = EVD_CAUSE_API_MISUSE,
                                         .detail =
                                             EVD_TEXT("`member` must be NAME=ID or NAME=ignore, once for each name."),
                                         .members = EVD_TEXT("\"parameter\":\"member\"")};
@@ -90,6 +92,7 @@ struct evd_outcome evd_load_parameters_check(const struct evd_call *call) {
         if (!evd_cell_is(word, "include;exclude;maybe;undecided") || value.size_bytes == 0 ||
             !evd_text_equal_ignoring_case(look_up(codings, value), word))
             return (struct evd_outcome){.code = EVD_MALFORMED,
+                                        .cause = EVD_CAUSE_API_MISUSE,
                                         .detail =
                                             EVD_TEXT("`coding` must be VALUE=include, VALUE=exclude, VALUE=maybe or "
                                                      "VALUE=undecided, with one meaning for each value."),

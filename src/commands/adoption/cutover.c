@@ -140,7 +140,7 @@ static bool check_derive(struct evd_call *call, struct evd_phase_step *step) {
     if (!is_finished && !is_locking(step)) return false;
     if (report->busy > 0)
         fail(step, EVD_LOCKED,
-             "Some studies are in use. Try again when they are free, or use `force` if they are only claimed.");
+             "Some studies are in use. Try again when they are free, or force it if they are only claimed.");
     if (report->refused > 0)
         fail(step, EVD_VALIDATION_FAILED, "Some studies cannot be adopted. Resolve each cause and try again.");
     return is_finished;

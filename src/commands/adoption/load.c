@@ -8,7 +8,7 @@ const struct evd_parameter evd_parameter_import_missing = {.name = "importMissin
 struct evd_outcome evd_load_parse(struct evd_call *call) {
     static const struct evd_bulk_layout layout = {.writer = EVD_WRITER_LOAD,
                                                   .needs = "The file needs a column that identifies the study, such as "
-                                                           "studyId, doi or title, and one with decisions or answers.",
+                                                           "its id, DOI or title, and one with decisions or answers.",
                                                   .is_known = evd_load_is_known,
                                                   .read_header = evd_load_read_header,
                                                   .reopen = evd_load_reopen,

@@ -54,6 +54,7 @@ struct evd_outcome evd_picks_parse(struct evd_call *call, struct evd_picks *ret_
             if (!add_pick(&picks, take_before(&rest, ',')))
                 return (struct evd_outcome){
                     .code = EVD_MALFORMED,
+                    .cause = EVD_CAUSE_API_MISUSE,
                     .detail = evd_text_print(
                         call->arena, "`pick` must be ROW=STUDY, ROW=new or ROW=skip, once for each of at most %d rows.",
                         MAX_PICKS),

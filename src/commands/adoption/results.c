@@ -51,6 +51,7 @@ struct evd_outcome evd_load_results_parse(struct evd_load *load) {
         given->answers[given->answer_count++] = answer_of(answers.texts[i]);
         if (given->answers[i].id.size_bytes == 0)
             return (struct evd_outcome){.code = EVD_MALFORMED,
+                                        .cause = EVD_CAUSE_API_MISUSE,
                                         .detail = EVD_TEXT("`answer` must be ID=VALUE, as in control=Placebo."),
                                         .members = EVD_TEXT("\"parameter\":\"answer\"")};
     }
@@ -59,6 +60,7 @@ struct evd_outcome evd_load_results_parse(struct evd_load *load) {
     if (given->recipes == NULL || !denies_results) return evd_ok();
     return (struct evd_outcome){
         .code = EVD_MALFORMED,
+        .cause = EVD_CAUSE_API_MISUSE,
         .detail = EVD_TEXT("Recipes read a table of results. Leave out `decision` and the answer layout=questions.")};
 }
 
@@ -229,11 +231,11 @@ struct evd_texts evd_load_results_reviewers(struct evd_load *load, struct evd_te
 }
 
 static void add_question(struct evd_errors *errors, const struct evd_imported_question *question) {
-    struct evd_buffer message, members;
-    evd_buffer_init(&message, errors->arena, 0);
+    struct evd_buffer advice, members;
+    evd_buffer_init(&advice, errors->arena, 0);
     evd_buffer_init(&members, errors->arena, 0);
-    evd_buffer_print(&message, EVD_TEXT_FMT " Answer " EVD_TEXT_FMT "=%s", EVD_TEXT_ARG(question->text),
-                     EVD_TEXT_ARG(question->id), question->option_count == 0 ? "TEXT" : "");
+    evd_buffer_print(&advice, "Answer " EVD_TEXT_FMT "=%s", EVD_TEXT_ARG(question->id),
+                     question->option_count == 0 ? "TEXT" : "");
     evd_buffer_print(&members, "\"asks\":{\"id\":");
     evd_json_write_string(question->id, &members);
     evd_buffer_print(&members, ",\"text\":");
@@ -246,20 +248,22 @@ static void add_question(struct evd_errors *errors, const struct evd_imported_qu
     for (size_t i = 0; i < question->option_count; i++) {
         const struct evd_imported_option *option = &question->options[i];
         if (i < NAMED_OPTIONS)
-            evd_buffer_print(&message, "%s" EVD_TEXT_FMT, i > 0 ? " | " : "", EVD_TEXT_ARG(option->value));
+            evd_buffer_print(&advice, "%s" EVD_TEXT_FMT, i > 0 ? " | " : "", EVD_TEXT_ARG(option->value));
         evd_buffer_print(&members, "%s{\"value\":", i > 0 ? "," : "");
         evd_json_write_string(option->value, &members);
         evd_buffer_print(&members, ",\"label\":");
         evd_json_write_string(option->label, &members);
         evd_buffer_print(&members, "}");
     }
-    if (question->option_count > NAMED_OPTIONS) evd_buffer_print(&message, " | …");
+    if (question->option_count > NAMED_OPTIONS) evd_buffer_print(&advice, " | …");
     evd_buffer_print(&members, "]}");
     for (size_t i = 0; i < errors->count; i++) /* each reviewer's rows may raise it */
         if (evd_text_equal(errors->items[i].members, evd_buffer_text(&members))) return;
-    struct evd_error *error =
-        evd_errors_add(errors, EVD_TEXT(""), evd_error_code_name(EVD_ERROR_OPEN_QUESTION), evd_buffer_text(&message));
-    if (error != NULL) error->members = evd_buffer_text(&members);
+    struct evd_error *error = evd_errors_add(errors, EVD_TEXT(""), evd_error_code_name(EVD_ERROR_OPEN_QUESTION),
+                                             evd_text_copy(errors->arena, question->text));
+    if (error == NULL) return;
+    error->advice = evd_buffer_text(&advice).bytes;
+    error->members = evd_buffer_text(&members);
 }
 
 static bool is_asked(const struct evd_load *load, const struct evd_imported_characteristic *characteristic) {

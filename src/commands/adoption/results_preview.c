@@ -112,7 +112,7 @@ static struct evd_outcome read_file(struct evd_load *load, struct evd_results_pr
     file.shows_cells = call->media == EVD_MEDIA_IMPORT;
     struct evd_imported_review *review = evd_load_results_read(load, &file, &refusal);
     if (review == NULL && evd_load_may_be_results(load) && evd_load_demands_results(load))
-        return (struct evd_outcome){.code = EVD_MALFORMED, .detail = refusal.message};
+        return evd_table_refusal_malformed(&refusal, call->arena);
     if (review == NULL) {
         view->obstacle = evd_text_cut(refusal.message, EVD_LIMIT_RESULT_NAME_BYTES);
         return evd_ok();

@@ -458,6 +458,7 @@ static void find_named_study(const struct parser *parser, const struct evd_loade
 static void name_sheet(const struct parser *parser, const struct evd_imported_study *study) {
     struct evd_bulk_problem *problem = parser->row->problem;
     if (problem == NULL || evd_text_equal(study->sheet, parser->load->results.items->study->sheet)) return;
+    problem->sheet = evd_text_cut(study->sheet, EVD_LIMIT_NAME_BYTES);
     problem->message =
         evd_text_cut(evd_text_print(parser->arena, "Sheet “" EVD_TEXT_FMT "”, row %lld: " EVD_TEXT_FMT,
                                     EVD_TEXT_ARG(study->sheet), (long long)study->row, EVD_TEXT_ARG(problem->message)),
@@ -472,13 +473,14 @@ static bool read_results(const struct parser *parser, const struct evd_loaded_st
     const struct evd_imported_answers answers = evd_loaded_study_answers(load, loaded);
     if (answers.omission_count > 0 && evd_load_skips_unreadable(parser->call))
         report_omission(parser, "Studies with numbers or answers left out, because the form does not take them");
-    else if (answers.omission_count > 0)
-        reject(parser, SIZE_MAX, EVD_ERROR_UNUSABLE_COLUMN)->message = evd_text_cut(
-            evd_text_print(parser->arena,
-                           EVD_TEXT_FMT ": " EVD_TEXT_FMT
-                                        " To leave out what it does not take, answer unreadable=skip.",
-                           EVD_TEXT_ARG(answers.omissions->where), EVD_TEXT_ARG(answers.omissions->reason)),
-            EVD_PROBLEM_BYTES);
+    else if (answers.omission_count > 0) {
+        struct evd_bulk_problem *problem = reject(parser, SIZE_MAX, EVD_ERROR_UNUSABLE_COLUMN);
+        problem->advice = EVD_TEXT("To leave out what the form does not take, answer unreadable=skip.");
+        problem->message = evd_text_cut(evd_text_print(parser->arena, EVD_TEXT_FMT ": " EVD_TEXT_FMT,
+                                                       EVD_TEXT_ARG(answers.omissions->where),
+                                                       EVD_TEXT_ARG(answers.omissions->reason)),
+                                        EVD_PROBLEM_BYTES);
+    }
     if (answers.count > EVD_LIMIT_PINS) (void)reject(parser, SIZE_MAX, EVD_ERROR_TOO_MANY_VALUES);
     for (size_t i = 0; i < answers.count && parser->row->problem == NULL; i++)
         add_value(parser, SIZE_MAX, reviewer, &answers.items[i]);

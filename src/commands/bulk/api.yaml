@@ -77,6 +77,8 @@ types:
       row: The row number, as a spreadsheet shows it.
       code: The cause.
       message: The cause in a sentence.
+      advice: What a program can do about it.
+      sheet: The sheet of the row, if it is not the first. The message then names both.
       stageId: The stage in which a reviewer has claimed the study.
       claimedUntil: When that claim expires unless it is renewed.
       lockedBy: The operation that has locked the study.

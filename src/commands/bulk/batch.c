@@ -75,6 +75,7 @@ struct evd_bulk_problem *evd_bulk_problem_new(struct evd_arena *arena, enum evd_
     struct evd_bulk_problem *problem = EVD_NEW(arena, struct evd_bulk_problem);
     problem->code = evd_text_from(evd_error_code_name(code));
     problem->message = evd_text_from(evd_error_code_sentence(code));
+    if (evd_error_code_advice(code) != NULL) problem->advice = evd_text_from(evd_error_code_advice(code));
     if (column != NULL) problem->column = evd_text_from(column);
     return problem;
 }

@@ -209,7 +209,7 @@ static bool read_row(struct evd_call *call, const struct evd_table_row *source, 
 
 const struct evd_bulk_layout evd_bulk_layout_fields = {
     .writer = EVD_WRITER_BULK_UPDATE,
-    .needs = "A bulk update needs a studyId column and a column to change, such as customId, title or decision.",
+    .needs = "A bulk update needs a column “studyId” and a column to change, such as title or decision.",
     .is_known = is_known,
     .read_header = read_header,
     .read_row = read_row,

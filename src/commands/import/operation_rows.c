@@ -24,6 +24,7 @@ static struct evd_outcome rows_parse(struct evd_call *call) {
     struct evd_text result = call->page.result;
     if (result.bytes != NULL && evd_names_find(&evd_names_row_result, result) == 0)
         return (struct evd_outcome){.code = EVD_MALFORMED,
+                                    .cause = EVD_CAUSE_API_MISUSE,
                                     .detail =
                                         EVD_TEXT("`result` is added, matched, refused, removed, stayed or empty."),
                                     .members = EVD_TEXT("\"parameter\":\"result\"")};

@@ -139,7 +139,8 @@ static void confirm_read(struct evd_call *call) {
     if (evd_uuid_is_nil(request->keep) || evd_uuid_equal(request->keep, order.primary))
         call->state = evd_transition_read(call, evd_workflow_read(call), order, NULL);
     else
-        refusal->outcome = evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("`keep` must be one of the pair's two studies."));
+        refusal->outcome =
+            evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("The study to keep must be one of the pair's two studies."));
 }
 
 const struct evd_command evd_command_confirm_duplicate = {

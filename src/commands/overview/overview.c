@@ -13,6 +13,7 @@
 #include "evidenced/synthesis/reports/stored/analysis_plan.h"
 #include "evidenced/synthesis/reports/stored/protocol.h"
 #include "evidenced/workflow/discontinuity.h"
+#include "evidenced/workflow/dismissals.h"
 #include "evidenced/workflow/duplicate_search.h"
 #include "evidenced/workflow/merge.h"
 #include "evidenced/workflow/study_update.h"
@@ -151,13 +152,10 @@ static int64_t count_running(struct operations operations) {
 static bool is_search_due(struct evd_call *call, struct evd_unsearched unsearched) {
     if (!evd_unsearched_is_finding(&unsearched)) return false;
     struct evd_checks checks = {0};
-    const struct evd_finding_acceptance *acceptance;
     evd_checks_init(&checks, call->membership, evd_call_arena(call), evd_call_arena(call));
     evd_check_unsearched(&checks, unsearched);
-    const evd_uuid finding = checks.checklist->findings[EVD_CHECKLIST_DUPLICATES_NOT_SEARCHED][0]->id;
-    EVD_WANT(call, FINDING_ACCEPTANCE, evd_acceptance_id(call->ids.project, finding), &acceptance);
-    evd_reader_fetch(call);
-    return acceptance == NULL;
+    const struct evd_checklist_finding *finding = checks.checklist->findings[EVD_CHECKLIST_DUPLICATES_NOT_SEARCHED][0];
+    return evd_dismissals_read(call, &finding->ids, 1)->acceptance == NULL;
 }
 
 static void read_pairs(struct evd_call *call, struct evd_overview_facts *facts) {

@@ -28,7 +28,10 @@ static struct evd_outcome sign_in_refuse(struct evd_call *call) {
     struct evd_outcome outcome =
         evd_password_guess_refuse(&state->guess, call, EVD_TEXT("The sign-in name or the password is wrong."));
     if (outcome.code == EVD_OK && evd_password_is_hashed(call) && evd_account_is_disabled(&state->holder.account))
-        return evd_refused(EVD_REASON_PERMISSION, EVD_TEXT(EVD_ACCOUNT_DISABLED_TEXT));
+        return (struct evd_outcome){.code = EVD_REFUSED,
+                                    .reason = EVD_REASON_PERMISSION,
+                                    .cause = EVD_CAUSE_ACCOUNT_DISABLED,
+                                    .detail = EVD_TEXT(EVD_ACCOUNT_DISABLED_TEXT)};
     return outcome;
 }
 

@@ -85,7 +85,7 @@ static struct evd_outcome mail_refuse(struct evd_call *call) {
         return evd_refused(EVD_REASON_NOT_YET_AVAILABLE, EVD_TEXT("The operator has not configured a mail server."));
     if (!evd_mail_address_is_valid(call->email))
         return evd_refused(EVD_REASON_PERMISSION,
-                           EVD_TEXT("Your token needs an `email` claim with a verified, plain ASCII address."));
+                           EVD_TEXT("Your identity provider must give a verified email address in plain ASCII."));
     return evd_ok();
 }
 

@@ -33,8 +33,10 @@ struct evd_outcome evd_project_refuse_creation(const struct evd_call *call, bool
             EVD_REASON_PERMISSION,
             EVD_TEXT("Creating projects needs the scope evidenced:create-project, or a role that grants it."));
     if (is_deleted)
-        return evd_refused(EVD_REASON_ENROLMENT,
-                           EVD_TEXT("The project that this key created was deleted. Use a new Idempotency-Key."));
+        return (struct evd_outcome){.code = EVD_REFUSED,
+                                    .reason = EVD_REASON_ENROLMENT,
+                                    .detail = EVD_TEXT("The project that this key created was deleted."),
+                                    .advice = "Use a new Idempotency-Key."};
     return evd_ok();
 }
 

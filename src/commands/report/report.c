@@ -61,7 +61,8 @@ static struct evd_outcome retrieval_refuse(struct evd_call *call) {
     if (update == NULL) return evd_outcome_of(EVD_NOT_FOUND);
     if (request->base_status.value != update->study->retrieval.value)
         return (struct evd_outcome){.code = EVD_STALE_BASE,
-                                    .detail = EVD_TEXT("`baseStatus` is not the study's current retrieval status."),
+                                    .detail = EVD_TEXT("The study's retrieval status has changed."),
+                                    .advice = "Send the current one as `baseStatus`.",
                                     .members = EVD_TEXT("\"base\":\"retrieval\"")};
     return evd_arrivals_refuse(update->workflow);
 }
@@ -104,7 +105,8 @@ static struct evd_outcome step_refuse(struct evd_call *call) {
     const struct step_reads *state = call->state;
     if (!evd_uuid_is_nil(request->supersedes) && state->superseded == NULL)
         return (struct evd_outcome){.code = EVD_NOT_FOUND,
-                                    .detail = EVD_TEXT("`supersedes` names no step of this project.")};
+                                    .detail = EVD_TEXT("The step to correct does not exist."),
+                                    .advice = "`supersedes` must name a step of this project."};
     if (state->correction != NULL)
         return evd_stale_id(call, "externalStep", request->supersedes, state->correction->base.id);
     return evd_ok();

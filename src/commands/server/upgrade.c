@@ -178,9 +178,9 @@ static struct evd_outcome operator_parse(struct evd_call *call) {
 static struct evd_outcome hold_refuse(struct evd_call *call) {
     const struct upgrading *state = call->state;
     if (!state->view.is_active) return evd_ok();
-    return (struct evd_outcome){
-        .code = EVD_ALREADY_DECIDED,
-        .detail = EVD_TEXT("This release is already activated. To hold the next upgrade, set `activation` to hold.")};
+    return (struct evd_outcome){.code = EVD_ALREADY_DECIDED,
+                                .detail = EVD_TEXT("This release is already activated."),
+                                .advice = "To hold the next upgrade, set `activation` to hold."};
 }
 
 static void hold_derive(struct evd_call *call) {

@@ -151,7 +151,7 @@ static struct evd_outcome create_refuse(struct evd_call *call) {
         return evd_size_exceeded(evd_call_arena(call), MOST_STAGES, "stages in a project");
     if (evd_text_is_blank(request->name)) return evd_invalid(call, "/name", EVD_ERROR_BLANK);
     if (request->new_profile != NULL && !evd_uuid_is_nil(request->profile))
-        return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("Give either profile or profileId, not both."));
+        return evd_refused(EVD_REASON_ADMISSION, EVD_TEXT("Give either new criteria or existing ones, not both."));
     struct evd_outcome outcome = evd_setup_refuse_profile(call, request->new_profile);
     return outcome.code == EVD_OK ? refuse_bindings(call, call->state) : outcome;
 }

@@ -30,6 +30,7 @@ const struct evd_parameter evd_parameter_removed = {.name = "removed", .kind = E
 
 struct evd_outcome evd_bad_parameter(struct evd_call *call, const char *name, const char *why) {
     return (struct evd_outcome){.code = EVD_MALFORMED,
+                                .cause = EVD_CAUSE_API_MISUSE,
                                 .detail = evd_text_print(call->arena, "`%s` %s.", name, why),
                                 .members = evd_text_print(call->arena, "\"parameter\":\"%s\"", name)};
 }

@@ -111,8 +111,11 @@ struct evd_outcome evd_text_filter_read(struct evd_call *call, struct evd_text_f
         if (filter.identified.count == 0) pasted_read(call, text.texts[0], &filter);
     }
     if (error.position > 0 && filter.identified.count == 0)
-        return (struct evd_outcome){
-            .code = EVD_MALFORMED, .detail = error.message, .members = EVD_TEXT("\"parameter\":\"query\"")};
+        return (struct evd_outcome){.code = EVD_MALFORMED,
+                                    .detail = error.message,
+                                    .members = evd_text_print(call->arena,
+                                                              "\"parameter\":\"query\",\"position\":%zu,\"length\":%zu",
+                                                              error.position, error.length)};
     *ret_filter = filter;
     return evd_ok();
 }

@@ -14,8 +14,6 @@
 
 enum { MAX_PARTS = 200, MAX_REPEAT_WARNINGS = 8, EXPECTED_SOURCES = 64 };
 
-#define KEPT_WARNING "Records that were kept when their import was undone"
-
 const char *const evd_flow_keys[] = {
 #define EVD_FLOW_COUNT(name, total, key, label) key,
 #include "evidenced/domain/flow/flow.def"
@@ -193,8 +191,16 @@ bool evd_flow_is_other_method(const struct evd_import_source *source) {
     return source != NULL && column_of(&(struct source){.key = key_of_source(source->type)}) == OTHER_METHODS;
 }
 
-void evd_tally_warn(struct evd_flow_tally *tally, struct evd_text sentence) {
+void evd_tally_warn(struct evd_flow_tally *tally, struct evd_flow_concern concern, struct evd_text sentence) {
     assert(tally->warning_count < MAX_WARNINGS);
+    const struct evd_text parts[] = {evd_uuid_part(&concern.subject),
+                                     evd_text_print(tally->arena, "%lld %lld %lld %lld", (long long)concern.numbers[0],
+                                                    (long long)concern.numbers[1], (long long)concern.numbers[2],
+                                                    (long long)concern.numbers[3])};
+    tally->warning_keys[tally->warning_count] =
+        (struct evd_flow_warning_key){.kind = concern.kind,
+                                      .cause = concern.cause,
+                                      .subjects = evd_uuid_derive("flowWarning", parts, EVD_COUNT_OF(parts))};
     tally->warnings[tally->warning_count++] = sentence;
 }
 
@@ -206,11 +212,12 @@ static void add_file(struct evd_flow_tally *tally, struct source *source, const 
         char id[EVD_UUID_TEXT_BYTES + 1];
         evd_uuid_format(import->base.id, id);
         struct evd_text name = source->name.size_bytes == 0 ? no_label : source->name;
-        evd_tally_warn(tally, evd_text_print(tally->arena,
-                                             "Import %s (" EVD_TEXT_FMT
-                                             ") repeats an earlier file, so its records are counted "
-                                             "twice. Undo it, or give it the source type \"update\".",
-                                             id, EVD_TEXT_ARG(name)));
+        evd_tally_warn(tally, (struct evd_flow_concern){.cause = "repeatedFile", .subject = import->base.id},
+                       evd_text_print(tally->arena,
+                                      "Import %s (" EVD_TEXT_FMT
+                                      ") repeats an earlier file, so its records are counted "
+                                      "twice. Undo it, or give it the source type \"update\".",
+                                      id, EVD_TEXT_ARG(name)));
     }
 }
 
@@ -404,12 +411,13 @@ static void check_links(struct evd_flow_tally *tally) {
     const struct evd_flow_count *additional = &tally->counts[EVD_FLOW_ADDITIONAL_REPORTS];
     if (tally->unextracted > 0)
         evd_tally_warn(
-            tally, evd_text_print(tally->arena,
-                                  "Included studies that nobody extracts, because their main report is not included: "
-                                  "%lld. Make an included report the main one.",
-                                  (long long)tally->unextracted));
+            tally, (struct evd_flow_concern){.cause = "unextracted", .numbers = {tally->unextracted}},
+            evd_text_print(tally->arena,
+                           "Included studies that nobody extracts, because their main report is not included: "
+                           "%lld. Make an included report the main one.",
+                           (long long)tally->unextracted));
     if (additional->unlisted > 0 && additional->n > additional->unlisted)
-        evd_tally_warn(tally,
+        evd_tally_warn(tally, (struct evd_flow_concern){.cause = "additionalReportsTwice"},
                        EVD_TEXT("Additional reports are both linked and entered as a step. Withdraw the step if it "
                                 "counts the same reports."));
 }
@@ -417,16 +425,17 @@ static void check_links(struct evd_flow_tally *tally) {
 static void check_dropped(struct evd_flow_tally *tally) {
     if (tally->still_extracted > 0)
         evd_tally_warn(
-            tally,
+            tally, (struct evd_flow_concern){.cause = "stillExtracted", .numbers = {tally->still_extracted}},
             evd_text_print(tally->arena,
                            "Studies that are not included here, but still count in a form and its results: %lld. Make "
                            "the form's stage take only the studies included at the last screening stage.",
                            (long long)tally->still_extracted));
     if (tally->found_again > 0)
-        evd_tally_warn(tally, evd_text_print(tally->arena,
-                                             FOUND_AGAIN_LABEL
-                                             ": %lld. Reopen screening, screen these records, and close it again.",
-                                             (long long)tally->found_again));
+        evd_tally_warn(tally, (struct evd_flow_concern){.cause = "foundAgain", .numbers = {tally->found_again}},
+                       evd_text_print(tally->arena,
+                                      FOUND_AGAIN_LABEL
+                                      ": %lld. Reopen screening, screen these records, and close it again.",
+                                      (long long)tally->found_again));
 }
 
 static int largest_first(const void *a, const void *b) {
@@ -441,25 +450,25 @@ static void check_undone(struct evd_flow_tally *tally) {
     for (const struct source *source = tally->stopped; source != NULL; source = source->next_stopped) {
         if (source->records >= source->imported || tally->warning_count == MAX_WARNINGS) continue;
         const struct evd_text name = evd_flow_label(source->name);
-        evd_tally_warn(tally,
-                       evd_text_print(tally->arena,
-                                      "The undo of an import was stopped, so “" EVD_TEXT_FMT
-                                      "” counts only %lld of that import's %lld records. Undo it again. If the "
-                                      "search belongs in the review, then import the file again.",
-                                      EVD_TEXT_ARG(name), (long long)source->records, (long long)source->imported));
+        evd_tally_warn(
+            tally, (struct evd_flow_concern){.cause = "undoStopped", .numbers = {source->records, source->imported}},
+            evd_text_print(tally->arena,
+                           "The undo of an import was stopped, so “" EVD_TEXT_FMT
+                           "” counts only %lld of that import's %lld records. Undo it again. If the "
+                           "search belongs in the review, then import the file again.",
+                           EVD_TEXT_ARG(name), (long long)source->records, (long long)source->imported));
     }
     if (kept->parts.count > 1) qsort(kept->parts.items, kept->parts.count, sizeof *kept->parts.items, largest_first);
     for (size_t i = 0; i < kept->parts.count && tally->warning_count < MAX_WARNINGS; i++)
         evd_tally_warn(
-            tally, evd_text_print(tally->arena,
-                                  KEPT_WARNING " still count under “" EVD_TEXT_FMT
-                                               "”: %lld. That may not be all that the search found. Import the file "
-                                               "again, or explain them in the paper.",
-                                  EVD_TEXT_ARG(kept->parts.items[i].label), (long long)kept->parts.items[i].n));
-}
-
-bool evd_flow_warning_is_of_kept_records(struct evd_text warning) {
-    return evd_text_starts_with(warning, EVD_TEXT(KEPT_WARNING));
+            tally,
+            (struct evd_flow_concern){
+                .kind = EVD_WARNS_OF_KEPT_RECORDS, .cause = "keptRecords", .numbers = {kept->parts.items[i].n}},
+            evd_text_print(tally->arena,
+                           "Records that were kept when their import was undone still count under “" EVD_TEXT_FMT
+                           "”: %lld. That may not be all that the search found. Import the file "
+                           "again, or explain them in the paper.",
+                           EVD_TEXT_ARG(kept->parts.items[i].label), (long long)kept->parts.items[i].n));
 }
 
 static int by_bytes(const void *a, const void *b) {
@@ -486,17 +495,21 @@ static bool check_entered_counts(struct evd_flow_tally *tally, int64_t most_addi
     size_t before = tally->warning_count;
     for (size_t i = 0; i < EVD_COUNT_OF(bounds); i++)
         if (counts[bounds[i].key].n > bounds[i].most)
-            evd_tally_warn(tally, evd_text_print(tally->arena,
-                                                 "%s: %lld were entered, but the other numbers allow at most %lld.",
-                                                 definitions[bounds[i].key].label, (long long)counts[bounds[i].key].n,
-                                                 (long long)bounds[i].most));
+            evd_tally_warn(tally,
+                           (struct evd_flow_concern){.cause = "enteredTooMany",
+                                                     .numbers = {(int64_t)i, counts[bounds[i].key].n, bounds[i].most}},
+                           evd_text_print(tally->arena,
+                                          "%s: %lld were entered, but the other numbers allow at most %lld.",
+                                          definitions[bounds[i].key].label, (long long)counts[bounds[i].key].n,
+                                          (long long)bounds[i].most));
     int64_t old_studies = counts[EVD_FLOW_PREVIOUS_STUDIES].n, old_reports = counts[EVD_FLOW_PREVIOUS_REPORTS].n;
     if ((old_studies == 0) != (old_reports == 0) || old_reports < old_studies)
         evd_tally_warn(
-            tally, evd_text_print(tally->arena,
-                                  "The previous version has %lld studies in %lld reports. Enter both numbers, with at "
-                                  "least one report for each study.",
-                                  (long long)old_studies, (long long)old_reports));
+            tally, (struct evd_flow_concern){.cause = "previousCounts", .numbers = {old_studies, old_reports}},
+            evd_text_print(tally->arena,
+                           "The previous version has %lld studies in %lld reports. Enter both numbers, with at "
+                           "least one report for each study.",
+                           (long long)old_studies, (long long)old_reports));
     return tally->warning_count == before;
 }
 
@@ -540,6 +553,7 @@ struct evd_flow *evd_flow_finish(struct evd_flow_tally *tally, const struct evd_
     check_undone(tally);
     struct evd_flow flow = {.complete = unfinished == 0 && !tally->is_importing && is_consistent,
                             .warnings = {tally->warnings, tally->warning_count},
+                            .warning_keys = tally->warning_keys,
                             .profiles = {EVD_NEW_ARRAY(tally->arena, evd_uuid, rules->count), rules->count},
                             .counts = {counts, used_count(tally)},
                             .studies_digest = evd_flow_entries_digest(*ret_entries, tally->arena)};

@@ -7,10 +7,6 @@
 
 enum { MAX_NAMED_STUDIES = 10, NAMED_STUDY_BYTES = 100 };
 
-/* How the warnings about an update begin. */
-#define CHANGED_WARNING   "Decisions, merges or links have changed since the previous version."
-#define RECOUNTED_WARNING "Records of earlier searches that are counted again"
-
 static bool is_in_either_column(enum evd_flow_key key, enum evd_flow_key count) {
     return key == count || key == evd_flow_key_of_other_methods(count);
 }
@@ -218,26 +214,30 @@ void evd_tally_finish_previous(struct evd_flow_tally *tally, struct drops drops)
     now[EVD_FLOW_PREVIOUS_REPORTS].n += now[EVD_FLOW_DROPPED_REPORTS].n;
     if (now[EVD_FLOW_DROPPED_STUDIES].n > 0 || now[EVD_FLOW_DROPPED_REPORTS].n > 0)
         evd_tally_warn(
-            tally, evd_text_print(
-                       tally->arena,
-                       CHANGED_WARNING
-                       " Its studies: %lld then, %lld still included. Its reports: %lld then, %lld still included.%s%s",
-                       (long long)studies.n, (long long)(studies.n - now[EVD_FLOW_DROPPED_STUDIES].n),
-                       (long long)reports.n, (long long)(reports.n - now[EVD_FLOW_DROPPED_REPORTS].n),
-                       name_sentence("No longer included", &drops.names, tally->arena),
-                       name_sentence("Awaiting a new decision", &drops.waiting, tally->arena)));
+            tally,
+            (struct evd_flow_concern){
+                .kind = EVD_WARNS_OF_UPDATE,
+                .cause = "changed",
+                .numbers = {studies.n, now[EVD_FLOW_DROPPED_STUDIES].n, reports.n, now[EVD_FLOW_DROPPED_REPORTS].n}},
+            evd_text_print(
+                tally->arena,
+                "Decisions, merges or links have changed since the previous version."
+                " Its studies: %lld then, %lld still included. Its reports: %lld then, %lld still included.%s%s",
+                (long long)studies.n, (long long)(studies.n - now[EVD_FLOW_DROPPED_STUDIES].n), (long long)reports.n,
+                (long long)(reports.n - now[EVD_FLOW_DROPPED_REPORTS].n),
+                name_sentence("No longer included", &drops.names, tally->arena),
+                name_sentence("Awaiting a new decision", &drops.waiting, tally->arena)));
     if (tally->previous.reopened > 0)
-        evd_tally_warn(tally,
-                       evd_text_print(tally->arena,
-                                      RECOUNTED_WARNING ", because the previous version "
-                                                        "had not decided on them or the decision has changed: %lld.%s",
-                                      (long long)tally->previous.reopened,
-                                      name_sentence("Now included", &tally->previous.reincluded, tally->arena)));
-}
-
-bool evd_flow_warning_is_of_update(struct evd_text warning) {
-    return evd_text_starts_with(warning, EVD_TEXT(CHANGED_WARNING)) ||
-           evd_text_starts_with(warning, EVD_TEXT(RECOUNTED_WARNING));
+        evd_tally_warn(
+            tally,
+            (struct evd_flow_concern){.kind = EVD_WARNS_OF_UPDATE,
+                                      .cause = "recounted",
+                                      .numbers = {tally->previous.reopened, tally->previous.reincluded.count}},
+            evd_text_print(tally->arena,
+                           "Records of earlier searches that are counted again, because the previous version "
+                           "had not decided on them or the decision has changed: %lld.%s",
+                           (long long)tally->previous.reopened,
+                           name_sentence("Now included", &tally->previous.reincluded, tally->arena)));
 }
 
 void evd_tally_add_pending(struct evd_flow_tally *tally) {

@@ -59,6 +59,7 @@ struct evd_flow_tally {
     struct evd_buffer entries;
     struct evd_uuid_map sources, files, studies_by_id;
     struct evd_text warnings[MAX_WARNINGS];
+    struct evd_flow_warning_key warning_keys[MAX_WARNINGS];
     size_t warning_count;
     struct counted_study *studies;
     size_t study_count;
@@ -113,7 +114,14 @@ static inline bool has_previous(const struct evd_flow_tally *tally) {
 void evd_tally_add(struct evd_flow_tally *tally, enum evd_flow_key key, struct evd_text label, evd_uuid study,
                    int64_t n);
 void evd_tally_add_record(struct evd_flow_tally *tally, struct counted_study *study, struct source *source);
-void evd_tally_warn(struct evd_flow_tally *tally, struct evd_text sentence);
+struct evd_flow_concern {
+    enum evd_flow_warning_kind kind;
+    const char *cause;
+    evd_uuid subject;
+    int64_t numbers[4];
+};
+
+void evd_tally_warn(struct evd_flow_tally *tally, struct evd_flow_concern concern, struct evd_text sentence);
 
 /** The study that it was merged into, or itself. */
 struct counted_study *evd_tally_primary_of(const struct evd_flow_tally *tally, struct counted_study *study);

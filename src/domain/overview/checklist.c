@@ -1,8 +1,10 @@
 #include "evidenced/domain/overview/checklist.h"
 
+#include "evidenced/domain/overview/old_finding_ids.h"
 #include "evidenced/records/keys.h"
 
 #include <assert.h>
+#include <string.h>
 
 enum { EXPECTED_FINDINGS = 512 };
 
@@ -31,21 +33,45 @@ void evd_checklist_add_fact(evd_uuid *digest, struct evd_text fact) {
     }
 }
 
-static evd_uuid digest_of(const struct evd_checklist_case *observed, bool is_of_group) {
-    const struct evd_text detail = observed->is_detail_by_role ? EVD_TEXT("") : observed->detail;
-    const evd_uuid *place = evd_uuid_is_nil(observed->analysis) ? &observed->form : &observed->analysis;
-    const struct evd_text parts[] = {evd_uuid_part(&observed->stage), evd_uuid_part(place), detail,
-                                     evd_uuid_part(&observed->study), evd_uuid_part(&observed->facts)};
-    return evd_uuid_derive(evd_checklist_kinds[observed->kind].name, parts, is_of_group ? 3 : 5);
+void evd_checklist_add_id(evd_uuid *digest, evd_uuid id) {
+    evd_checklist_add_fact(digest, evd_uuid_part(&id));
 }
 
-static struct evd_checklist_finding *finding_of(struct evd_checklist *checklist,
-                                                const struct evd_checklist_case *observed) {
+void evd_checklist_add_number(evd_uuid *digest, const char *role, int64_t number) {
+    evd_checklist_add_id(digest, evd_made_id(role, evd_uuid_nil(), evd_uuid_nil(), (uint64_t)number));
+}
+
+evd_uuid evd_checklist_fact(struct evd_text fact) {
+    evd_uuid digest = evd_uuid_nil();
+    evd_checklist_add_fact(&digest, fact.size_bytes == 0 ? EVD_TEXT("") : fact);
+    return digest;
+}
+
+static void add_case(struct evd_finding_ids *ids, const struct evd_checklist_case *observed) {
+    const evd_uuid *place = evd_uuid_is_nil(observed->analysis) ? &observed->form : &observed->analysis;
+    const struct evd_text parts[] = {evd_text_from(evd_checklist_kinds[observed->kind].name),
+                                     evd_text_from(observed->cause == NULL ? "" : observed->cause),
+                                     evd_uuid_part(&observed->stage),
+                                     evd_uuid_part(place),
+                                     evd_uuid_part(&observed->study),
+                                     evd_uuid_part(&observed->subjects),
+                                     evd_uuid_part(&observed->facts)};
+    evd_checklist_add_id(&ids->key, evd_uuid_derive("findingKey", parts, sizeof parts / sizeof *parts));
+    evd_checklist_add_id(&ids->old_id, evd_old_case_digest(observed, false));
+}
+
+static struct evd_text kept(struct evd_text text, struct evd_arena *arena) {
+    return text.size_bytes == 0 ? ((struct evd_text){0})
+                                : evd_text_copy(arena, evd_text_cut(text, EVD_FINDING_DETAIL_BYTES));
+}
+
+static struct evd_checklist_finding *
+finding_of(struct evd_checklist *checklist, const struct evd_checklist_case *observed, struct evd_text explanation) {
     struct evd_arena *arena = checklist->by_key.arena;
     struct evd_checklist_finding **findings = checklist->findings[observed->kind];
     size_t *count = &checklist->counts[observed->kind];
-    evd_uuid key = digest_of(observed, evd_checklist_kinds[observed->kind].is_grouped);
-    struct evd_checklist_finding *finding = evd_uuid_map_get(&checklist->by_key, key);
+    evd_uuid group = evd_old_case_digest(observed, evd_checklist_kinds[observed->kind].is_grouped);
+    struct evd_checklist_finding *finding = evd_uuid_map_get(&checklist->by_key, group);
     if (finding != NULL) return finding;
     if (*count > EVD_MOST_FINDINGS_OF_KIND) return findings[EVD_MOST_FINDINGS_OF_KIND];
     finding = findings[(*count)++] = EVD_NEW(arena, struct evd_checklist_finding);
@@ -59,26 +85,19 @@ static struct evd_checklist_finding *finding_of(struct evd_checklist *checklist,
     finding->form = observed->form;
     finding->analysis = observed->analysis;
     finding->waits_for = observed->waits_for;
-    const struct evd_text shown = observed->shown.size_bytes > 0 ? observed->shown : observed->detail;
-    if (shown.size_bytes > 0) finding->detail = evd_text_copy(arena, shown);
-    evd_uuid_map_put(&checklist->by_key, key, finding);
+    finding->cause = observed->cause;
+    finding->detail = kept(observed->detail, arena);
+    finding->explanation = kept(explanation, arena);
+    finding->outcome = kept(observed->outcome, arena);
+    evd_uuid_map_put(&checklist->by_key, group, finding);
     return finding;
 }
 
-static struct evd_checklist_case normalised(struct evd_checklist_case observed) {
-    assert(observed.kind < EVD_CHECKLIST_KINDS);
-    if (observed.detail.bytes == NULL) observed.detail = EVD_TEXT("");
-    observed.detail = evd_text_cut(observed.detail, EVD_FINDING_DETAIL_BYTES);
-    if (observed.shown.size_bytes > 0) observed.shown = evd_text_cut(observed.shown, EVD_FINDING_DETAIL_BYTES);
-    return observed;
-}
-
-evd_uuid evd_checklist_finding_id(struct evd_checklist_case observed) {
-    observed = normalised(observed);
-    const evd_uuid digest = digest_of(&observed, false);
-    evd_uuid id = evd_uuid_nil();
-    evd_checklist_add_fact(&id, evd_uuid_part(&digest));
-    return id;
+struct evd_finding_ids evd_checklist_finding_ids(struct evd_checklist_case observed) {
+    struct evd_finding_ids ids = {0};
+    assert(observed.heading.size_bytes == 0);
+    add_case(&ids, &observed);
+    return ids;
 }
 
 struct evd_recorded_case {
@@ -89,8 +108,10 @@ struct evd_recorded_case {
 static void record(struct evd_recorded_cases *cases, struct evd_checklist_case observed) {
     struct evd_recorded_case *copy = EVD_NEW(cases->arena, struct evd_recorded_case);
     copy->observed = observed;
-    copy->observed.detail = evd_text_copy(cases->arena, observed.detail);
-    if (observed.shown.size_bytes > 0) copy->observed.shown = evd_text_copy(cases->arena, observed.shown);
+    copy->observed.heading = kept(observed.heading, cases->arena);
+    copy->observed.detail = kept(observed.detail, cases->arena);
+    copy->observed.outcome = kept(observed.outcome, cases->arena);
+    copy->observed.old_detail = kept(observed.old_detail, cases->arena);
     *(cases->last == NULL ? &cases->first : &cases->last->next) = copy;
     cases->last = copy;
 }
@@ -101,19 +122,41 @@ void evd_checklist_add_recorded(struct evd_checklist *checklist, const struct ev
 }
 
 void evd_checklist_add(struct evd_checklist *checklist, struct evd_checklist_case observed) {
-    observed = normalised(observed);
+    char whole[2 * EVD_FINDING_DETAIL_BYTES + sizeof ": "];
+    struct evd_text explanation = {0};
+    assert(observed.kind < EVD_CHECKLIST_KINDS);
     if (checklist->recording != NULL) {
         record(checklist->recording, observed);
         return;
     }
-    struct evd_checklist_finding *finding = finding_of(checklist, &observed);
-    const evd_uuid digest = digest_of(&observed, false);
-    evd_checklist_add_fact(&finding->id, evd_uuid_part(&digest));
+    if (observed.heading.size_bytes > 0) {
+        assert(observed.detail.size_bytes > 0);
+        const struct evd_text heading = evd_text_cut(observed.heading, EVD_FINDING_DETAIL_BYTES);
+        explanation = evd_text_cut(observed.detail, EVD_FINDING_DETAIL_BYTES);
+        memcpy(whole, heading.bytes, heading.size_bytes);
+        memcpy(whole + heading.size_bytes, ": ", 2);
+        memcpy(whole + heading.size_bytes + 2, explanation.bytes, explanation.size_bytes);
+        observed.detail = (struct evd_text){whole, heading.size_bytes + 2 + explanation.size_bytes};
+    }
+    struct evd_checklist_finding *finding = finding_of(checklist, &observed, explanation);
+    add_case(&finding->ids, &observed);
     if (evd_uuid_is_nil(observed.study) || evd_uuid_equal(observed.study, finding->last_study)) return;
     finding->last_study = observed.study;
     if (++finding->study_count > EVD_MOST_NAMED_STUDIES) return;
     finding->studies.items[finding->studies.count++] = observed.study;
     evd_uuid_map_put(&checklist->named, observed.study, finding);
+}
+
+void evd_checklist_finish(struct evd_checklist *checklist) {
+    struct evd_uuid_map taken;
+    evd_uuid_map_init(&taken, checklist->by_key.arena, EXPECTED_FINDINGS);
+    for (size_t kind = 0; kind < EVD_CHECKLIST_KINDS; kind++)
+        for (size_t i = 0; i < checklist->counts[kind]; i++) {
+            evd_uuid *key = &checklist->findings[kind][i]->ids.key;
+            while (evd_uuid_map_get(&taken, *key) != NULL)
+                evd_checklist_add_fact(key, EVD_TEXT("another"));
+            evd_uuid_map_put(&taken, *key, key);
+        }
 }
 
 evd_uuid evd_acceptance_id(evd_uuid project, evd_uuid finding) {

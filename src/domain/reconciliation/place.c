@@ -5,14 +5,24 @@
 enum { USUAL_PLACE_BYTES = 100 };
 
 /* The instance or option at the end of the path. */
-static void add_element(struct evd_buffer *place, const struct evd_comparison *comparison,
-                        const struct evd_path_step *path, size_t depth) {
+/* Empty if the comparison lacks the element. */
+static struct evd_text name_at(const struct evd_comparison *comparison, const struct evd_path_step *path,
+                               size_t depth) {
     const struct evd_path_step *step = &path[depth - 1];
     const struct evd_compared *row = evd_comparison_find(comparison, evd_answer_context(step->question, path, depth));
-    if (row == NULL) return;
+    if (row == NULL) return (struct evd_text){0};
     const struct evd_question_option *option = evd_question_find_option(row->question, step->element);
-    struct evd_text name = option != NULL ? option->label : row->first->value->text;
-    evd_buffer_print(place, ", " EVD_TEXT_FMT, EVD_TEXT_ARG(name));
+    return option != NULL ? option->label : row->first->value->text;
+}
+
+static void add_element(struct evd_buffer *place, const struct evd_comparison *comparison,
+                        const struct evd_path_step *path, size_t depth) {
+    const struct evd_text name = name_at(comparison, path, depth);
+    if (name.bytes != NULL) evd_buffer_print(place, ", " EVD_TEXT_FMT, EVD_TEXT_ARG(name));
+}
+
+struct evd_text evd_compared_table(const struct evd_comparison *comparison, const struct evd_compared *row) {
+    return row->first->path_count == 0 ? ((struct evd_text){0}) : name_at(comparison, row->first->path, 1);
 }
 
 /* A result's row is known by its arm. Targets that are nested themselves are not found. */

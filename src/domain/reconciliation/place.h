@@ -8,4 +8,7 @@
 struct evd_text evd_compared_place(const struct evd_comparison *comparison, const struct evd_compared *row,
                                    struct evd_arena *arena);
 
+/** The name of the outermost of those instances, such as an outcome. May be empty. */
+struct evd_text evd_compared_table(const struct evd_comparison *comparison, const struct evd_compared *row);
+
 #endif

@@ -265,6 +265,7 @@ struct evd_contradictions evd_gold_contradictions(const struct evd_candidate *go
                                            .gold = gold->revisions[i],
                                            .agreed = row->value,
                                            .place = evd_compared_place(after, row, arena),
+                                           .table = evd_compared_table(after, row),
                                            .was_overruled = was_agreed(&rebase, gold->revisions[i], row)};
     }
     return found;

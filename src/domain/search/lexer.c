@@ -15,6 +15,7 @@ void evd_search_fail(struct evd_search_source *source, struct evd_text culprit, 
     size_t offset = (size_t)(culprit.bytes - source->text.bytes);
     assert(offset <= source->text.size_bytes);
     struct evd_text shown = evd_text_cut(culprit, CULPRIT_BYTES);
+    source->error.length = source->positions[offset + culprit.size_bytes] - source->positions[offset];
     if (shown.size_bytes > 0) shown = evd_text_print(source->arena, "“" EVD_TEXT_FMT "” ", EVD_TEXT_ARG(shown));
     source->error.position = source->positions[offset];
     source->error.message = evd_text_print(source->arena, "At character %zu: " EVD_TEXT_FMT "%s",

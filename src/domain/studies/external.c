@@ -284,6 +284,7 @@ struct evd_outcome evd_conflicts_refuse(const struct evd_form_session *session, 
                                 .detail = evd_text_print(arena,
                                                          "Question " EVD_TEXT_FMT
                                                          " was adopted with conflicting values. Answer or withdraw "
-                                                         "it first; the session's `conflictingAnswers` lists them.",
-                                                         EVD_TEXT_ARG(after.conflicts.items->question))};
+                                                         "it first.",
+                                                         EVD_TEXT_ARG(after.conflicts.items->question)),
+                                .advice = "The session's `conflictingAnswers` lists them."};
 }

@@ -2,6 +2,7 @@
 
 #include "evidenced/base/arena.h"
 #include "evidenced/base/buffer.h"
+#include "evidenced/records/json.h"
 
 /* `Row 12, column 3 (doi): `, `Line 40, TI: `, `"notes": ` or nothing. */
 static void print_place(struct evd_buffer *out, struct evd_table_place place) {
@@ -27,4 +28,17 @@ struct evd_table_refusal evd_table_refuse(enum evd_error_code code, struct evd_t
                                       .row = place.row,
                                       .column = place.column,
                                       .name = place.name.bytes == NULL ? place.name : evd_text_copy(arena, place.name)};
+}
+
+struct evd_outcome evd_table_refusal_malformed(const struct evd_table_refusal *refusal, struct evd_arena *arena) {
+    struct evd_buffer members;
+    evd_buffer_init(&members, arena, 0);
+    if (refusal->path.size_bytes > 0) {
+        evd_buffer_print(&members, "\"recipePath\":");
+        evd_json_write_string(refusal->path, &members);
+        evd_buffer_print(&members, ",\"explanation\":");
+        evd_json_write_string(refusal->fault, &members);
+    }
+    return (struct evd_outcome){
+        .code = EVD_MALFORMED, .detail = refusal->message, .members = evd_buffer_text(&members)};
 }

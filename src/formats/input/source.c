@@ -27,6 +27,15 @@ bool evd_source_failf(struct evd_source *source, enum evd_error_code code, const
     return false;
 }
 
+bool evd_source_fail_recipe(struct evd_source *source, struct evd_text path, struct evd_text fault) {
+    if (source->failed) return false;
+    (void)evd_source_failf(source, EVD_ERROR_UNUSABLE_COLUMN, EVD_TEXT_FMT ": " EVD_TEXT_FMT, EVD_TEXT_ARG(path),
+                           EVD_TEXT_ARG(fault));
+    source->error.path = evd_text_copy(source->arena, path);
+    source->error.fault = evd_text_copy(source->arena, fault);
+    return false;
+}
+
 /* Size of the UTF-8 character at the start, or 0 if it is invalid. */
 static size_t character_bytes(struct evd_text text) {
     utf8proc_int32_t point;

@@ -44,4 +44,7 @@ bool evd_source_fail(struct evd_source *source, enum evd_error_code code, struct
 bool evd_source_failf(struct evd_source *source, enum evd_error_code code, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
+/** Refuse the file for a recipe that was sent with it. The message is "PATH: FAULT". */
+bool evd_source_fail_recipe(struct evd_source *source, struct evd_text path, struct evd_text fault);
+
 #endif

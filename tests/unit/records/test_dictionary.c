@@ -321,6 +321,7 @@ static const struct evd_type *const declared[] = {
 #define EVD_STRINGS(...)
 #define EVD_REFS(...)
 #define EVD_VALUE(...)
+#define EVD_INTERNAL(...)
 #define EVD_MEMBERS(...)
 #define EVD_END(T)
 #include "records/dictionary.def"

@@ -1,29 +1,19 @@
 // The client's results as values and exceptions.
 import type { AnyProblem, Client, Schemas } from '@evidenced/client';
-import { plainWords, sentenceOf } from './refusals';
+import { sentenceOf, UNUSABLE } from './refusals';
 
 export type Fate = Awaited<ReturnType<Client['notices']['markRead']>>;
-type Outcome = { outcome: string; detail?: string; problem?: AnyProblem | null };
+type Outcome = { outcome: string; detail?: string; cause?: string; problem?: AnyProblem | null };
 
-/** Pages list a refusal's errors themselves. */
-function withPlainErrors(result: Outcome): Outcome {
-  const { errors } = result as { errors?: { message?: string }[] };
-  const plain = errors?.map((each) => (each.message ? { ...each, message: plainWords(each.message) } : each));
-  return plain ? Object.assign({}, result, { errors: plain }) : result;
-}
-
-/** Its message, and those of its errors, are in words for people. */
+/** Its message is in words for people. */
 export class Failure extends Error {
   readonly result: Outcome;
 
   constructor(result: Outcome, sentence?: string) {
-    const { outcome, detail } = result.problem ?? result;
-    super(
-      plainWords(
-        sentence ?? sentenceOf(outcome) ?? result.detail ?? detail ?? 'The server sent an unexpected response.',
-      ),
-    );
-    this.result = withPlainErrors(result);
+    const { outcome, detail, cause } = result.problem ?? result;
+    const ofCode = cause === 'apiMisuse' ? UNUSABLE : cause === 'accountDisabled' ? undefined : sentenceOf(outcome);
+    super(sentence ?? ofCode ?? result.detail ?? detail ?? 'The server sent an unexpected response.');
+    this.result = result;
   }
 }
 

@@ -77,6 +77,7 @@ const REFUSALS: Partial<Record<Code, { sentence?: string; remedies?: Remedy[] }>
   PreviewDigestChanged: { sentence: 'More work was done since the preview. Preview the change again.' },
   NotReady: { sentence: 'The stage has unfinished work. Under Stages, “Check for completion” lists it.' },
   ValidationFailed: { sentence: 'This could not be saved. Check what you entered.' },
+  CommandDigestMismatch: { sentence: 'This step was already sent with other content. Reload the page and try again.' },
   Cancelled: { sentence: 'This was cancelled.' },
 
   enrolment: { remedies: [manage('Unarchive it', 'settings')] },
@@ -127,24 +128,8 @@ const rowOf = (code?: string | null) => REFUSALS[code as Code];
 
 export const sentenceOf = (code?: string | null): string | undefined => rowOf(code)?.sentence;
 
-/** What only a program can act on: a member or parameter, an answer as ID=VALUE, a header, or the shape of JSON. */
-const API_WORDS = [
-  /`(?!evidence)[^`]+`/,
-  /\b[a-z]+Ids?\b/,
-  /\b[Aa]nswer [\w:]+=/,
-  /Idempotency-Key|Content-(?:Length|Encoding)|\bIf-Match|\bETag/,
-  /^(?:An? (?:string|UUID|list|object|name)|A stamp,.*) is expected here|^This is not a valid [a-z_]+\.$/,
-  /^This (?:member is (?:missing|not accepted)|object has an unknown member|request has no member)/,
-];
-
+/** For the cause `apiMisuse`, whose detail is in the API's terms. */
 export const UNUSABLE = 'The server could not use this. Check what you entered, or reload the page and try again.';
-
-/** The server's message without its sentences for programs. What it quotes is a person's text, and is not examined. */
-export function plainWords(message: string): string {
-  const sentences = message.match(/(?:“[^”]*”|[^.?]|[.?](?!\s))+[.?]*\s*/g) ?? [];
-  const plain = sentences.filter((each) => !API_WORDS.some((words) => words.test(each.replace(/“[^”]*”/g, '').trim())));
-  return plain.length === sentences.length ? message : plain.join('').trim() || UNUSABLE;
-}
 
 /** The first page that somebody with these roles can resolve the refusal on. */
 export function remedyOf(refusal: Refusal, hasRole: (...roles: Schemas['Role'][]) => boolean): Remedy | undefined {

@@ -17,7 +17,6 @@ const LONGEST_PAUSE_MS = 150;
 const OF_ANY_RELEASE = /\/(me\/receipt|events|(operations|files)\/[\da-f-]{36})$/;
 const NOT_SHOWN =
   'The server is being upgraded, and its older release cannot show this. Your saved work is kept. Reload the page.';
-const UNKNOWN_NAME = ['This request has no member of that name.', 'This resource does not take that query parameter.'];
 const NOT_SAVED =
   'The server is being upgraded, and its older release cannot save this. Nothing was changed. Try again in a moment.';
 
@@ -70,8 +69,10 @@ async function explained(response: Response): Promise<Response> {
   const problem = (await response
     .clone()
     .json()
-    .catch(() => null)) as { detail?: string } | null;
-  if (response.status === 400 && !UNKNOWN_NAME.includes(problem?.detail ?? '')) return response;
+    .catch(() => null)) as { pointer?: string; parameter?: string } | null;
+  // The last release has no code for a member or parameter that it does not know, but it says which one it refuses.
+  if (response.status === 400 && !problem?.pointer && (!problem?.parameter || problem.parameter === 'query'))
+    return response;
   return new Response(JSON.stringify({ ...problem, detail: NOT_SAVED }), {
     status: response.status,
     headers: response.headers,

@@ -28,14 +28,14 @@ export function backlogText({ problems, ofWork }: Backlog): string {
 }
 
 /** Sorting these names once settles the finding in every analysis. */
-const UNSORTED = /: ((?:Waits until its arms are sorted|May report this outcome under another name).*)$/s;
+const UNSORTED = ['unsortedArm', 'unsortedOutcome'];
 
 /** `analysisCount`: it stands for the same finding in that many analyses, and leads to the first. */
 export type FoldedFinding = Finding & { analysisCount?: number };
 
 /** One row for a name that several analyses wait for, such as that of a renamed arm. */
 export function withoutRepeats(findings: Finding[]): FoldedFinding[] {
-  const causeOf = ({ kind, detail = '' }: Finding) => (kind === 'analysis' ? UNSORTED.exec(detail)?.[1] : undefined);
+  const causeOf = ({ cause = '', explanation }: Finding) => (UNSORTED.includes(cause) ? explanation : undefined);
   const keyOf = (finding: Finding) =>
     causeOf(finding)
       ? JSON.stringify([causeOf(finding), finding.studyCount, finding.studies.map(({ id }) => id)])
@@ -51,7 +51,7 @@ export const isAboutNumber = ({ kind }: Finding): boolean => ['likelySlip', 'not
 export const isAcceptable = ({ kind }: Finding): boolean => kind !== 'outdatedRating';
 
 /** `stage` is the finding's own, or one of its form. */
-export function remedyOf({ id, kind, studies, studyCount, analysisId }: Finding, stage?: string): Remedy | undefined {
+export function remedyOf({ key, kind, studies, studyCount, analysisId }: Finding, stage?: string): Remedy | undefined {
   const study = studyCount === 1 ? studies[0]?.id : undefined;
   const ofStudy = study ? { label: 'Open the study', path: ['studies', study] } : undefined;
   switch (kind) {
@@ -79,7 +79,7 @@ export function remedyOf({ id, kind, studies, studyCount, analysisId }: Finding,
     case 'notInQuote':
     case 'likelySlip':
       return study && stage
-        ? { label: 'Open the comparison', path: ['reconcile', stage, `${study}?finding=${id}`] }
+        ? { label: 'Open the comparison', path: ['reconcile', stage, `${study}?finding=${key}`] }
         : ofStudy;
     case 'additions':
       return stage ? { label: 'Add what is new', path: ['additions', stage] } : ofStudy;

@@ -5,6 +5,3 @@ const SHEET_ROWS = 10_000_000;
 
 export const rowName = (row: number): string =>
   row > SHEET_ROWS ? `Row ${row % SHEET_ROWS} of a later sheet` : `Row ${row}`;
-
-/** The server's message about a row on any sheet but the first starts with its place. */
-export const namesSheet = (message: string): boolean => message.startsWith('Sheet “');

@@ -123,10 +123,23 @@ bool evd_flow_lists_under(enum evd_flow_key key, enum evd_flow_key count);
 struct evd_flow *evd_flow_with_pooled(const struct evd_flow *flow, struct evd_uuids studies, struct evd_uuids reports,
                                       struct evd_text *entries, struct evd_arena *arena);
 
-/** Does the warning report a change to the previous version? The counts allow for it, so nothing can be resolved. */
-bool evd_flow_warning_is_of_update(struct evd_text warning);
-/** Does it report records that an undo kept? Nothing removes them, so the authors may have to explain them. */
-bool evd_flow_warning_is_of_kept_records(struct evd_text warning);
+enum evd_flow_warning_kind {
+    EVD_WARNS_OF_ERROR,
+    EVD_WARNS_OF_UPDATE, /* a change to the previous version. The counts allow for it, so nothing can be resolved */
+    EVD_WARNS_OF_KEPT_RECORDS /* that an undo kept. Nothing removes them, so the authors may have to explain them */
+};
+
+/* What a warning of a counted flow is about. */
+struct evd_flow_warning_key {
+    enum evd_flow_warning_kind kind;
+    const char *cause; /* static */
+    evd_uuid subjects; /* a digest of its ids and numbers */
+};
+
+/** A flow that was read from the store has only the sentences, and each counts as an error. */
+static inline enum evd_flow_warning_kind evd_flow_warning_kind(const struct evd_flow *flow, size_t at) {
+    return flow->warning_keys == NULL ? EVD_WARNS_OF_ERROR : flow->warning_keys[at].kind;
+}
 
 struct evd_flow_entry evd_flow_entry_of(evd_uuid study, enum evd_flow_key key, struct evd_text label);
 

@@ -1,7 +1,9 @@
 /*
  * The findings of the checks before publishing. Pure.
  *
- * A finding's id is a digest of its cases, in any order. An acceptance names that id, so it ends when a fact changes.
+ * A finding's *key* is a digest of its cases, in any order: of their kind, their cause, the ids of their subjects, and
+ * the numbers whose change should reopen it. A dismissal stores the key, so it ends when one of those changes, and
+ * outlasts every rename and rewording. So put no name and no sentence into a case's `cause`, `subjects` or `facts`.
  */
 #ifndef EVIDENCED_DOMAIN_OVERVIEW_CHECKLIST_H
 #define EVIDENCED_DOMAIN_OVERVIEW_CHECKLIST_H
@@ -33,16 +35,28 @@ extern const struct evd_checklist_entry evd_checklist_kinds[EVD_CHECKLIST_KINDS]
 struct evd_checklist_case {
     enum evd_checklist_kind kind;
     evd_uuid stage, form, analysis, study;
+    const char *cause;       /* static: a code that tells the findings of one kind apart */
+    evd_uuid subjects;       /* a digest of the ids and numbers behind what the detail names */
+    evd_uuid facts;          /* a digest of whatever else it rests on */
+    struct evd_text heading; /* such as an analysis's name; the finding's detail is "HEADING: DETAIL" */
     struct evd_text detail;
-    struct evd_text shown;  /* replaces the detail in the finding, but not in its id */
-    evd_uuid waits_for;     /* the only member who can settle it */
-    evd_uuid facts;         /* a digest of whatever else it rests on */
-    bool is_detail_by_role; /* it differs between callers, so the id leaves it out */
+    struct evd_text outcome; /* the label of the one that it is about */
+    evd_uuid waits_for;      /* the only member who can settle it */
+    /* For old_finding_ids.h. The first two replace the finding's detail and the facts there. */
+    struct evd_text old_detail;
+    evd_uuid old_facts;
+    bool is_detail_by_role; /* it differs between callers */
+};
+
+struct evd_finding_ids {
+    evd_uuid key, old_id;
 };
 
 struct evd_checklist_finding {
-    evd_uuid id, stage, form, analysis, waits_for;
-    struct evd_text detail;
+    struct evd_finding_ids ids;
+    evd_uuid stage, form, analysis, waits_for;
+    const char *cause;
+    struct evd_text detail, explanation, outcome; /* the second: the detail without its heading, if it has one */
     int64_t study_count;
     struct evd_uuids studies; /* the first EVD_MOST_NAMED_STUDIES */
     evd_uuid last_study;
@@ -64,18 +78,31 @@ struct evd_checklist {
 
 struct evd_checklist *evd_checklist_new(struct evd_arena *arena);
 
-/** Copies what it keeps. Consecutive cases of a finding that have one study count it once. */
+/**
+ * Copies what it keeps. The cases of a grouped kind that read the same are one finding. Consecutive cases of a finding
+ * that have one study count it once.
+ */
 void evd_checklist_add(struct evd_checklist *checklist, struct evd_checklist_case observed);
 
 void evd_checklist_add_recorded(struct evd_checklist *checklist, const struct evd_recorded_cases *cases);
 
+/** After the last case. Makes the keys distinct, so that no dismissal covers two findings. */
+void evd_checklist_finish(struct evd_checklist *checklist);
+
 /** Add to a digest of facts, which starts as nil. The order does not matter. */
 void evd_checklist_add_fact(evd_uuid *digest, struct evd_text fact);
 
-/** The id of the finding that has only this case. */
-evd_uuid evd_checklist_finding_id(struct evd_checklist_case observed);
+void evd_checklist_add_id(evd_uuid *digest, evd_uuid id);
+/** `role` tells it from the other numbers of the digest. */
+void evd_checklist_add_number(evd_uuid *digest, const char *role, int64_t number);
 
-/** The key of a finding's acceptance. */
+/** A digest of one fact. */
+evd_uuid evd_checklist_fact(struct evd_text fact);
+
+/** Of the finding that has only this case, which has no heading. */
+struct evd_finding_ids evd_checklist_finding_ids(struct evd_checklist_case observed);
+
+/** The id of the acceptance that is stored under a finding's key or old id. */
 evd_uuid evd_acceptance_id(evd_uuid project, evd_uuid finding);
 
 #endif

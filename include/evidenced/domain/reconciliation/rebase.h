@@ -37,6 +37,7 @@ struct evd_contradiction {
     const struct evd_annotation_revision *gold;
     const struct evd_answer_value *agreed;
     struct evd_text place; /* such as ", Aspirin, 4 weeks, Pain" */
+    struct evd_text table; /* such as "Pain" */
     bool was_overruled;    /* they gave that value when the gold was published, too */
 };
 

@@ -35,6 +35,7 @@ struct evd_search_query {
 
 struct evd_search_error {
     size_t position;         /* in Unicode characters, from 1 */
+    size_t length;           /* of the text that the message quotes, likewise */
     struct evd_text message; /* terminated: "At character 9: this parenthesis is never closed." */
 };
 

@@ -1,27 +1,31 @@
 /*
- * Accept and reopen a finding. Neither runs the checks (export/checks.h), which read the whole project: the id is a
+ * Accept and reopen a finding. Neither runs the checks (export/checks.h), which read the whole project: the key is a
  * digest of the facts that the caller saw, so a late request accepts nothing else.
  */
 #include "commands/support.h"
 #include "evidenced/domain/overview/checklist.h"
 #include "evidenced/synthesis/commands/bodies.h"
 #include "evidenced/synthesis/domain/checks/acceptance.h"
+#include "evidenced/workflow/dismissals.h"
 
 #include <assert.h>
 
 struct decision {
-    const struct evd_finding_acceptance *acceptance, *reopened;
+    const struct evd_dismissal *dismissal;
+    const struct evd_finding_acceptance *reopened;
     const struct evd_retraction_cursor *cursor;
 };
 
-static evd_uuid key_of(const struct evd_call *call, evd_uuid finding) {
+static evd_uuid record_id(const struct evd_call *call, evd_uuid finding) {
     return evd_acceptance_id(call->ids.project, finding);
 }
 
-static struct decision *want_decision(struct evd_call *call, evd_uuid finding) {
+/* `key` may be nil. Then `finding` is a key or an old id, which are stored alike. */
+static struct decision *read_decision(struct evd_call *call, evd_uuid finding, evd_uuid key) {
     struct decision *state = EVD_CALL_STATE(call, decision);
-    EVD_WANT(call, FINDING_ACCEPTANCE, key_of(call, finding), &state->acceptance);
+    const struct evd_finding_ids ids = {.key = evd_uuid_is_nil(key) ? finding : key, .old_id = finding};
     EVD_WANT(call, RETRACTION_CURSOR, call->ids.project, &state->cursor);
+    state->dismissal = evd_dismissals_read(call, &ids, 1);
     return state;
 }
 
@@ -35,13 +39,13 @@ static void move_cut(struct evd_call *call, const struct decision *state) {
 
 static void accept_read(struct evd_call *call) {
     const struct evd_accept_finding_request *request = call->request;
-    (void)want_decision(call, request->finding);
+    (void)read_decision(call, request->finding, request->key);
 }
 
 static struct evd_outcome accept_refuse(struct evd_call *call) {
     const struct evd_accept_finding_request *request = call->request;
     const struct decision *state = call->state;
-    if (state->acceptance != NULL)
+    if (state->dismissal->acceptance != NULL)
         return (struct evd_outcome){.code = EVD_ALREADY_DECIDED,
                                     .detail =
                                         EVD_TEXT("This finding is already accepted. Reopen it to change the reason.")};
@@ -50,37 +54,47 @@ static struct evd_outcome accept_refuse(struct evd_call *call) {
 
 static void accept_derive(struct evd_call *call) {
     const struct evd_accept_finding_request *request = call->request;
-    struct evd_finding_acceptance acceptance = {.base.id = key_of(call, request->finding),
+    const struct decision *state = call->state;
+    struct evd_finding_acceptance acceptance = {.base.id = record_id(call, request->finding),
                                                 .reason = request->reason,
                                                 .actor = call->caller,
                                                 .at = call->now_ms};
-    EVD_INSERT_RECORD(call, finding_acceptance, &acceptance);
-    move_cut(call, call->state);
-    evd_receipt_of_record(call, &acceptance.base);
+    const struct evd_finding_acceptance *at_key = state->dismissal->at_key; /* it leads to a reopened acceptance */
+    struct evd_finding_acceptance keyed = acceptance;
+    if (!evd_uuid_is_nil(request->key) && !evd_uuid_equal(request->key, request->finding)) {
+        EVD_INSERT_RECORD(call, finding_acceptance, &acceptance);
+        keyed.base.id = record_id(call, request->key);
+        keyed.old_id = request->finding;
+    }
+    if (at_key != NULL) keyed.base = at_key->base;
+    EVD_PUT_RECORD(call, finding_acceptance, &keyed);
+    move_cut(call, state);
+    evd_receipt_of_record(call, evd_uuid_is_nil(keyed.old_id) ? &keyed.base : &acceptance.base);
 }
 
 static void reopen_read(struct evd_call *call) {
     const struct evd_reopen_finding_request *request = call->request;
-    struct decision *state = want_decision(call, request->finding);
-    EVD_WANT(call, FINDING_ACCEPTANCE, evd_reopened_acceptance_id(call->ids.project, key_of(call, request->finding)),
-             &state->reopened);
+    struct decision *state = read_decision(call, request->finding, evd_uuid_nil());
+    EVD_WANT(call, FINDING_ACCEPTANCE,
+             evd_reopened_acceptance_id(call->ids.project, record_id(call, state->dismissal->id)), &state->reopened);
 }
 
 static struct evd_outcome reopen_refuse(struct evd_call *call) {
     const struct decision *state = call->state;
-    if (state->acceptance != NULL) return evd_ok();
+    if (state->dismissal->acceptance != NULL) return evd_ok();
     return (struct evd_outcome){.code = EVD_NOT_FOUND, .detail = EVD_TEXT("This finding is not accepted.")};
 }
 
 static void reopen_derive(struct evd_call *call) {
     const struct decision *state = call->state;
-    assert(state->acceptance != NULL);
-    struct evd_finding_acceptance moved = evd_acceptance_reopened(call->ids.project, state->acceptance, state->reopened,
-                                                                  call->stamp, evd_call_arena(call));
-    EVD_DELETE_RECORD(call, finding_acceptance, state->acceptance);
+    const struct evd_finding_acceptance *acceptance = state->dismissal->acceptance;
+    assert(acceptance != NULL);
+    struct evd_finding_acceptance moved =
+        evd_acceptance_reopened(call->ids.project, acceptance, state->reopened, call->stamp, evd_call_arena(call));
+    EVD_DELETE_RECORD(call, finding_acceptance, acceptance);
     EVD_PUT_RECORD(call, finding_acceptance, &moved);
     move_cut(call, state);
-    evd_receipt_of_record(call, &state->acceptance->base);
+    evd_receipt_of_record(call, &acceptance->base);
 }
 
 #define FINDING_COMMAND(command_name, verb)                                                                            \

@@ -9,16 +9,16 @@ operations:
       Lists what is unfinished, doubtful or inconsistent, by the rules of the PRISMA flow and the exports. It reads the whole
       project, and shows nothing that blinding hides from the caller.
 
-      It covers the published forms that a stage uses. A finding about a group of studies gets a new id when one joins or
+      It covers the published forms that a stage uses. A finding about a group of studies gets a new key when one joins or
       leaves.
-    response: {asOf: "2026-03-01T09:30:00.000Z", open: 1, findings: [{id: &finding 7c1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f, kind: retracted, title: Included studies that are retracted, effect: They count as included., studyCount: 1, studies: [{id: 6f5e4d3c-2b1a-8f0e-9d8c-7b6a59483726, label: Lee 2020, title: "RETRACTED: A trial"}]}]}
+    response: {asOf: "2026-03-01T09:30:00.000Z", open: 1, findings: [{id: &finding 7c1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f, key: *finding, kind: retracted, title: Included studies that are retracted, effect: They count as included., studyCount: 1, studies: [{id: 6f5e4d3c-2b1a-8f0e-9d8c-7b6a59483726, label: Lee 2020, title: "RETRACTED: A trial"}]}]}
   AcceptFinding:
     tag: Checks
     summary: Accept a finding as intended
     audit: Dismissed a problem
     description: |
-      The finding stays listed with the reason, but is no longer open. When its facts change, it has another id and is open
-      again. An id that no finding has accepts nothing.
+      The finding stays listed with the reason, but is no longer open. When its facts change, it has another key and is open
+      again. A rename changes no key. An id that no finding has accepts nothing.
     request: {findingId: *finding, reason: Kept for a sensitivity analysis.}
     response: &stored {commandId: 0a1b2c3d-4e5f-4a6b-8c7d-9e0f1a2b3c4d, stamp: "117203451199488002", id: 5b1d2e3f-4a5b-8c6d-9e7f-0a1b2c3d4e5f, version: 1}
   ReopenFinding:
@@ -32,7 +32,10 @@ operations:
 types:
   accept_finding_request:
     description: The finding to accept.
-    members: {findingId: The finding's id., reason: Why it is intended.}
+    members:
+      findingId: The finding's id, from this or an earlier release.
+      key: Its key. Without it, an acceptance from before the activation of release 0.9.0 ends with a rename.
+      reason: Why it is intended.
   reopen_finding_request:
     description: The finding to reopen.
     members: {findingId: The finding's id.}
@@ -45,11 +48,15 @@ types:
   review_finding:
     description: One thing to settle or accept.
     members:
-      id: A digest of the finding's facts.
+      id: What accepts or reopens it. That is its key, or the id that release 0.8.0 gives it if it was accepted under that or release 0.9.0 is not activated.
+      key: A digest of its kind, its cause, the ids of its subjects and its numbers. No name or sentence is part of it.
       kind: One of the kinds in docs/api/findings.md#checks. Later releases may add kinds.
+      cause: A code that tells the findings of one kind apart. For `analysis` it may be a reason for not pooling. Later releases may add causes.
       title: The kind in words.
       effect: What findings of this kind do to the results.
       detail: What is particular to this finding.
+      explanation: The detail without the name of its analysis or synthesis.
+      outcome: The label of the outcome, or other table, whose answers it concerns.
       stageId: The stage in which it is settled.
       formId: The form that it concerns.
       analysisId: The analysis or synthesis that it concerns.

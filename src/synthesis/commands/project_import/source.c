@@ -53,6 +53,7 @@ static struct evd_outcome parse_address_answers(struct evd_call *call, struct ev
     }
     return (struct evd_outcome){
         .code = EVD_MALFORMED,
+        .cause = EVD_CAUSE_API_MISUSE,
         .detail = EVD_TEXT("`answers` is a JSON list such as [{\"id\": \"control\", \"value\": \"Placebo\"}]."),
         .members = EVD_TEXT("\"parameter\":\"answers\"")};
 }
@@ -95,10 +96,11 @@ static struct evd_outcome read_review(const struct evd_call *call, const struct 
     if (is_revman && file.recipes != NULL)
         return (struct evd_outcome){
             .code = EVD_MALFORMED,
+            .cause = EVD_CAUSE_API_MISUSE,
             .detail = EVD_TEXT("A RevMan file says itself what its numbers are. Send it without `recipes`.")};
     const bool is_read = is_revman ? evd_revman_read(&file, arena, ret_review, &refusal)
                                    : evd_result_sheets_read(&file, arena, ret_review, &refusal);
-    if (!is_read) return (struct evd_outcome){.code = EVD_MALFORMED, .detail = refusal.message};
+    if (!is_read) return evd_table_refusal_malformed(&refusal, call->arena);
     evd_imported_scope_ask(ret_review, file.choices, file.choice_count, arena);
     return evd_ok();
 }

@@ -189,9 +189,10 @@ void evd_analysis_study_explain(struct evd_analysis_study *study, struct evd_obs
                                 struct evd_arena *arena);
 void evd_analysis_study_note(struct evd_analysis_study *study, struct evd_text sentence, struct evd_arena *arena);
 
-/** Notes "LEAD DETAIL.", and makes the study a finding. */
-void evd_analysis_study_warn(struct evd_analysis_study *study, const char *lead, struct evd_text detail,
-                             struct evd_arena *arena);
+/** Notes "LEAD DETAIL.", and makes the study a finding. `cause` is a static code, which is part of the finding's key.
+ */
+void evd_analysis_study_warn(struct evd_analysis_study *study, const char *cause, const char *lead,
+                             struct evd_text detail, struct evd_arena *arena);
 
 bool evd_study_result_is_of_outcome(const struct evd_analysis_rules *rules, evd_uuid study,
                                     const struct evd_study_result *result);

@@ -257,8 +257,9 @@ static void note_controls(const struct evd_candidate *candidate, struct evd_anal
         count++;
     }
     if (count > 1)
-        evd_analysis_study_warn(
-            study, "These controls are combined, which is wrong if each has its own experiment:", names, arena);
+        evd_analysis_study_warn(study, "controlsCombined",
+                                "These controls are combined, which is wrong if each has its own experiment:", names,
+                                arena);
 }
 
 double evd_candidate_size(const struct evd_candidate *candidate) {
@@ -287,11 +288,12 @@ static void note_subgroups(const struct evd_candidate *candidate, struct evd_can
     if (is_declared) note = "Its subgroups were declared to share no {subjects}.";
     if (count > 0) evd_analysis_study_note(study, evd_analysis_words(rules, note), arena);
     if (count > 1 && evd_candidate_is_among_sexes(candidate, (const struct evd_candidate *const *)all.items, all.count))
-        evd_analysis_study_warn(study, "Its men and women include this subgroup, which counts twice:", candidate->name,
-                                arena);
+        evd_analysis_study_warn(study, "subgroupAmongSexes",
+                                "Its men and women include this subgroup, which counts twice:", candidate->name, arena);
     if (count > 1 && fabs(others - evd_candidate_size(candidate)) < 0.5)
-        evd_analysis_study_warn(
-            study, "One is as large as the others together, so they may count twice:", candidate->name, arena);
+        evd_analysis_study_warn(study, "subgroupMayBeTotal",
+                                "One is as large as the others together, so they may count twice:", candidate->name,
+                                arena);
 }
 
 int evd_candidate_change_sign(const struct evd_candidate *candidate) {
@@ -343,7 +345,7 @@ static void note_selected(const struct evd_candidate *candidate, struct evd_cand
     }
     note_subgroups(candidate, all, study, rules);
     if (candidate->missing_arms.size_bytes > 0)
-        evd_analysis_study_warn(study,
+        evd_analysis_study_warn(study, "missingArms",
                                 "Pooled without these arms, which have no usable result or no link to its control:",
                                 candidate->missing_arms, arena);
     if (!candidate->is_unknown_change || rules->better == 0) return;
@@ -353,7 +355,7 @@ static void note_selected(const struct evd_candidate *candidate, struct evd_cand
 
 static void note_unused(struct evd_candidate *candidate, struct evd_analysis_study *study, struct evd_arena *arena) {
     bool was_finding = study->is_finding;
-    evd_analysis_study_warn(study, "Not used:", candidate->label, arena);
+    evd_analysis_study_warn(study, "unusedResult", "Not used:", candidate->label, arena);
     if (candidate->obstacle.reason != EVD_POOLED) evd_analysis_study_explain(study, candidate->obstacle, arena);
     candidate->is_unused = candidate->obstacle.reason != EVD_UNPOOLED_OUTSIDE_WINDOW;
     if (!candidate->is_unused) study->is_finding = was_finding;
@@ -381,7 +383,7 @@ static void note_deferred(struct evd_candidates all, bool has_choice, struct evd
         if (is_outranked || (!is_deferred && !each->is_selected)) continue;
         options.items[options.count++] = all.items[i];
         if (is_deferred && !(has_choice && is_covered(each, all, true)))
-            evd_analysis_study_warn(study, "Not used unless it is chosen:", each->label, arena);
+            evd_analysis_study_warn(study, "deferredResult", "Not used unless it is chosen:", each->label, arena);
     }
     if (options.count > 1) add_options(study, options, arena);
 }

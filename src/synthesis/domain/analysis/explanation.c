@@ -1,4 +1,5 @@
 /* What a result says about a study that it lacks, wholly or in part. */
+#include "evidenced/domain/overview/checklist.h"
 #include "evidenced/records/list.h"
 #include "synthesis/domain/analysis/candidate.h"
 
@@ -61,12 +62,21 @@ struct evd_text evd_obstacle_sentence(struct evd_obstacle obstacle, struct evd_a
     return text.bytes[text.size_bytes - 1] == '.' ? text : evd_names_join(text, "", EVD_TEXT("."), arena);
 }
 
+static void add_cause(struct evd_analysis_study *study, const char *cause) {
+    if (study->cause == NULL) study->cause = cause;
+    evd_checklist_add_fact(&study->subjects, evd_text_from(cause));
+}
+
 void evd_analysis_study_explain(struct evd_analysis_study *study, struct evd_obstacle obstacle,
                                 struct evd_arena *arena) {
     evd_analysis_study_note(study, evd_obstacle_sentence(obstacle, arena), arena);
+    add_cause(study, reasons[obstacle.reason].code);
     for (size_t i = 0; i < obstacle.name_count && study->obstacles.count < MOST_NAMES; i++) {
         const struct evd_analysis_obstacle added = {.reason = evd_text_from(reasons[obstacle.reason].code),
                                                     .name = obstacle.names[i].name};
+        /* The key of an arm's term is that of its spelling, which a reviewer may correct. */
+        evd_checklist_add_id(&study->subjects,
+                             obstacle.reason == EVD_UNPOOLED_UNSORTED_ARM ? study->id : obstacle.names[i].key);
         bool is_listed = false;
         for (size_t at = 0; at < study->obstacles.count; at++)
             is_listed |= evd_text_equal(study->obstacles.items[at].reason, added.reason) &&
@@ -77,6 +87,8 @@ void evd_analysis_study_explain(struct evd_analysis_study *study, struct evd_obs
 
 void evd_analysis_study_omit(struct evd_analysis_study *study, struct evd_obstacle obstacle, struct evd_arena *arena) {
     study->explanation = (struct evd_text){0};
+    study->cause = NULL;
+    study->subjects = evd_uuid_nil();
     evd_analysis_study_explain(study, obstacle, arena);
     study->reason = evd_text_from(reasons[obstacle.reason].code);
     study->is_finding = reasons[obstacle.reason].is_finding;
@@ -90,8 +102,9 @@ void evd_analysis_study_note(struct evd_analysis_study *study, struct evd_text s
     study->explanation = evd_names_join(said, " ", sentence, arena);
 }
 
-void evd_analysis_study_warn(struct evd_analysis_study *study, const char *lead, struct evd_text detail,
-                             struct evd_arena *arena) {
+void evd_analysis_study_warn(struct evd_analysis_study *study, const char *cause, const char *lead,
+                             struct evd_text detail, struct evd_arena *arena) {
     evd_analysis_study_note(study, evd_text_print(arena, "%s " EVD_TEXT_FMT ".", lead, EVD_TEXT_ARG(detail)), arena);
+    add_cause(study, cause);
     study->is_finding = true;
 }

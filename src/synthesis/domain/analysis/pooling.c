@@ -79,8 +79,7 @@ static void note_unstated(const struct run *run, const struct evd_study_part *pa
     if (run->rules.definition->subgroups_within.value != 0 ||
         !evd_text_equal(part->subgroup.term.name, EVD_TEXT("Not stated")))
         return;
-    evd_analysis_study_note(view, EVD_TEXT("Its subgroup is not stated."), run->rules.arena);
-    view->is_finding = true;
+    evd_analysis_study_warn(view, "unstatedSubgroup", "Its subgroup is", EVD_TEXT("not stated"), run->rules.arena);
 }
 
 /* A study that is entered without a subgroup, or under another name, would otherwise form one of its own unnoticed. */
@@ -89,7 +88,8 @@ static void note_unlisted(const struct run *run, const struct evd_study_part *pa
     if (definition->subgroups_within.value != EVD_WITHIN_PARTICIPANTS || definition->subgroups.count == 0 ||
         part->subgroup.listed != EVD_NOT_LISTED)
         return;
-    evd_analysis_study_warn(view, "Is in none of the subgroups that this analysis lists, and is shown under:",
+    evd_analysis_study_warn(view, "unlistedSubgroup",
+                            "Is in none of the subgroups that this analysis lists, and is shown under:",
                             part->subgroup.term.name, run->rules.arena);
 }
 
@@ -118,7 +118,8 @@ static struct evd_analysis_study add_study(struct run *run, const struct evd_stu
     }
     const struct evd_study_parts parts = evd_study_parts_of(&run->rules, study, found, &view);
     if (found.unanswered_arms.size_bytes > 0)
-        evd_analysis_study_warn(&view, "Left out for lack of an answer by which this analysis is restricted:",
+        evd_analysis_study_warn(&view, "unansweredArms",
+                                "Left out for lack of an answer by which this analysis is restricted:",
                                 found.unanswered_arms, run->rules.arena);
     const struct evd_study_exclusion *exclusion = evd_uuid_map_get(&run->exclusions, study->id);
     if (exclusion != NULL) view.excluded_reports = exclusion->reports;
@@ -327,55 +328,84 @@ static bool has_no_events(const struct evd_meta_result *meta) {
     return meta->row_count > 0;
 }
 
-static struct evd_text warning_of(const struct run *run) {
+struct warning {
+    const char *cause;
+    struct evd_text text; /* empty: there is none */
+};
+
+static struct warning warning_of(const struct run *run) {
     const struct evd_analysis_definition *definition = run->rules.definition;
     const struct evd_pooling *pooling = run->pooling;
     const struct evd_meta_result *meta = &pooling->meta;
     if (pooling->excess_row_count > 0)
-        return evd_text_print(
-            run->rules.arena,
-            "Nothing is pooled, because the studies give %zu rows and an analysis is limited to 5,000.",
-            pooling->excess_row_count);
+        return (struct warning){
+            "tooManyRows",
+            evd_text_print(run->rules.arena,
+                           "Nothing is pooled, because the studies give %zu rows and an analysis is limited to 5,000.",
+                           pooling->excess_row_count)};
     if (run->rules.restrictions.are_stale && run->form->study_count > 0)
-        return EVD_TEXT("Nothing is pooled, because the analysis is restricted by a question or a choice that the form "
-                        "does not have for these results.");
-    if (has_no_events(meta)) return (struct evd_text){0};
+        return (struct warning){
+            "staleRestriction",
+            EVD_TEXT("Nothing is pooled, because the analysis is restricted by a question or a choice that the form "
+                     "does not have for these results.")};
+    if (has_no_events(meta)) return (struct warning){0};
     if (meta->overall.status == EVD_META_NOT_CONVERGED)
-        return run->rules.is_correlated ? EVD_TEXT("The model did not converge. Try a lower correlation.")
-                                        : EVD_TEXT("The model did not converge. Choose DerSimonian-Laird instead.");
+        return (struct warning){"notConverged",
+                                run->rules.is_correlated
+                                    ? EVD_TEXT("The model did not converge. Try a lower correlation.")
+                                    : EVD_TEXT("The model did not converge. Choose DerSimonian-Laird instead.")};
     if (meta->overall.status == EVD_META_NOT_ESTIMABLE || !has_effect(meta))
-        return EVD_TEXT("No study gives an effect that can be pooled.");
+        return (struct warning){"notEstimable", EVD_TEXT("No study gives an effect that can be pooled.")};
     if (evd_meta_total_is_outside_rows(meta))
-        return EVD_TEXT("The total lies outside the range of its rows, because the correlation gives some of them "
-                        "negative weights. Do not rely on it. Try a lower correlation, or fewer rows of each study.");
+        return (struct warning){
+            "totalOutsideRows",
+            EVD_TEXT("The total lies outside the range of its rows, because the correlation gives some of them "
+                     "negative weights. Do not rely on it. Try a lower correlation, or fewer rows of each study.")};
     if (meta->is_model_replaced)
-        return EVD_TEXT("Mantel-Haenszel needs each arm's counts, and a study gives only an estimate. Inverse variance "
-                        "was used instead.");
+        return (struct warning){
+            "modelReplaced",
+            EVD_TEXT("Mantel-Haenszel needs each arm's counts, and a study gives only an estimate. Inverse variance "
+                     "was used instead.")};
     const bool lacks_question = definition->subgroup_question.size_bytes > 0 && run->rules.question == EVD_NO_QUESTION;
     const bool lacks_moderator = definition->moderators.count > run->rows.question_count;
     if (lacks_question && lacks_moderator)
-        return EVD_TEXT("There are no subgroups and no meta-regression, because the form does not ask their questions "
-                        "as a choice or a number.");
+        return (struct warning){
+            "noQuestions",
+            EVD_TEXT("There are no subgroups and no meta-regression, because the form does not ask their questions "
+                     "as a choice or a number.")};
     if (lacks_question)
-        return EVD_TEXT(
-            "There are no subgroups, because the form does not ask their question as a choice or a number.");
+        return (struct warning){
+            "noSubgroupQuestion",
+            EVD_TEXT("There are no subgroups, because the form does not ask their question as a choice or a number.")};
     if (evd_analysis_has_ranges(definition) && !run->rules.is_question_numeric)
-        return EVD_TEXT("The subgroups' ranges are not used, because their question does not ask for a number.");
+        return (struct warning){
+            "rangesUnused",
+            EVD_TEXT("The subgroups' ranges are not used, because their question does not ask for a number.")};
     if (definition->totals.value == EVD_TOTALS_ALL && pooling->overlap == EVD_OVERLAP_CONTROL)
-        return EVD_TEXT("There is no total, because subgroups share a control. Choose to divide or to combine it.");
+        return (struct warning){
+            "sharedControl",
+            EVD_TEXT("There is no total, because subgroups share a control. Choose to divide or to combine it.")};
     if (definition->totals.value == EVD_TOTALS_ALL && pooling->overlap != EVD_OVERLAP_NONE)
-        return evd_analysis_words(&run->rules, "There is no total, because some {subjects} are in several subgroups.");
+        return (struct warning){
+            "subgroupsOverlap",
+            evd_analysis_words(&run->rules, "There is no total, because some {subjects} are in several subgroups.")};
     if (definition->totals.value == EVD_TOTALS_ALL && mixes_directions(run))
-        return EVD_TEXT("There is no total, because lower is better for some outcomes and higher for others.");
+        return (struct warning){
+            "mixedDirections",
+            EVD_TEXT("There is no total, because lower is better for some outcomes and higher for others.")};
     if (lacks_moderator)
-        return EVD_TEXT("There is no meta-regression, because the form does not ask one of its questions as a number "
-                        "or a choice about the study, the experiment or the arm.");
+        return (struct warning){
+            "noModerator",
+            EVD_TEXT("There is no meta-regression, because the form does not ask one of its questions as a number "
+                     "or a choice about the study, the experiment or the arm.")};
     const struct evd_text refusal = evd_pooling_regression_refusal(meta, run->rules.arena);
-    if (refusal.size_bytes > 0) return refusal;
+    if (refusal.size_bytes > 0) return (struct warning){"noRegression", refusal};
     if (meta->is_too_large_to_refit)
-        return EVD_TEXT("The total is not repeated with other correlations, because its studies have so many rows. "
-                        "To try one, change the analysis's correlation.");
-    return evd_analysis_rows_similar_times(&run->rows);
+        return (struct warning){
+            "notRefitted",
+            EVD_TEXT("The total is not repeated with other correlations, because its studies have so many rows. "
+                     "To try one, change the analysis's correlation.")};
+    return (struct warning){"similarTimes", evd_analysis_rows_similar_times(&run->rows)};
 }
 
 static struct evd_text subgroup_heading(const struct run *run) {
@@ -492,7 +522,9 @@ static struct evd_pooling *pool(const struct evd_analysis *analysis, const struc
     pooling->meta = evd_meta_analyse(settings, run.rows.items, run.rows.count, arena);
     evd_meta_add_unconverted(&pooling->meta, settings, arena);
     pooling->only_subgroup = only_subgroup_of(pooling, arena);
-    pooling->view.warning = warning_of(&run);
+    const struct warning warning = warning_of(&run);
+    pooling->view.warning = warning.text;
+    pooling->view.warning_cause = warning.cause;
     evd_pooling_add_retractions(pooling, plan, data, arena);
     return pooling;
 }

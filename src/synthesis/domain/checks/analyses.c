@@ -6,25 +6,20 @@
 #include "evidenced/synthesis/domain/checks/other_forms.h"
 #include "evidenced/synthesis/domain/imported/doubts.h"
 
-static void note(struct evd_checks *checks, const struct evd_analysis *analysis, struct evd_text name, evd_uuid study,
-                 struct evd_text sentence) {
-    evd_checklist_add(checks->checklist,
-                      (struct evd_checklist_case){.kind = EVD_CHECKLIST_ANALYSIS,
-                                                  .form = analysis->definition->form,
-                                                  .analysis = analysis->id,
-                                                  .study = study,
-                                                  .detail = evd_names_join(name, ": ", sentence, checks->scratch)});
+static void note(struct evd_checks *checks, const struct evd_analysis *analysis, struct evd_text name,
+                 struct evd_checklist_case observed) {
+    observed.form = analysis->definition->form;
+    observed.analysis = analysis->id;
+    observed.heading = name;
+    evd_checklist_add(checks->checklist, observed);
 }
 
 static void ask_direction(struct evd_checks *checks, const struct evd_analysis *analysis, struct evd_text name) {
     const struct evd_text question = evd_analysis_measure(analysis->definition)->kind == EVD_META_MEANS
                                          ? EVD_TEXT("State whether lower or higher values are better.")
                                          : EVD_TEXT("State which event it counts, and whether that event is wanted.");
-    evd_checklist_add(checks->checklist,
-                      (struct evd_checklist_case){.kind = EVD_CHECKLIST_UNCLEAR_DIRECTION,
-                                                  .form = analysis->definition->form,
-                                                  .analysis = analysis->id,
-                                                  .detail = evd_names_join(name, ": ", question, checks->scratch)});
+    note(checks, analysis, name,
+         (struct evd_checklist_case){.kind = EVD_CHECKLIST_UNCLEAR_DIRECTION, .detail = question});
 }
 
 static void check_result(struct evd_checks *checks, size_t at, const struct evd_pooling *pooling) {
@@ -32,12 +27,20 @@ static void check_result(struct evd_checks *checks, size_t at, const struct evd_
     const struct evd_text name =
         evd_title_restricted(result->analysis->definition->name, pooling->restricted_to, checks->scratch);
     if (result->lacks_direction) ask_direction(checks, result->analysis, name);
-    if (result->warning.size_bytes > 0) note(checks, result->analysis, name, evd_uuid_nil(), result->warning);
+    if (result->warning.size_bytes > 0)
+        note(checks, result->analysis, name,
+             (struct evd_checklist_case){
+                 .kind = EVD_CHECKLIST_ANALYSIS, .cause = result->warning_cause, .detail = result->warning});
     for (size_t i = 0; i < result->studies.count; i++) {
         const struct evd_analysis_study *study = &result->studies.items[i];
         /* Missing gold has a finding of its own, which every analysis would repeat. */
         if (study->is_finding && !evd_text_equal(study->reason, EVD_TEXT("noGold")))
-            note(checks, result->analysis, name, study->id, study->explanation);
+            note(checks, result->analysis, name,
+                 (struct evd_checklist_case){.kind = EVD_CHECKLIST_ANALYSIS,
+                                             .study = study->id,
+                                             .cause = study->cause,
+                                             .subjects = study->subjects,
+                                             .detail = study->explanation});
     }
     evd_other_forms_check(checks, at, name, result);
 }
@@ -49,17 +52,17 @@ static void check_names(struct evd_checks *checks, const struct evd_analysis_res
     for (size_t i = 0; i < result->unclear_names.count; i++) {
         const struct evd_unclear_name *each = &result->unclear_names.items[i];
         const bool is_of_study = !evd_uuid_is_nil(each->study);
-        const struct evd_text detail =
-            is_of_study ? each->text : evd_names_join(analysis->definition->name, ": ", each->text, checks->scratch);
-        const evd_uuid key =
-            evd_uuid_derive("unclearName", (struct evd_text[]){evd_uuid_part(&each->study), detail}, 2);
+        evd_uuid key = each->subjects;
+        evd_checklist_add_id(&key, is_of_study ? each->study : analysis->id);
+        evd_checklist_add_fact(&key, evd_text_from(each->cause));
         if (evd_uuid_map_get(seen, key) != NULL) continue;
         evd_uuid_map_put(seen, key, seen);
-        evd_checklist_add(checks->checklist, (struct evd_checklist_case){.kind = EVD_CHECKLIST_UNCLEAR_NAME,
-                                                                         .form = analysis->definition->form,
-                                                                         .analysis = analysis->id,
-                                                                         .study = each->study,
-                                                                         .detail = detail});
+        note(checks, analysis, is_of_study ? EVD_TEXT("") : analysis->definition->name,
+             (struct evd_checklist_case){.kind = EVD_CHECKLIST_UNCLEAR_NAME,
+                                         .study = each->study,
+                                         .cause = each->cause,
+                                         .subjects = each->subjects,
+                                         .detail = each->text});
     }
 }
 
@@ -70,6 +73,7 @@ static void check_doubts(struct evd_checks *checks, const struct evd_analysis_pl
             evd_checklist_add(checks->checklist,
                               (struct evd_checklist_case){.kind = EVD_CHECKLIST_IMPORT_DOUBT,
                                                           .form = doubt->form,
+                                                          .subjects = evd_checklist_fact(doubt->id),
                                                           .detail = evd_import_doubt_text(doubt, checks->scratch)});
     }
 }
@@ -92,7 +96,9 @@ struct evd_review_size evd_check_analyses(struct evd_checks *checks, const struc
             size.listings += pooling->view.studies.count;
             if (observer.see != NULL) observer.see(observer.self, i, pooling, checks->scratch);
         } else {
-            note(checks, analysis, analysis->definition->name, evd_uuid_nil(), refusal.detail);
+            note(checks, analysis, analysis->definition->name,
+                 (struct evd_checklist_case){
+                     .kind = EVD_CHECKLIST_ANALYSIS, .cause = "tooMuchData", .detail = refusal.detail});
         }
         evd_arena_rewind(checks->scratch, mark);
     }
@@ -101,7 +107,10 @@ struct evd_review_size evd_check_analyses(struct evd_checks *checks, const struc
 
 void evd_check_review_size(struct evd_checks *checks, struct evd_review_size size) {
     const char *warning = evd_review_fit_warning(evd_review_fit_estimate(size));
+    evd_uuid subjects = evd_uuid_nil();
     if (warning == NULL) return;
+    evd_checklist_add_number(&subjects, "fit", evd_review_fit_estimate(size));
     evd_checklist_add(checks->checklist, (struct evd_checklist_case){.kind = EVD_CHECKLIST_REVIEW_TOO_LARGE,
+                                                                     .subjects = subjects,
                                                                      .detail = evd_text_from(warning)});
 }

@@ -5,6 +5,7 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/results/arm_name.h"
+#include "synthesis/domain/checks/detail.h"
 
 #include <assert.h>
 
@@ -125,6 +126,8 @@ static void report(struct evd_checks *checks, struct evd_checklist_case observed
     evd_buffer_add_text(&detail, outcome->name);
     for (size_t i = 0; i < LISTS; i++) {
         if (headings[i] == NULL || outcome->lists[i].count == 0) continue;
+        evd_checklist_add_id(&observed.subjects,
+                             evd_made_id("names", evd_uuid_nil(), evd_uuid_nil(), outcome->lists[i].count * LISTS + i));
         evd_buffer_print(&detail, ". %s: ", headings[i]);
         for (const struct name *name = outcome->lists[i].first; name != NULL; name = name->next) {
             evd_buffer_print(&detail, "%s%s", name->text.bytes, name->next == NULL ? "" : "; ");
@@ -141,7 +144,7 @@ static void report(struct evd_checks *checks, struct evd_checklist_case observed
 }
 
 void evd_comparison_checks_finish(const struct evd_comparison_checks *comparisons, struct evd_checks *checks,
-                                  evd_uuid form, const struct evd_analysed *analysed) {
+                                  const struct evd_result_form *form, const struct evd_analysed *analysed) {
     for (const struct evd_compared_outcome *outcome = comparisons->first; outcome != NULL; outcome = outcome->next) {
         if (evd_analysed_find(analysed, outcome->name, checks->scratch) != NULL) continue;
         const struct names *lists = outcome->lists;
@@ -150,9 +153,12 @@ void evd_comparison_checks_finish(const struct evd_comparison_checks *comparison
         const char *const directions[LISTS] = {[UNDIRECTED] =
                                                    lists[SCALES].count > 1 ? "No direction is stated for" : NULL,
                                                [CONTRADICTED] = "Both directions are stated for"};
-        report(checks, (struct evd_checklist_case){.kind = EVD_CHECKLIST_MIXED_COMPARISON, .form = form}, outcome,
-               arms);
-        report(checks, (struct evd_checklist_case){.kind = EVD_CHECKLIST_UNCLEAR_DIRECTION, .form = form}, outcome,
-               directions);
+        struct evd_checklist_case observed = {.kind = EVD_CHECKLIST_MIXED_COMPARISON,
+                                              .form = form->id,
+                                              .subjects =
+                                                  evd_label_key(&form->dataset, outcome->name, checks->scratch)};
+        report(checks, observed, outcome, arms);
+        observed.kind = EVD_CHECKLIST_UNCLEAR_DIRECTION;
+        report(checks, observed, outcome, directions);
     }
 }

@@ -1,6 +1,7 @@
 #include "synthesis/domain/checks/detail.h"
 
 #include "evidenced/synthesis/domain/identity/gold.h"
+#include "synthesis/domain/results/arm_results.h"
 
 struct evd_text evd_detail_shortened(struct evd_text text, struct evd_arena *arena) {
     if (text.size_bytes <= EVD_DETAIL_PART_BYTES) return text;
@@ -23,4 +24,36 @@ void evd_detail_add_place(struct evd_buffer *list, const struct evd_elements *el
             evd_detail_add(list, evd_elements_answer_text(elements, &element->answers[i], list->arena));
     for (; element != NULL; element = element->parent)
         evd_detail_add(list, evd_element_entered_name(element));
+}
+
+struct evd_text evd_detail_outcome(const struct evd_element *element) {
+    for (; element != NULL; element = element->parent)
+        if (element->question != NULL && element->question->measure == EVD_MEASURE_OUTCOME) return element->name;
+    return EVD_TEXT("");
+}
+
+evd_uuid evd_label_key(const struct evd_dataset *dataset, struct evd_text label, struct evd_arena *scratch) {
+    if (label.size_bytes == 0) return evd_uuid_nil();
+    for (const struct evd_dataset_question *question = dataset->questions;
+         question < dataset->questions + dataset->question_count; question++) {
+        if (!evd_uuid_is_nil(question->outcome) && evd_text_equal_ignoring_case(question->label, label))
+            return question->outcome;
+        for (size_t i = 0; i < question->option_count; i++)
+            if (evd_text_equal_ignoring_case(question->options[i].label, label))
+                return evd_glossary_id(evd_uuid_nil(), question->id, question->options[i].id);
+    }
+    return evd_name_key(label, scratch);
+}
+
+evd_uuid evd_subject_key(const struct evd_elements *elements, const struct evd_result_subject *subject,
+                         struct evd_arena *scratch) {
+    evd_uuid keys[4] = {subject->outcome_id};
+    if (elements->count == 0) return evd_uuid_nil();
+    if (evd_uuid_is_nil(keys[0])) keys[0] = evd_label_key(elements->dataset, subject->outcome, scratch);
+    keys[1] = evd_label_key(elements->dataset, subject->time, scratch);
+    keys[2] = evd_label_key(elements->dataset, subject->subgroup, scratch);
+    for (const struct evd_element *each = elements->items; each < elements->items + elements->count; each++)
+        if (each->identity != NULL && evd_element_is_arm(each) && evd_text_equal(each->name, subject->arm))
+            keys[3] = each->identity->key;
+    return evd_uuid_derive("subject", &(struct evd_text){(const char *)keys, sizeof keys}, 1);
 }

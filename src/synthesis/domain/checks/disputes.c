@@ -73,7 +73,7 @@ static struct evd_text dispute_names(const struct evd_result_study *study, struc
 
 /* Another correction or query is a new fact. The detail depends on what the caller may see. */
 static void note_doubt(const struct evd_form_checks *results, const struct evd_result_study *study,
-                       enum evd_checklist_kind kind, struct evd_text detail) {
+                       enum evd_checklist_kind kind, struct evd_items disputes, struct evd_text detail) {
     const struct evd_form_summary *summary = evd_summary_find(evd_summary_of(study->study), study->gold->form);
     const struct evd_uuids queries = evd_task_find(study->study, study->gold->form)->queries;
     struct evd_checklist_case observed = {.kind = kind,
@@ -82,6 +82,8 @@ static void note_doubt(const struct evd_form_checks *results, const struct evd_r
                                           .facts = study->gold->base.id,
                                           .detail = detail,
                                           .is_detail_by_role = true};
+    if (disputes.count > 0)
+        observed.outcome = evd_detail_outcome(evd_disputed_element(&study->elements, disputes.items));
     for (size_t i = 0; summary != NULL && i < summary->members.count; i++)
         evd_checklist_add_fact(&observed.facts, evd_text_print(results->checks->scratch, "%lld",
                                                                (long long)summary->members.items[i].version_seq));
@@ -104,9 +106,9 @@ void evd_check_disputes(const struct evd_form_checks *results, const struct evd_
     if (detail.size_bytes == 0 && study->gold_state.value == EVD_GOLD_OUTDATED &&
         !evd_task_awaits_additions(study->study, study->gold->form))
         detail = EVD_TEXT("An extraction or the form has changed since the study was finalised.");
-    if (detail.size_bytes > 0) note_doubt(results, study, EVD_CHECKLIST_GOLD_OUTDATED, detail);
+    if (detail.size_bytes > 0) note_doubt(results, study, EVD_CHECKLIST_GOLD_OUTDATED, study->differing, detail);
     if (study->queried.count == 0) return;
     const struct evd_text names = dispute_names(study, study->queried, arena);
-    note_doubt(results, study, EVD_CHECKLIST_GOLD_QUERIED,
+    note_doubt(results, study, EVD_CHECKLIST_GOLD_QUERIED, study->queried,
                evd_text_print(arena, "Queried: " EVD_TEXT_FMT ".", EVD_TEXT_ARG(names)));
 }

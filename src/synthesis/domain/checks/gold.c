@@ -6,6 +6,7 @@
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/domain/studies/chart.h"
 #include "evidenced/domain/studies/quoted_number.h"
+#include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
 #include "evidenced/synthesis/domain/analysis/sorted_names.h"
@@ -52,6 +53,7 @@ void evd_check_contradictions(struct evd_checks *checks, const struct evd_gold_s
         struct evd_checklist_case observed = {.kind = EVD_CHECKLIST_GOLD_DIFFERS,
                                               .form = gold->form,
                                               .study = gold->study,
+                                              .outcome = found.items[i].table,
                                               .facts = facts_of(found.items[i].gold)};
         observed.detail = evd_text_print(arena,
                                          EVD_TEXT_FMT EVD_TEXT_FMT ": the final answer is “" EVD_TEXT_FMT
@@ -111,9 +113,17 @@ static void check_quotes(const struct evd_form_checks *results, const struct evd
                     quote = evd_detail_shortened(revision->quotes.items[0].text, results->checks->scratch);
     evd_buffer_print(&detail, ": " EVD_TEXT_FMT " is not in “" EVD_TEXT_FMT "”", EVD_TEXT_ARG(numbers),
                      EVD_TEXT_ARG(quote));
-    note(results, study,
-         (struct evd_checklist_case){
-             .kind = EVD_CHECKLIST_NOT_IN_QUOTE, .detail = evd_buffer_text(&detail), .facts = facts_of(revision)});
+    struct evd_checklist_case observed = {
+        .kind = EVD_CHECKLIST_NOT_IN_QUOTE,
+        .subjects = evd_checklist_fact(answer->question->id),
+        .facts = evd_checklist_fact(evd_dataset_value_text(&revision->value, results->checks->scratch)),
+        .detail = evd_buffer_text(&detail),
+        .outcome = evd_detail_outcome(element),
+        .old_facts = facts_of(revision)};
+    if (element->identity != NULL) evd_checklist_add_id(&observed.subjects, element->identity->key);
+    for (size_t i = 0; i < quotes.count; i++)
+        evd_checklist_add_fact(&observed.facts, quotes.items[i].text);
+    note(results, study, observed);
 }
 
 static bool is_analysed(const struct evd_form_checks *results, const struct evd_result_subject *subject) {
@@ -121,7 +131,8 @@ static bool is_analysed(const struct evd_form_checks *results, const struct evd_
 }
 
 static void note_result(const struct evd_form_checks *results, const struct evd_result_study *study,
-                        enum evd_checklist_kind kind, const struct evd_result_subject *subject, const char *sentence) {
+                        enum evd_checklist_kind kind, const struct evd_result_subject *subject, const char *cause,
+                        const char *sentence) {
     struct evd_buffer detail;
     evd_buffer_init(&detail, results->checks->scratch, EVD_DETAIL_PART_BYTES);
     evd_detail_add(&detail, subject->arm);
@@ -131,18 +142,23 @@ static void note_result(const struct evd_form_checks *results, const struct evd_
     evd_buffer_print(&detail, "%s%s", detail.size_bytes > 0 ? ": " : "", sentence);
     note(results, study,
          (struct evd_checklist_case){.kind = kind,
-                                     .facts = study->gold == NULL ? evd_uuid_nil() : study->gold->base.id,
+                                     .cause = cause,
+                                     .subjects = evd_subject_key(&study->elements, subject, results->checks->scratch),
+                                     .old_facts = study->gold == NULL ? evd_uuid_nil() : study->gold->base.id,
                                      .detail = evd_buffer_text(&detail)});
 }
 
-/* Names the form only in what is shown, so that the finding keeps its id and its acceptance. */
 static void note_unjudged(const struct evd_form_checks *results, const struct evd_result_study *study,
-                          const char *sentence) {
-    const struct evd_text shown = evd_text_print(
+                          enum evd_omission_reason reason) {
+    const char *sentence = evd_omission_sentence(reason);
+    const struct evd_text detail = evd_text_print(
         results->checks->scratch, "%s This concerns the appraisal in “" EVD_TEXT_FMT "”, not the extracted numbers.",
         sentence, EVD_TEXT_ARG(results->form->name));
     note(results, study,
-         (struct evd_checklist_case){.kind = EVD_CHECKLIST_NO_GOLD, .detail = evd_text_from(sentence), .shown = shown});
+         (struct evd_checklist_case){.kind = EVD_CHECKLIST_NO_GOLD,
+                                     .cause = evd_omission_code(reason),
+                                     .detail = detail,
+                                     .old_detail = evd_text_from(sentence)});
 }
 
 static void note_linked_gold(const struct evd_form_checks *results, const struct evd_result_study *study) {
@@ -172,24 +188,24 @@ static void note_omission(const struct evd_form_checks *results, const struct ev
         study->study->origin->has_answers) {
         note(results, study,
              (struct evd_checklist_case){.kind = EVD_CHECKLIST_IMPORTED_UNJUDGED,
-                                         .facts = study->gold->base.id,
+                                         .old_facts = study->gold->base.id,
                                          .detail = EVD_TEXT("At least one domain is not judged.")});
         return;
     }
     if (lacks_gold && !results->form->effects.has_results && results->form->bias.count > 0) {
-        note_unjudged(results, study, evd_omission_sentence(reason));
+        note_unjudged(results, study, reason);
         return;
     }
     /* An analysis says what is compared, and has its own finding for what it lacks. */
     if (is_unclear && is_analysed(results, &omission->subject)) return;
     note_result(results, study, lacks_gold ? EVD_CHECKLIST_NO_GOLD : EVD_CHECKLIST_LEFT_OUT, &omission->subject,
-                evd_omission_sentence(reason));
+                evd_omission_code(reason), evd_omission_sentence(reason));
 }
 
 static void check_overlap(const struct evd_form_checks *results, const struct evd_result_study *study,
                           const struct evd_effect *effect) {
     if (!effect->may_overlap || is_analysed(results, &effect->treatment->subject)) return;
-    note_result(results, study, EVD_CHECKLIST_LEFT_OUT, &effect->treatment->subject,
+    note_result(results, study, EVD_CHECKLIST_LEFT_OUT, &effect->treatment->subject, "mayOverlap",
                 "It may share participants with another subgroup, which the R script cannot settle. Create an "
                 "analysis, and choose there.");
 }
@@ -231,6 +247,7 @@ static void add_to_groups(struct evd_form_checks *results, evd_uuid study, const
 /* One finding for the form, which names one study of each group. */
 static void check_groups(struct evd_form_checks *results) {
     const struct evd_analysis_groups *groups = &results->groups;
+    struct evd_arena *scratch = results->checks->scratch;
     struct evd_checklist_case observed = {.kind = EVD_CHECKLIST_SPLIT_ANALYSIS, .form = results->form->id};
     struct evd_uuids studies = {0};
     struct evd_buffer names;
@@ -247,11 +264,18 @@ static void check_groups(struct evd_form_checks *results) {
                          group->time.size_bytes > 0 ? ", " : "", group->time.bytes,
                          group->unit.size_bytes > 0 ? ", in " : "", group->unit.bytes, group->study_count,
                          group->study_count == 1 ? "study" : "studies");
+        const evd_uuid keys[] = {evd_label_key(&results->form->dataset, group->outcome, scratch),
+                                 evd_label_key(&results->form->dataset, group->time, scratch),
+                                 evd_checklist_fact(group->unit)};
+        evd_checklist_add_id(
+            &observed.subjects,
+            evd_made_id("group", keys[0], evd_made_id("measured", keys[1], keys[2], 0), group->study_count));
         if (!evd_uuids_contain(studies, group->last_study))
             EVD_LIST_PUT(results->checks->scratch, studies, NULL, &group->last_study);
     }
     observed.detail = evd_buffer_text(&names);
-    evd_checklist_add_fact(&observed.facts, observed.detail); /* the detail may be cut */
+    observed.old_facts = evd_checklist_fact(observed.detail);
+    evd_checklist_add_number(&observed.subjects, "uncompared", (int64_t)groups->uncompared_count);
     for (size_t i = 0; i < studies.count; i++) {
         observed.study = studies.items[i];
         evd_checklist_add(results->checks->checklist, observed);
@@ -330,6 +354,6 @@ void evd_form_checks_finish(struct evd_form_checks *results, const struct evd_an
     }
     mark_listed_outcomes(results);
     check_groups(results);
-    evd_comparison_checks_finish(&results->comparisons, results->checks, results->form->id, &results->analysed);
+    evd_comparison_checks_finish(&results->comparisons, results->checks, results->form, &results->analysed);
     evd_slip_checks_finish(&results->slips, results->checks, results->form->id);
 }

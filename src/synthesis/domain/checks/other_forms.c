@@ -7,7 +7,7 @@
 
 struct evd_other_form_study {
     struct evd_other_form_study *next;
-    evd_uuid id;
+    evd_uuid id, form_id;
     struct evd_text form;
     bool fits[EVD_LIMIT_ANALYSES];
 };
@@ -19,10 +19,11 @@ static bool may_be_of(const struct evd_analysis_definition *definition, struct e
            evd_text_equal(arm_is, definition->intervention) || evd_text_equal(comparator_is, definition->intervention);
 }
 
-static struct evd_other_form_study *add_study(struct evd_checks *checks, struct evd_text form, evd_uuid id) {
+static struct evd_other_form_study *add_study(struct evd_checks *checks, evd_uuid form_id, struct evd_text form,
+                                              evd_uuid id) {
     struct evd_other_form_study *study = EVD_NEW(checks->arena, struct evd_other_form_study);
     *study = (struct evd_other_form_study){
-        .next = checks->in_other_forms, .id = id, .form = evd_text_copy(checks->arena, form)};
+        .next = checks->in_other_forms, .id = id, .form_id = form_id, .form = evd_text_copy(checks->arena, form)};
     return checks->in_other_forms = study;
 }
 
@@ -41,7 +42,7 @@ void evd_other_forms_add(struct evd_checks *checks, const struct evd_analysed *a
         for (; each != NULL; each = each->next) {
             assert(each->at < EVD_LIMIT_ANALYSES);
             if (!may_be_of(each->definition, arm_is, comparator_is, result)) continue;
-            if (own == NULL) own = add_study(checks, form->name, study->labelled->id);
+            if (own == NULL) own = add_study(checks, form->id, form->name, study->labelled->id);
             own->fits[each->at] = true;
         }
     }
@@ -50,7 +51,7 @@ void evd_other_forms_add(struct evd_checks *checks, const struct evd_analysed *a
 void evd_other_forms_append(struct evd_checks *checks, const struct evd_other_form_study *study) {
     if (study == NULL) return;
     assert(study->next == NULL);
-    memcpy(add_study(checks, study->form, study->id)->fits, study->fits, sizeof study->fits);
+    memcpy(add_study(checks, study->form_id, study->form, study->id)->fits, study->fits, sizeof study->fits);
 }
 
 void evd_other_forms_check(struct evd_checks *checks, size_t at, struct evd_text name,
@@ -69,14 +70,16 @@ void evd_other_forms_check(struct evd_checks *checks, size_t at, struct evd_text
             evd_uuid_map_put(&settled, result->studies.items[i].id, checks);
     for (const struct evd_other_form_study *study = checks->in_other_forms; study != NULL; study = study->next) {
         if (!study->fits[at] || evd_uuid_map_get(&settled, study->id) != NULL) continue;
-        const struct evd_text detail = evd_text_print(checks->scratch,
-                                                      EVD_TEXT_FMT ": Reports this outcome in the form “" EVD_TEXT_FMT
-                                                                   "”, which the analysis does not read.",
-                                                      EVD_TEXT_ARG(name), EVD_TEXT_ARG(study->form));
+        const struct evd_text detail = evd_text_print(
+            checks->scratch, "Reports this outcome in the form “" EVD_TEXT_FMT "”, which the analysis does not read.",
+            EVD_TEXT_ARG(study->form));
         evd_checklist_add(checks->checklist, (struct evd_checklist_case){.kind = EVD_CHECKLIST_ANALYSIS,
                                                                          .form = definition->form,
                                                                          .analysis = result->analysis->id,
                                                                          .study = study->id,
+                                                                         .cause = "otherForm",
+                                                                         .subjects = study->form_id,
+                                                                         .heading = name,
                                                                          .detail = detail});
     }
 }

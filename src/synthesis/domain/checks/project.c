@@ -4,26 +4,30 @@
 
 #include <assert.h>
 
-static void warn(struct evd_checks *checks, struct evd_text detail) {
-    evd_checklist_add(checks->checklist,
-                      (struct evd_checklist_case){.kind = EVD_CHECKLIST_FLOW_WARNING, .detail = detail});
+static void warn(struct evd_checks *checks, const char *cause, struct evd_text detail) {
+    evd_checklist_add(checks->checklist, (struct evd_checklist_case){
+                                             .kind = EVD_CHECKLIST_FLOW_WARNING, .cause = cause, .detail = detail});
 }
 
 void evd_check_flow(struct evd_checks *checks, const struct evd_flow *flow) {
     const size_t *counts = checks->checklist->counts;
     if (flow == NULL) {
-        warn(checks,
+        warn(checks, "noOrder",
              EVD_TEXT("The stages do not put screening in one order, so PRISMA was not compared with the results."));
         return;
     }
     for (size_t i = 0; i < flow->warnings.count; i++) {
-        struct evd_checklist_case observed = {.kind = EVD_CHECKLIST_FLOW_WARNING, .detail = flow->warnings.items[i]};
-        if (evd_flow_warning_is_of_update(observed.detail)) observed.kind = EVD_CHECKLIST_PREVIOUS_CHANGED;
+        const struct evd_flow_warning_key *key = &flow->warning_keys[i];
+        struct evd_checklist_case observed = {.kind = EVD_CHECKLIST_FLOW_WARNING,
+                                              .cause = key->cause,
+                                              .subjects = key->subjects,
+                                              .detail = flow->warnings.items[i]};
+        if (key->kind == EVD_WARNS_OF_UPDATE) observed.kind = EVD_CHECKLIST_PREVIOUS_CHANGED;
         evd_checklist_add(checks->checklist, observed);
     }
     if (!flow->complete &&
         counts[EVD_CHECKLIST_UNDECIDED] + counts[EVD_CHECKLIST_CONFLICT] + counts[EVD_CHECKLIST_FLOW_WARNING] == 0)
-        warn(checks, EVD_TEXT("The diagram is not final. An import may still be running."));
+        warn(checks, "notFinal", EVD_TEXT("The diagram is not final. An import may still be running."));
 }
 
 void evd_check_closure(struct evd_checks *checks, const struct evd_stage_rules *rules,

@@ -1,26 +1,6 @@
 #include "evidenced/synthesis/domain/checks/ratings.h"
 
-#include <string.h>
-
-/* A finding's id is a digest of its detail, and its acceptance must last. So the id keeps the words of 0.7.0. */
-
-static struct evd_text released_comparator(struct evd_text name, struct evd_arena *arena) {
-    const char *text = evd_text_copy(arena, name).bytes;
-    const char *const capitals = "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
-    for (const char *stop = text; (stop = strstr(stop, ". ")) != NULL; stop++)
-        if (strspn(stop + 2, capitals) > 0) return evd_text_print(arena, "“%s”", text);
-    const bool is_word = strspn(text, capitals) == 1 && text[1] >= 'a' && text[1] <= 'z' &&
-                         strpbrk(text + 1, capitals) == NULL && strchr(text, '\'') == NULL && strstr(text, "’") == NULL;
-    return is_word ? evd_text_print(arena, "%c%s", text[0] - 'A' + 'a', text + 1) : name;
-}
-
-static struct evd_text released_title(const struct evd_grade_table_view *table, struct evd_arena *arena) {
-    const char *title = evd_text_copy(arena, table->title).bytes, *versus = strstr(title, " versus ");
-    if (versus == NULL || !evd_text_is_blank(table->definition->title)) return table->title;
-    const struct evd_text comparator = released_comparator(evd_text_from(versus + strlen(" versus ")), arena);
-    return evd_text_print(arena, "%.*s compared with " EVD_TEXT_FMT, (int)(versus - title), title,
-                          EVD_TEXT_ARG(comparator));
-}
+#include "evidenced/domain/overview/old_finding_ids.h"
 
 static struct evd_text detail_of(const struct evd_grade_row_view *row, struct evd_text title, struct evd_text cause,
                                  struct evd_arena *arena) {
@@ -34,16 +14,23 @@ static void check_row(struct evd_checks *checks, const struct evd_grade_table_vi
     const bool is_outdated = row->state.value == EVD_GRADE_STATE_OUTDATED, has_problem = row->problem.size_bytes > 0;
     const struct evd_text cause = has_problem ? row->problem : is_outdated ? row->change : row->contradiction;
     if (cause.size_bytes == 0) return;
-    struct evd_checklist_case observed = {
-        .kind = is_outdated   ? EVD_CHECKLIST_OUTDATED_RATING
-                : has_problem ? EVD_CHECKLIST_ROW_WITHOUT_RESULT
-                              : EVD_CHECKLIST_CONTRADICTED_RATING,
-        .detail = detail_of(row, released_title(table, checks->scratch), cause, checks->scratch),
-        .shown = detail_of(row, table->title, cause, checks->scratch)};
+    const struct evd_text old_title =
+        evd_text_is_blank(table->definition->title) ? evd_old_table_title(table->title, checks->scratch) : table->title;
+    struct evd_checklist_case observed = {.kind = is_outdated   ? EVD_CHECKLIST_OUTDATED_RATING
+                                                  : has_problem ? EVD_CHECKLIST_ROW_WITHOUT_RESULT
+                                                                : EVD_CHECKLIST_CONTRADICTED_RATING,
+                                          .old_detail = detail_of(row, old_title, cause, checks->scratch),
+                                          .detail = detail_of(row, table->title, cause, checks->scratch)};
     evd_checklist_add_fact(&observed.facts, evd_uuid_part(&table->id));
     evd_checklist_add_fact(&observed.facts, row->id);
     if (row->result != NULL) evd_checklist_add_fact(&observed.facts, evd_uuid_part(&row->result->id));
-    if (row->contradiction.size_bytes > 0) evd_checklist_add_fact(&observed.facts, row->contradiction);
+    observed.old_facts = observed.facts;
+    if (row->contradiction.size_bytes > 0) evd_checklist_add_fact(&observed.old_facts, row->contradiction);
+    if (row->contradiction.size_bytes > 0 && row->rating != NULL) {
+        evd_checklist_add_number(&observed.subjects, "size", row->rating->judgement->size.value);
+        evd_checklist_add_number(&observed.subjects, "randomised",
+                                 row->rating->judgement->design.value == EVD_GRADE_DESIGN_RANDOMISED);
+    }
     evd_checklist_add(checks->checklist, observed);
 }
 

@@ -22,8 +22,10 @@ static void add(struct evd_checks *checks, evd_uuid study, struct evd_text numbe
         registration->first_study = study;
         evd_uuid_map_put(seen, key, registration);
     } else {
-        struct evd_checklist_case observed = {
-            .kind = EVD_CHECKLIST_SAME_REGISTRATION, .study = registration->first_study, .detail = number};
+        struct evd_checklist_case observed = {.kind = EVD_CHECKLIST_SAME_REGISTRATION,
+                                              .study = registration->first_study,
+                                              .subjects = key,
+                                              .detail = number};
         if (!registration->is_shared) evd_checklist_add(checks->checklist, observed);
         registration->is_shared = true;
         observed.study = study;

@@ -7,10 +7,15 @@
 
 enum { EXPECTED_STUDIES = 8192 };
 
+struct remark {
+    struct evd_text detail; /* empty: there is no finding */
+    evd_uuid subjects;
+};
+
 struct evd_included_study {
     evd_uuid id;
     struct evd_study_row identifiers;
-    struct evd_text retraction, duplicate, match; /* the details of its findings; empty: none */
+    struct remark retraction, duplicate, match;
     enum evd_lookup_kind lookup;
     bool has_concern;
     struct evd_included_study *next;
@@ -33,7 +38,7 @@ static struct evd_study_row identifiers_of(const struct evd_study *study, struct
     return (struct evd_study_row){.doi = evd_text_copy(arena, study->doi), .pmid = evd_text_copy(arena, study->pmid)};
 }
 
-static struct evd_text match_detail(const struct evd_retraction_match *match, struct evd_arena *arena) {
+static struct remark match_remark(const struct evd_retraction_match *match, struct evd_arena *arena) {
     struct evd_buffer out;
     evd_buffer_init(&out, arena, EVD_LIMIT_NAME_BYTES);
     evd_buffer_print(&out, "The retracted paper");
@@ -42,13 +47,15 @@ static struct evd_text match_detail(const struct evd_retraction_match *match, st
     if (match->journal.size_bytes > 0) evd_buffer_print(&out, " in " EVD_TEXT_FMT, EVD_TEXT_ARG(match->journal));
     if (match->year != 0) evd_buffer_print(&out, " (%lld)", (long long)match->year);
     evd_buffer_print(&out, " has its title.");
-    return evd_buffer_text(&out);
+    return (struct remark){evd_buffer_text(&out),
+                           evd_checklist_fact(match->doi.size_bytes > 0 ? match->doi : match->journal)};
 }
 
-evd_uuid evd_retraction_match_finding(evd_uuid study, const struct evd_retraction_match *match,
-                                      struct evd_arena *scratch) {
-    return evd_checklist_finding_id((struct evd_checklist_case){
-        .kind = EVD_CHECKLIST_MAYBE_RETRACTED, .study = study, .detail = match_detail(match, scratch)});
+struct evd_finding_ids evd_retraction_match_finding(evd_uuid study, const struct evd_retraction_match *match,
+                                                    struct evd_arena *scratch) {
+    const struct remark remark = match_remark(match, scratch);
+    return evd_checklist_finding_ids((struct evd_checklist_case){
+        .kind = EVD_CHECKLIST_MAYBE_RETRACTED, .study = study, .subjects = remark.subjects, .detail = remark.detail});
 }
 
 void evd_retraction_checks_add_included(struct evd_retraction_checks *retractions, const struct evd_study *study) {
@@ -59,10 +66,11 @@ void evd_retraction_checks_add_included(struct evd_retraction_checks *retraction
         .identifiers = identifiers_of(study, arena),
         .lookup = evd_lookup_kind_of(study, retractions->list, retractions->checks->scratch),
         .has_concern = study->concern.size_bytes > 0};
-    if (evd_study_is_retracted(study)) included->retraction = EVD_TEXT("Its record says so.");
+    if (evd_study_is_retracted(study)) included->retraction.detail = EVD_TEXT("Its record says so.");
     if (evd_mark_is_listed(study->retraction))
-        included->retraction = evd_text_print(arena, EVD_TEXT_FMT ".", EVD_TEXT_ARG(study->retraction));
-    if (evd_study_may_be_retracted(study)) included->match = match_detail(study->retraction_match, arena);
+        included->retraction = (struct remark){evd_text_print(arena, EVD_TEXT_FMT ".", EVD_TEXT_ARG(study->retraction)),
+                                               evd_checklist_fact(study->retraction)};
+    if (evd_study_may_be_retracted(study)) included->match = match_remark(study->retraction_match, arena);
     *retractions->next = included;
     retractions->next = &included->next;
     evd_uuid_map_put(&retractions->included, included->id, included);
@@ -84,37 +92,41 @@ static bool note_duplicate(const struct evd_retraction_checks *retractions, stru
     if (!evd_papers_differ(&included->identifiers, record, retractions->checks->scratch)) return false;
     const bool has_doi = record->doi.size_bytes > 0;
     const struct evd_text identifier = has_doi ? record->doi : record->pmid;
-    if (included->duplicate.size_bytes == 0)
-        included->duplicate = evd_text_print(retractions->checks->arena,
-                                             "A record that was merged into it (%s " EVD_TEXT_FMT ") is retracted.",
-                                             has_doi ? "DOI" : "PMID", EVD_TEXT_ARG(identifier));
+    if (included->duplicate.detail.size_bytes > 0) return true;
+    included->duplicate.subjects = evd_checklist_fact(identifier);
+    included->duplicate.detail = evd_text_print(retractions->checks->arena,
+                                                "A record that was merged into it (%s " EVD_TEXT_FMT ") is retracted.",
+                                                has_doi ? "DOI" : "PMID", EVD_TEXT_ARG(identifier));
     return true;
 }
 
 void evd_retraction_checks_add_citation(struct evd_retraction_checks *retractions,
                                         const struct evd_citation *citation) {
     struct evd_included_study *included = evd_uuid_map_get(&retractions->included, citation->study);
-    if (included == NULL || included->retraction.size_bytes > 0 || citation->record == NULL) return;
+    if (included == NULL || included->retraction.detail.size_bytes > 0 || citation->record == NULL) return;
     if (evd_reference_is_retracted(citation->record) && !note_duplicate(retractions, included, citation->record))
-        included->retraction = EVD_TEXT("One of its imported records says so.");
+        included->retraction.detail = EVD_TEXT("One of its imported records says so.");
 }
 
 static void note(const struct evd_retraction_checks *retractions, enum evd_checklist_kind kind, evd_uuid study,
-                 struct evd_text detail) {
+                 struct remark remark) {
     evd_checklist_add(retractions->checks->checklist,
-                      (struct evd_checklist_case){.kind = kind, .study = study, .detail = detail});
+                      (struct evd_checklist_case){
+                          .kind = kind, .study = study, .subjects = remark.subjects, .detail = remark.detail});
 }
 
 static void check_unretracted(const struct evd_retraction_checks *retractions, const struct evd_included_study *study) {
-    if (study->has_concern) note(retractions, EVD_CHECKLIST_CONCERN, study->id, (struct evd_text){0});
-    if (study->duplicate.size_bytes > 0)
+    if (study->has_concern) note(retractions, EVD_CHECKLIST_CONCERN, study->id, (struct remark){0});
+    if (study->duplicate.detail.size_bytes > 0)
         note(retractions, EVD_CHECKLIST_RETRACTED_DUPLICATE, study->id, study->duplicate);
-    if (study->match.size_bytes > 0) note(retractions, EVD_CHECKLIST_MAYBE_RETRACTED, study->id, study->match);
+    if (study->match.detail.size_bytes > 0) note(retractions, EVD_CHECKLIST_MAYBE_RETRACTED, study->id, study->match);
     if (retractions->list != NULL && study->lookup != EVD_LOOKUP_IDENTIFIER)
         note(retractions, EVD_CHECKLIST_RETRACTION_UNCHECKED, study->id,
-             study->lookup == EVD_LOOKUP_TITLE
-                 ? EVD_TEXT("They have no DOI or PMID, so only their title and year were looked up.")
-                 : EVD_TEXT("They have no DOI or PMID, and could not be looked up by title."));
+             (struct remark){
+                 .subjects = evd_checklist_fact(study->lookup == EVD_LOOKUP_TITLE ? EVD_TEXT("byTitle") : EVD_TEXT("")),
+                 .detail = study->lookup == EVD_LOOKUP_TITLE
+                               ? EVD_TEXT("They have no DOI or PMID, so only their title and year were looked up.")
+                               : EVD_TEXT("They have no DOI or PMID, and could not be looked up by title.")});
 }
 
 void evd_retraction_checks_finish(struct evd_retraction_checks *retractions) {
@@ -123,7 +135,7 @@ void evd_retraction_checks_finish(struct evd_retraction_checks *retractions) {
         if (included != NULL) (void)note_duplicate(retractions, included, &alias->identifiers);
     }
     for (const struct evd_included_study *each = retractions->first; each != NULL; each = each->next)
-        if (each->retraction.size_bytes > 0)
+        if (each->retraction.detail.size_bytes > 0)
             note(retractions, EVD_CHECKLIST_RETRACTED, each->id, each->retraction);
         else
             check_unretracted(retractions, each);

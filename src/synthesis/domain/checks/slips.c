@@ -1,5 +1,6 @@
 #include "evidenced/synthesis/domain/checks/slips.h"
 
+#include "evidenced/base/array.h"
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/forms/result_name.h"
 #include "evidenced/records/keys.h"
@@ -7,6 +8,7 @@
 #include "evidenced/synthesis/domain/results/arm_name.h"
 #include "evidenced/synthesis/domain/results/hints.h"
 #include "evidenced/synthesis/domain/wording/numbers.h"
+#include "synthesis/domain/checks/detail.h"
 
 #include <assert.h>
 #include <math.h>
@@ -15,8 +17,8 @@ enum { SHOWN_NAME_BYTES = 100, MOST_ROWS = 20000, MOST_PRINTED_DIGITS = 8 };
 
 struct evd_slip_row {
     struct evd_hint_row numbers;
-    evd_uuid study;
-    struct evd_text label, subject, results;
+    evd_uuid study, key;
+    struct evd_text label, outcome, subject, results;
     struct evd_text rounded; /* the results as they are shown; empty if that is as they were entered */
     bool may_repeat;         /* an imported review has a copy of a result for each of its analyses */
     bool is_repeat;
@@ -134,6 +136,23 @@ static struct evd_text results_of(const struct evd_effect *effect, bool rounds, 
     return evd_buffer_text(&out);
 }
 
+/* Of what the row is about, and of its own numbers. */
+static evd_uuid key_of(const struct evd_result_study *study, const struct evd_effect *effect,
+                       struct evd_arena *scratch) {
+    static const enum evd_measure printed[] = {EVD_MEASURE_SD,       EVD_MEASURE_SE,          EVD_MEASURE_CI_LOWER,
+                                               EVD_MEASURE_CI_UPPER, EVD_MEASURE_PERSON_TIME, EVD_MEASURE_PARTICIPANTS};
+    const struct evd_result *const results[] = {effect->treatment, effect->control};
+    evd_uuid key = evd_uuid_nil();
+    for (size_t at = 0; at < 2 && results[at] != NULL; at++) {
+        const evd_uuid subject = evd_subject_key(&study->elements, &results[at]->subject, scratch);
+        struct evd_text parts[2 + EVD_COUNT_OF(printed)] = {evd_uuid_part(&subject), results[at]->value};
+        for (size_t i = 0; i < EVD_COUNT_OF(printed); i++)
+            parts[2 + i] = evd_result_reported(results[at], printed[i]);
+        evd_checklist_add_id(&key, evd_uuid_derive("result", parts, EVD_COUNT_OF(parts)));
+    }
+    return key;
+}
+
 struct addition {
     struct evd_slip_checks *slips;
     struct evd_checks *checks;
@@ -163,6 +182,9 @@ static void add_proportion(const struct addition *to, const struct evd_effect *e
     evd_checklist_add(to->checks->checklist, (struct evd_checklist_case){.kind = EVD_CHECKLIST_LIKELY_SLIP,
                                                                          .form = to->form,
                                                                          .study = to->study->labelled->id,
+                                                                         .cause = evd_hint_code(hint),
+                                                                         .subjects = key_of(to->study, effect, scratch),
+                                                                         .outcome = effect->treatment->subject.outcome,
                                                                          .detail = detail});
 }
 
@@ -183,6 +205,8 @@ static void add_row(const struct addition *to, const struct evd_effect *effect, 
     *row = (struct evd_slip_row){
         .numbers = numbers_of(effect, scale->id, checks->scratch),
         .study = study->id,
+        .key = key_of(to->study, effect, checks->scratch),
+        .outcome = evd_text_copy(checks->arena, effect->treatment->subject.outcome),
         .label = is_same_study ? last->label : evd_text_copy(checks->arena, study->label),
         .subject =
             evd_text_copy(checks->arena, subject_of(&effect->treatment->subject, to->origin != NULL, checks->scratch)),
@@ -263,6 +287,7 @@ void evd_slip_checks_append(struct evd_slip_checks *slips, struct evd_checks *ch
         if (--at >= count) continue;
         rows[at] = *row;
         rows[at].label = label;
+        rows[at].outcome = evd_text_copy(checks->arena, row->outcome);
         rows[at].subject = evd_text_copy(checks->arena, row->subject);
         rows[at].results = evd_text_copy(checks->arena, row->results);
         if (row->rounded.size_bytes > 0) rows[at].rounded = evd_text_copy(checks->arena, row->rounded);
@@ -301,11 +326,16 @@ void evd_slip_checks_finish(const struct evd_slip_checks *slips, struct evd_chec
     }
     assert(at == 0);
     if (slips->unchecked_count > 0) {
+        evd_uuid unchecked = evd_uuid_nil();
+        evd_checklist_add_number(&unchecked, "rows", (int64_t)slips->unchecked_count);
         const struct evd_text detail =
             evd_text_print(checks->scratch, "Only the first %d results were checked, and %zu were not.", MOST_ROWS,
                            slips->unchecked_count);
-        evd_checklist_add(checks->checklist, (struct evd_checklist_case){
-                                                 .kind = EVD_CHECKLIST_LIKELY_SLIP, .form = form, .detail = detail});
+        evd_checklist_add(checks->checklist, (struct evd_checklist_case){.kind = EVD_CHECKLIST_LIKELY_SLIP,
+                                                                         .form = form,
+                                                                         .cause = "unchecked",
+                                                                         .subjects = unchecked,
+                                                                         .detail = detail});
     }
     evd_hints_find(numbers, slips->count, checks->scratch);
     for (size_t i = 0; i < slips->count; i++) {
@@ -321,9 +351,15 @@ void evd_slip_checks_finish(const struct evd_slip_checks *slips, struct evd_chec
         struct evd_checklist_case observed = {.kind = EVD_CHECKLIST_LIKELY_SLIP,
                                               .form = form,
                                               .study = rows[i]->study,
-                                              .detail = detail_of(rows[i], rows[i]->results, ending, checks->scratch)};
-        if (rows[i]->rounded.size_bytes > 0)
-            observed.shown = detail_of(rows[i], rows[i]->rounded, ending, checks->scratch);
+                                              .cause = evd_hint_code(numbers[i]->hint),
+                                              .subjects = rows[i]->key,
+                                              .outcome = rows[i]->outcome,
+                                              .old_detail =
+                                                  detail_of(rows[i], rows[i]->results, ending, checks->scratch)};
+        observed.detail = rows[i]->rounded.size_bytes == 0
+                              ? observed.old_detail
+                              : detail_of(rows[i], rows[i]->rounded, ending, checks->scratch);
+        if (twin != NULL) evd_checklist_add_id(&observed.subjects, rows[twin->study]->study);
         evd_checklist_add(checks->checklist, observed);
     }
 }

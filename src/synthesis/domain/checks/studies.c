@@ -38,7 +38,7 @@ void evd_study_checks_add_pair(struct evd_study_checks *studies, evd_uuid first,
 }
 
 static void check_names(const struct evd_study_checks *studies, evd_uuid study, struct evd_uuids people,
-                        const char *work) {
+                        const char *cause, const char *work) {
     for (size_t i = 0; i < people.count; i++)
         for (size_t k = 0; k < people.count; k++) {
             /* In a fixed order, so that two spellings of the name give one finding. */
@@ -49,6 +49,7 @@ static void check_names(const struct evd_study_checks *studies, evd_uuid study, 
                 continue;
             struct evd_checklist_case observed = {
                 .kind = EVD_CHECKLIST_SAME_NAME,
+                .cause = cause,
                 .study = study,
                 .detail = evd_text_print(studies->checks->scratch, "Two members named “" EVD_TEXT_FMT "” both %s.",
                                          EVD_TEXT_ARG(name.text), work)};
@@ -66,7 +67,7 @@ static void check_voters(const struct evd_study_checks *studies, const struct ev
             people.items[people.count++] = entry->votes.items[i].reviewer;
     if (is_adjudicated && !evd_uuids_contain(people, entry->adjudication->reviewer))
         people.items[people.count++] = entry->adjudication->reviewer;
-    check_names(studies, study->base.id, people, "voted");
+    check_names(studies, study->base.id, people, "votes", "voted");
 }
 
 /* For administrators only: a reconciler must not learn who the candidates are. */
@@ -79,7 +80,7 @@ static void check_extractors(const struct evd_study_checks *studies, const struc
         for (size_t at = 0; at < entry->members.count; at++)
             if (entry->members.items[at].state.value == EVD_SESSION_COMPLETED)
                 EVD_LIST_PUT(studies->checks->scratch, people, NULL, &entry->members.items[at].reviewer);
-        check_names(studies, study->base.id, people, "completed a form");
+        check_names(studies, study->base.id, people, "forms", "completed a form");
     }
 }
 
@@ -180,11 +181,13 @@ static void compare_with_forms(const struct evd_study_checks *studies, const str
     struct evd_position_facts facts = study->facts;
     struct evd_checklist_case observed = {
         .kind = EVD_CHECKLIST_FLOW_MISMATCH,
+        .cause = is_in_flow ? "onlyInFlow" : "onlyInForm",
         .study = study->stored->base.id,
         .detail = evd_text_from(is_in_flow ? "Included in PRISMA, but in no stage of this form."
                                            : "In a stage of this form, but not included in PRISMA.")};
     if (facts.is_linked && is_in_flow) {
         facts = study->is_main_gone ? ((struct evd_position_facts){.is_gone = true}) : study->main_facts;
+        observed.cause = "mainReport";
         observed.detail = EVD_TEXT("Included in PRISMA, but the main report is in no stage of this form.");
     }
     for (size_t i = 0; i < studies->forms.count; i++) {

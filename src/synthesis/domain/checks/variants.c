@@ -37,6 +37,7 @@ void evd_check_variants(struct evd_checks *checks, const struct evd_result_form 
         evd_checklist_add(checks->checklist, (struct evd_checklist_case){.kind = EVD_CHECKLIST_MISSING_DOMAIN,
                                                                          .form = form->id,
                                                                          .study = study->labelled->id,
+                                                                         .subjects = evd_checklist_fact(variant->id),
                                                                          .detail = detail});
         return;
     }

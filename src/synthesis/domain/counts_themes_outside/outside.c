@@ -57,7 +57,7 @@ void evd_outside_check(const struct evd_outside_definition *definition, struct e
          is_of_form ? "This export is not of an analysis." : "Choose the analysis whose numbers are exported."},
         {!has_data && evd_outside_is_entered(definition), "source/dataId",
          "A result needs the id of the data that it was computed from."},
-        {has_data != (source->as_of != 0), "source/asOf", "Give `dataId` and `asOf` together."},
+        {has_data != (source->as_of != 0), "source/asOf", "Give the data and their time together."},
         {!evd_uuid_is_nil(definition->figure) && evd_text_is_blank(definition->caption), "caption",
          "Say what the figure shows."},
     };
@@ -140,14 +140,14 @@ int64_t evd_outside_study_count(const struct evd_synthesis_result *result) {
 
 static void note_figure_left_out(const struct evd_synthesis_result *result, struct evd_checks *checks) {
     const struct evd_text reason = result->outside->figure_left_out;
-    const char *advice = evd_text_equal(reason, EVD_TEXT(EVD_FIGURES_ARE_FULL)) ? "Replace some with smaller files."
-                                                                                : "Save the figure again, as PNG.";
+    const char *advice =
+        result->outside->lacks_room ? "Replace some with smaller files." : "Save the figure again, as PNG.";
     evd_checklist_add(checks->checklist,
                       (struct evd_checklist_case){
                           .kind = EVD_CHECKLIST_FIGURE_LEFT_OUT,
                           .analysis = result->synthesis->id,
-                          .detail = evd_text_print(checks->scratch, EVD_TEXT_FMT ": " EVD_TEXT_FMT " %s",
-                                                   EVD_TEXT_ARG(result->summary->name), EVD_TEXT_ARG(reason), advice),
+                          .heading = result->summary->name,
+                          .detail = evd_text_print(checks->scratch, EVD_TEXT_FMT " %s", EVD_TEXT_ARG(reason), advice),
                           .facts = result->synthesis->definition->outside->figure});
 }
 
@@ -158,9 +158,8 @@ void evd_outside_add_findings(const struct evd_synthesis_result *result, struct 
     const struct evd_text cause = outside->data == NULL ? outside->problem : EVD_TEXT("Its data have changed.");
     struct evd_checklist_case observed = {.kind = EVD_CHECKLIST_OUTDATED_OUTSIDE_RESULT,
                                           .analysis = result->synthesis->id,
-                                          .detail =
-                                              evd_text_print(checks->scratch, EVD_TEXT_FMT ": " EVD_TEXT_FMT,
-                                                             EVD_TEXT_ARG(result->summary->name), EVD_TEXT_ARG(cause))};
+                                          .heading = result->summary->name,
+                                          .detail = cause};
     if (outside->data != NULL) evd_checklist_add_fact(&observed.facts, evd_uuid_part(&outside->data->id));
     evd_checklist_add(checks->checklist, observed);
 }

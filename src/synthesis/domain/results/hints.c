@@ -14,10 +14,20 @@ static const double SMALL_SD_FACTOR = 3, UNEQUAL_FACTOR = 5, LARGE_SMD = 3;
 static const double OUTLYING_Z = 4, FITTING_Z = 2;
 static const double MAD_TO_SD = 1.4826;
 
+const char *evd_hint_code(enum evd_hint hint) {
+    static const char *const codes[] = {
+        "",
+#define EVD_HINT(enumerator, code, sentence) (code),
+#include "evidenced/synthesis/domain/results/hints.def"
+#undef EVD_HINT
+    };
+    return codes[hint];
+}
+
 const char *evd_hint_sentence(enum evd_hint hint) {
     static const char *const sentences[] = {
         "",
-#define EVD_HINT(enumerator, sentence) (sentence),
+#define EVD_HINT(enumerator, code, sentence) (sentence),
 #include "evidenced/synthesis/domain/results/hints.def"
 #undef EVD_HINT
     };

@@ -1,5 +1,6 @@
 #include "synthesis/domain/selection/unclear_names.h"
 
+#include "evidenced/domain/overview/checklist.h"
 #include "evidenced/synthesis/domain/wording/names.h"
 #include "synthesis/domain/analysis/risk.h"
 #include "synthesis/domain/selection/judged.h"
@@ -17,13 +18,20 @@ struct search {
     struct evd_arena *arena;
 };
 
-static void add(const struct search *search, evd_uuid study, struct evd_text text) {
+static void add(const struct search *search, evd_uuid study, const char *cause, evd_uuid subjects,
+                struct evd_text text) {
     struct evd_analysis_result *view = search->view;
     if (view->unclear_names.count == 0)
         view->unclear_names.items = EVD_NEW_ARRAY(search->arena, struct evd_unclear_name, MOST_NAMES);
     if (view->unclear_names.count < MOST_NAMES)
         view->unclear_names.items[view->unclear_names.count++] =
-            (struct evd_unclear_name){.study = study, .text = text};
+            (struct evd_unclear_name){.study = study, .text = text, .cause = cause, .subjects = subjects};
+}
+
+static evd_uuid both(evd_uuid a, evd_uuid b) {
+    evd_uuid digest = evd_checklist_fact(evd_uuid_part(&a));
+    evd_checklist_add_id(&digest, b);
+    return digest;
 }
 
 static bool is_of_outcome(const struct search *search, const struct evd_study_data *study,
@@ -65,7 +73,7 @@ static void check_control(const struct search *search, const struct evd_study_da
     if (control == NULL || !evd_uuid_is_nil(evd_study_arm_assignment(&search->rules->arms, study->id, control)->study))
         return;
     evd_name_list_add(opposed, study->label, search->arena);
-    add(search, study->id,
+    add(search, study->id, "opposedControl", control->identity.key,
         evd_text_print(search->arena,
                        "Its control, " QUOTED ", is grouped opposite the controls of the other studies. If that is "
                        "wrong, add exceptions for this study where the arms are grouped.",
@@ -81,7 +89,7 @@ static void check_renamed_arms(const struct search *search, const struct evd_stu
         if (own == NULL || named == NULL || !evd_uuid_is_nil(own->key) ||
             evd_text_equal(own->intervention, named->intervention))
             continue;
-        add(search, study->id,
+        add(search, study->id, "renamedArm", arm->identity.key,
             evd_text_print(search->arena,
                            "The arm " QUOTED " keeps the intervention that it had as " QUOTED
                            ", although its new name has another. Check it where the arms are grouped.",
@@ -115,7 +123,7 @@ static void check_everybody(const struct search *search, const struct evd_study_
         if (!evd_subgroup_means_everybody(name) || !evd_term_is_empty(evd_analysis_participants(search->rules, each)) ||
             !may_be_part(search, study, each, name))
             continue;
-        add(search, study->id,
+        add(search, study->id, "readAsEverybody", evd_name_key(name, search->arena),
             evd_text_print(search->arena,
                            QUOTED " is read as everybody, but the other subgroups do not add up to it. If it is a "
                                   "subgroup, list it in the analysis.",
@@ -135,7 +143,7 @@ static void check_baseline(const struct search *search, const struct evd_study_d
         found = each;
     }
     if (found == NULL) return;
-    add(search, study->id,
+    add(search, study->id, "readAsBaseline", both(found->outcome.key, found->time.key),
         evd_text_print(search->arena,
                        "Reports " QUOTED " only at " QUOTED
                        ", which is read as a baseline. If it is a result, add that time to the analysis.",
@@ -178,7 +186,8 @@ static void check_joined_descriptions(const struct search *search, const struct 
         for (size_t at = 0; at < study->arm_count && !is_joined(value); at++)
             value = evd_trait_at(study->arms[at].traits, i).name;
         if (is_joined(value) && (has_numbered_time || is_used(search->rules->definition, question->id)))
-            add(search, study->id,
+            add(search, study->id, "joinedDescription",
+                both(evd_checklist_fact(question->id), evd_checklist_fact(value)),
                 evd_text_print(search->arena,
                                "Has the one answer " QUOTED " to " QUOTED
                                " for all its results. If its rows differ in the file, import the file again, so that "
@@ -188,7 +197,7 @@ static void check_joined_descriptions(const struct search *search, const struct 
     }
 }
 
-/* In a fixed order, because an accepted finding is tied to its words. */
+/* In a fixed order, because a finding's old id is tied to its words. */
 static const char *both_names(struct evd_text a, struct evd_text b, struct evd_arena *arena) {
     const struct evd_text first = evd_text_compare(a, b) < 0 ? a : b, second = evd_text_compare(a, b) < 0 ? b : a;
     return evd_text_print(arena, QUOTED " and " QUOTED, EVD_TEXT_ARG(first), EVD_TEXT_ARG(second)).bytes;
@@ -200,7 +209,7 @@ static void check_spellings(const struct search *search, const struct evd_analys
         for (const struct evd_subgroup *b = a + 1; b < end && search->view->unclear_names.count < MOST_NAMES; b++)
             if ((a->listed == EVD_NOT_LISTED || b->listed == EVD_NOT_LISTED) &&
                 evd_names_differ_by_slip(a->term.name, b->term.name))
-                add(search, evd_uuid_nil(),
+                add(search, evd_uuid_nil(), "similarSubgroups", both(a->term.key, b->term.key),
                     evd_text_print(search->arena,
                                    "%s are separate subgroups. If one is a misspelling, correct it, or list one "
                                    "subgroup that includes both.",
@@ -224,7 +233,7 @@ static void check_repeated_studies(const struct search *search, const struct evd
     for (const struct evd_meta_row *a = rows->items; a < end; a++)
         for (const struct evd_meta_row *b = a + 1; b < end && evd_uuid_equal(a->study_id, b->study_id); b++) {
             if (!may_be_same_people(a, b)) continue;
-            add(search, evd_uuid_nil(),
+            add(search, evd_uuid_nil(), "studyCountedTwice", a->study_id,
                 evd_text_print(search->arena,
                                "The total counts a study under both %s. If these are results of the same groups, such "
                                "as at two times, pool only within subgroups.",
@@ -280,6 +289,11 @@ static bool names_nothing(const struct search *search, const struct evd_study_da
     return true;
 }
 
+static evd_uuid judged_key(const struct evd_appraised_result *row) {
+    return row->outcome_count == 0 ? evd_checklist_fact(row->name)
+                                   : both(row->outcomes[0].id, evd_checklist_fact(row->outcomes[0].rest));
+}
+
 static void check_judgements(const struct search *search, const struct evd_form_data *bias_form,
                              const struct evd_study_data *study) {
     const struct evd_study_data *judged = bias_form == NULL ? NULL : evd_uuid_map_get(&bias_form->by_study, study->id);
@@ -293,13 +307,13 @@ static void check_judgements(const struct search *search, const struct evd_form_
                         !evd_risk_of(search->rules, bias_form, study->id, (struct evd_candidates){0}).is_appraised);
         evd_arena_rewind(search->arena, mark);
         if (is_lost)
-            add(search, study->id,
+            add(search, study->id, "judgementOfNothing", judged_key(row),
                 evd_text_print(search->arena,
                                "The judgement for " QUOTED " names none of this study's results. Correct its name, or "
                                "tick it among the judgements when you edit the analysis.",
                                EVD_TEXT_ARG(row->name)));
         else if (is_own && row->is_doubtful)
-            add(search, study->id,
+            add(search, study->id, "doubtfulJudgement", judged_key(row),
                 evd_text_print(search->arena,
                                "The judgement that is read as " QUOTED
                                " was typed under a name that two outcomes have had. Check that it is of this one.",
@@ -312,7 +326,7 @@ static void check_judgements(const struct search *search, const struct evd_form_
 static void check_exclusion(const struct search *search, evd_uuid study, const struct evd_study_exclusion *exclusion) {
     assert(exclusion != NULL);
     if (exclusion->is_own) return;
-    add(search, study,
+    add(search, study, "exclusionOfAnother", study,
         EVD_TEXT("Is left out, because it was linked or merged with a report that this analysis leaves out. If that is "
                  "wrong, put it back."));
 }
@@ -322,7 +336,7 @@ static void check_exclusion(const struct search *search, evd_uuid study, const s
 static void check_typed_outcomes(const struct search *search, const struct evd_study_data *study) {
     for (const struct evd_study_result *each = study->results; each < study->results + study->result_count; each++) {
         if (!each->is_doubtful || !is_of_outcome(search, study, each)) continue;
-        add(search, study->id,
+        add(search, study->id, "doubtfulOutcome", each->outcome.key,
             evd_text_print(search->arena,
                            "A result was typed under a name that two outcomes have had. It is read as " QUOTED
                            ". Pick its outcome from the list.",
@@ -338,7 +352,7 @@ static void check_plan(const struct search *search, struct evd_doubtful_names do
         const struct evd_term meant = {each->meant->label, each->meant->id};
         if (is_own ||
             (evd_uuid_is_nil(each->analysis) && evd_analysis_has_outcome(search->rules, evd_uuid_nil(), meant)))
-            add(search, evd_uuid_nil(),
+            add(search, evd_uuid_nil(), "doubtfulName", both(meant.key, each->analysis),
                 evd_text_print(search->arena,
                                "%s was saved with the name " QUOTED
                                ", which has had two meanings. It is read as " QUOTED ". Check that, and save it again.",

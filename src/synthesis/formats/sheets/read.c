@@ -299,9 +299,7 @@ static void report_recipes(struct evd_sheet_reader *reader) {
 static bool read_sent_recipes(struct evd_sheet_reader *reader) {
     enum { SHOWN_BYTES = 100 };
     const struct evd_review_file *file = reader->file;
-    struct evd_text fault;
-    if (!evd_recipes_read(file, reader->arena, &reader->recipes, &fault))
-        return evd_source_failf(reader->source, EVD_ERROR_UNUSABLE_COLUMN, EVD_TEXT_FMT, EVD_TEXT_ARG(fault));
+    if (!evd_recipes_read(file, reader->arena, &reader->recipes, reader->source)) return false;
     for (size_t i = 0; i < file->choice_count; i++)
         if (evd_choice_is_about_columns(&file->choices[i]))
             return evd_source_failf(reader->source, EVD_ERROR_UNUSABLE_COLUMN,

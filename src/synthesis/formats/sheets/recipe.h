@@ -8,6 +8,7 @@
 
 #include "evidenced/base/buffer.h"
 #include "evidenced/synthesis/formats/input/imported_review.h"
+#include "formats/input/source.h"
 #include "synthesis/formats/sheets/cell.h"
 
 enum { EVD_SHEET_GROUPS = 12 }; /* arms in a row */
@@ -165,9 +166,9 @@ static inline const struct evd_recipe_slots *evd_recipe_slots_at(const struct ev
 /** Set `ret_roles[column]` for each column in a slot. A number's role wins over others. */
 void evd_recipe_mark_columns(const struct evd_recipe *recipe, enum evd_column_role *ret_roles);
 
-/* recipe_read.c: the file's recipes. False and *ret_fault, a sentence that names the member, if one is wrong. */
+/* recipe_read.c: the file's recipes. False if one is wrong, and then the source has the refusal. */
 bool evd_recipes_read(const struct evd_review_file *file, struct evd_arena *arena, struct evd_recipes *ret_recipes,
-                      struct evd_text *ret_fault);
+                      struct evd_source *source);
 
 /* recipe_check.c */
 

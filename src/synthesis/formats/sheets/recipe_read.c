@@ -14,7 +14,7 @@ enum { SHOWN_BYTES = 40, TEXT_BYTES = 1000 };
 struct reading {
     const struct evd_review_file *file;
     struct evd_arena *arena;
-    struct evd_text fault;
+    struct evd_text path, fault;
 };
 
 /* A value, and where it is: "recipes[0].slots.study". */
@@ -24,7 +24,8 @@ struct member {
 };
 
 static bool fail(struct reading *reading, struct member member, const char *fault) {
-    reading->fault = evd_text_print(reading->arena, EVD_TEXT_FMT ": %s.", EVD_TEXT_ARG(member.path), fault);
+    reading->path = member.path;
+    reading->fault = evd_text_print(reading->arena, "%s.", fault);
     return false;
 }
 
@@ -282,7 +283,7 @@ static bool read_recipe(struct reading *reading, struct member object, struct ev
 }
 
 bool evd_recipes_read(const struct evd_review_file *file, struct evd_arena *arena, struct evd_recipes *ret_recipes,
-                      struct evd_text *ret_fault) {
+                      struct evd_source *source) {
     struct reading reading = {.file = file, .arena = arena};
     /* jansson's iterators take no const object, but change nothing. */
     const struct member list = {(json_t *)(uintptr_t)file->recipes, EVD_TEXT("recipes")};
@@ -294,9 +295,6 @@ bool evd_recipes_read(const struct evd_review_file *file, struct evd_arena *aren
         recipes.items[i]->number = i;
         is_read = read_recipe(&reading, item_of(&reading, list, i), recipes.items[i]);
     }
-    if (is_read)
-        *ret_recipes = recipes;
-    else
-        *ret_fault = reading.fault;
-    return is_read;
+    if (is_read) *ret_recipes = recipes;
+    return is_read || evd_source_fail_recipe(source, reading.path, reading.fault);
 }

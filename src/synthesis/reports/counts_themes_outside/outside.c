@@ -212,6 +212,7 @@ static struct evd_outcome read_figure(const struct evd_synthesis_reading *readin
     struct evd_reader_scope scope = evd_reader_scope_begin(reading->call);
     const struct evd_picture *picture = picture_of(reading);
     bool is_stored = picture != NULL;
+    result->outside->lacks_room = is_stored && !has_room(reading, picture->bytes.size_bytes);
     if (is_stored) result->outside->figure_left_out = reason_to_leave_out(reading, picture);
     if (is_stored && result->outside->figure_left_out.size_bytes == 0) {
         reading->figures->shown_bytes += picture->bytes.size_bytes;

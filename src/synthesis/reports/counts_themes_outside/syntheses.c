@@ -180,12 +180,11 @@ static void note_failure(const struct evd_synthesis_summary *summary, struct evd
                          struct evd_checks *checks) {
     const struct evd_text cause =
         outcome.detail.size_bytes > 0 ? outcome.detail : EVD_TEXT("Its stored data are damaged.");
-    evd_checklist_add(
-        checks->checklist,
-        (struct evd_checklist_case){.kind = EVD_CHECKLIST_SYNTHESIS_WITHOUT_RESULT,
-                                    .analysis = summary->id,
-                                    .detail = evd_text_print(checks->scratch, EVD_TEXT_FMT ": " EVD_TEXT_FMT,
-                                                             EVD_TEXT_ARG(summary->name), EVD_TEXT_ARG(cause))});
+    evd_checklist_add(checks->checklist, (struct evd_checklist_case){.kind = EVD_CHECKLIST_SYNTHESIS_WITHOUT_RESULT,
+                                                                     .analysis = summary->id,
+                                                                     .cause = evd_outcome_entry_of(outcome.code)->name,
+                                                                     .heading = summary->name,
+                                                                     .detail = cause});
 }
 
 void evd_report_syntheses_check(const struct evd_report *report, struct evd_checks *checks) {

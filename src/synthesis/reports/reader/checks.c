@@ -3,9 +3,11 @@
 
 #include "evidenced/domain/references/duplicate.h"
 #include "evidenced/domain/stages/summary.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/synthesis/domain/checks/analyses.h"
 #include "evidenced/synthesis/domain/checks/project.h"
 #include "evidenced/synthesis/domain/checks/ratings.h"
+#include "evidenced/workflow/dismissals.h"
 #include "evidenced/workflow/doubtful_merges.h"
 #include "evidenced/workflow/duplicate_search.h"
 #include "evidenced/workflow/merge.h"
@@ -200,17 +202,21 @@ static struct evd_uuid_map read_named(struct evd_call *call, struct evd_report_c
 
 static struct evd_review_finding show_finding(const struct evd_uuid_map *shown, const struct evd_checklist_entry *kind,
                                               const struct evd_checklist_finding *finding, struct evd_arena *arena) {
-    struct evd_review_finding view = {.id = finding->id,
-                                      .kind = evd_text_from(kind->name),
-                                      .title = evd_text_from(kind->title),
-                                      .effect = evd_text_from(kind->effect),
-                                      .detail = finding->detail,
-                                      .stage = finding->stage,
-                                      .form = finding->form,
-                                      .analysis = finding->analysis,
-                                      .study_count = finding->study_count,
-                                      .studies.items =
-                                          EVD_NEW_ARRAY(arena, struct evd_finding_study, finding->studies.count)};
+    struct evd_review_finding view = {
+        .id = finding->ids.old_id,
+        .key = finding->ids.key,
+        .cause = finding->cause == NULL ? ((struct evd_text){0}) : evd_text_from(finding->cause),
+        .kind = evd_text_from(kind->name),
+        .title = evd_text_from(kind->title),
+        .effect = evd_text_from(kind->effect),
+        .detail = finding->detail,
+        .explanation = finding->explanation,
+        .outcome = finding->outcome,
+        .stage = finding->stage,
+        .form = finding->form,
+        .analysis = finding->analysis,
+        .study_count = finding->study_count,
+        .studies.items = EVD_NEW_ARRAY(arena, struct evd_finding_study, finding->studies.count)};
     for (size_t i = 0; i < finding->studies.count; i++) {
         const struct evd_finding_study *study = evd_uuid_map_get(shown, finding->studies.items[i]);
         if (study != NULL) view.studies.items[view.studies.count++] = *study; /* NULL: added after the cut */
@@ -225,21 +231,22 @@ static struct evd_acceptance_view *show_acceptance(const struct evd_finding_acce
     return evd_arena_copy(arena, &view, sizeof view);
 }
 
+/* Each finding comes with its old id, and gets the id by which a request dismisses or reopens it. */
 static void read_acceptances(struct evd_call *call, struct evd_review_checks *view) {
-    _Static_assert(EVD_CHECKLIST_KINDS * (EVD_MOST_FINDINGS_OF_KIND + 1) < EVD_LIMIT_READ_KEYS, "one fetch");
-    const struct evd_finding_acceptance **stored =
-        EVD_NEW_ARRAY(evd_call_arena(call), const struct evd_finding_acceptance *, view->findings.count);
+    struct evd_finding_ids *ids = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_finding_ids, view->findings.count);
     for (size_t i = 0; i < view->findings.count; i++)
-        EVD_WANT(call, FINDING_ACCEPTANCE, evd_acceptance_id(call->ids.project, view->findings.items[i].id),
-                 &stored[i]);
-    evd_reader_fetch(call);
+        ids[i] = (struct evd_finding_ids){.key = view->findings.items[i].key, .old_id = view->findings.items[i].id};
+    const struct evd_dismissal *dismissals = evd_dismissals_read(call, ids, view->findings.count);
     for (size_t i = 0; i < view->findings.count; i++) {
+        struct evd_review_finding *finding = &view->findings.items[i];
         /* Only a confirmation settles an outdated rating. */
-        if (evd_text_equal(view->findings.items[i].kind,
-                           evd_text_from(evd_checklist_kinds[EVD_CHECKLIST_OUTDATED_RATING].name)))
-            stored[i] = NULL;
-        view->findings.items[i].accepted = show_acceptance(stored[i], evd_call_arena(call));
-        view->open_count += stored[i] == NULL;
+        if (!evd_text_equal(finding->kind, evd_text_from(evd_checklist_kinds[EVD_CHECKLIST_OUTDATED_RATING].name)))
+            finding->accepted = show_acceptance(dismissals[i].acceptance, evd_call_arena(call));
+        if (finding->accepted != NULL)
+            finding->id = dismissals[i].id;
+        else if (evd_call_level(call) >= EVD_LEVEL_FINDING_KEYS)
+            finding->id = finding->key;
+        view->open_count += finding->accepted == NULL;
     }
 }
 
@@ -269,7 +276,7 @@ static size_t count_cited(const struct evd_report *report) {
 struct evd_review_checks evd_report_findings(struct evd_call *call, const struct evd_report *report) {
     struct evd_report_checks *reading = report->checks;
     assert(reading != NULL);
-    const struct evd_checklist *checklist = reading->checks.checklist;
+    struct evd_checklist *checklist = reading->checks.checklist;
     evd_check_unsearched(&reading->checks, reading->unsearched);
     evd_study_checks_finish(&reading->studies);
     const bool has_finals = (report->request.parts & EVD_REPORT_FINAL_RESULTS) != 0;
@@ -281,6 +288,7 @@ struct evd_review_checks evd_report_findings(struct evd_call *call, const struct
     check_ratings(call, report);
     evd_report_syntheses_check(report, &reading->checks);
     evd_check_flow(&reading->checks, report->counted.flow);
+    evd_checklist_finish(checklist);
     const struct evd_uuid_map shown = read_named(call, reading);
     size_t count = 0;
     for (size_t kind = 0; kind < EVD_CHECKLIST_KINDS; kind++)

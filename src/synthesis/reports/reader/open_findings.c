@@ -41,7 +41,7 @@ struct evd_outcome evd_open_findings_read(struct evd_call *call, const struct ev
     for (size_t kind = 0; kind < EVD_CHECKLIST_KINDS; kind++)
         for (size_t i = 0; i < checklist->counts[kind]; i++, at++) {
             const struct evd_checklist_finding *finding = checklist->findings[kind][i];
-            assert(at < checks.findings.count && evd_uuid_equal(checks.findings.items[at].id, finding->id));
+            assert(at < checks.findings.count && evd_uuid_equal(checks.findings.items[at].key, finding->ids.key));
             if (checks.findings.items[at].accepted != NULL) continue;
             items[count++] = (struct evd_open_finding){
                 .kind = (enum evd_checklist_kind)kind, .form = finding->form, .waits_for = finding->waits_for};

@@ -267,7 +267,7 @@ static struct evd_outcome read_requested(struct evd_call *call, struct compariso
     if (later->flow == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);
     comparison->after.stamp = evd_version_cut(later);
     if (comparison->after.stamp < evd_version_cut(comparison->before.version))
-        return evd_flow_malformed(call, &evd_parameter_to, "`to` must be the later of the two versions.");
+        return evd_flow_malformed(call, &evd_parameter_to, "The second version must be the later one.");
     return compare(comparison, ret_changes);
 }
 

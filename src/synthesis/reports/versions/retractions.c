@@ -16,6 +16,7 @@
 #include "evidenced/synthesis/formats/references/citation.h"
 #include "evidenced/synthesis/reports/versions/version.h"
 #include "evidenced/workflow/batch.h"
+#include "evidenced/workflow/dismissals.h"
 #include "evidenced/workflow/history.h"
 #include "evidenced/workflow/merge.h"
 
@@ -49,14 +50,16 @@ struct evd_retraction_coverage evd_retraction_coverage_read(struct evd_call *cal
 
 bool evd_retraction_match_is_dismissed(struct evd_call *call, evd_uuid study, const struct evd_retraction_match *match,
                                        evd_stamp stamp) {
-    const struct evd_finding_acceptance *acceptance, *reopened;
+    const struct evd_finding_acceptance *by_key, *by_old_id;
     if (match == NULL) return false;
-    const evd_uuid id =
-        evd_acceptance_id(call->ids.project, evd_retraction_match_finding(study, match, evd_call_arena(call)));
-    EVD_WANT(call, FINDING_ACCEPTANCE, id, &acceptance);
-    EVD_WANT(call, FINDING_ACCEPTANCE, evd_reopened_acceptance_id(call->ids.project, id), &reopened);
-    evd_reader_fetch(call);
-    return evd_finding_was_accepted(acceptance, reopened, stamp);
+    const evd_uuid project = call->ids.project;
+    const struct evd_finding_ids ids = evd_retraction_match_finding(study, match, evd_call_arena(call));
+    EVD_WANT(call, FINDING_ACCEPTANCE, evd_reopened_acceptance_id(project, evd_acceptance_id(project, ids.key)),
+             &by_key);
+    EVD_WANT(call, FINDING_ACCEPTANCE, evd_reopened_acceptance_id(project, evd_acceptance_id(project, ids.old_id)),
+             &by_old_id);
+    const struct evd_finding_acceptance *acceptance = evd_dismissals_read(call, &ids, 1)->acceptance;
+    return evd_finding_was_accepted(acceptance, by_key, stamp) || evd_finding_was_accepted(NULL, by_old_id, stamp);
 }
 
 /* The study of which this was a retracted report at the cut, and neither excluded nor removed. Else nil. */

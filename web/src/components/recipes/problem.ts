@@ -1,13 +1,16 @@
 // The daemon's refusal of a recipe, in the words of the screen.
-import type { Recipe } from '@evidenced/client';
+import type { Recipe, Schemas } from '@evidenced/client';
 import { armName, hasSlot, textOf } from './recipe';
 import { slotName, VALUES } from './slots';
 
 export type RecipeProblem = { recipe: number; sentence: string };
 
-/** `detail` is such as "recipes[0].arms[1]: a mean needs `sd`." Undefined if it names no recipe. */
-export function recipeProblem(detail: string, recipes: Recipe[]): RecipeProblem | undefined {
-  const [, index, path = '', text = ''] = /^`?recipes\[(\d+)\]([^\s:`]*)`?:? (.*)$/s.exec(detail) ?? [];
+type Refusal = Pick<Schemas['Malformed'], 'recipePath' | 'explanation'>;
+
+/** Undefined if the refusal names no recipe. */
+export function recipeProblem(refusal: Refusal | null, recipes: Recipe[]): RecipeProblem | undefined {
+  const { recipePath = '', explanation: text = '' } = refusal ?? {};
+  const [, index, path = ''] = /^recipes\[(\d+)\](.*)$/s.exec(recipePath) ?? [];
   const recipe = recipes[Number(index)];
   if (!recipe) return undefined;
   if (textOf(recipe.slots?.['score']) === 'baseline' && !hasSlot(recipe, ...VALUES))

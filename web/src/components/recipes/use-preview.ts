@@ -83,7 +83,7 @@ export function usePreview<R extends Report>(file: File | undefined, read: Read<
     setState((now) => ({ ...now, choices: edit(now.choices), earlier: [...now.earlier, now.choices] }));
   const error = isAnswered ? loaded.error : undefined;
   const recipes = choices.recipes ?? report?.recipes ?? [];
-  const problem = recipeProblem(problemOf(loaded?.error, 'Malformed')?.detail ?? '', recipes);
+  const problem = recipeProblem(problemOf(loaded?.error, 'Malformed'), recipes);
 
   return {
     /** The last that could be read, which may be of earlier choices. */

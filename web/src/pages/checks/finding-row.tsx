@@ -17,7 +17,7 @@ export function FindingRow({ finding }: { finding: FoldedFinding }) {
   const { api, link, stages, hasRole, archived } = useProject();
   const members = useMembers();
   const [isAsking, setAsking] = useState(false);
-  const { id: findingId, accepted, analysisCount } = finding;
+  const { id: findingId, key, accepted, analysisCount } = finding;
   const stage = stages.find(({ id, formId }) => (finding.formId ? formId === finding.formId : id === finding.stageId));
   const remedy = accepted ? undefined : remedyOf(finding, stage?.id);
   const mayDecide = hasRole('admin') && !archived && isAcceptable(finding) && !analysisCount;
@@ -45,7 +45,7 @@ export function FindingRow({ finding }: { finding: FoldedFinding }) {
         </a>
       )}
       {mayDecide && !accepted && confirmation && (
-        <Button onClick={() => api.post('/checks/accept', {}, { findingId, reason: confirmation.reason })}>
+        <Button onClick={() => api.post('/checks/accept', {}, { findingId, key, reason: confirmation.reason })}>
           {confirmation.label}
         </Button>
       )}
@@ -62,7 +62,7 @@ export function FindingRow({ finding }: { finding: FoldedFinding }) {
           title="Dismiss this problem"
           about="Dismissing changes no result. The problem opens again if its facts change."
           submit="Dismiss it"
-          onSubmit={(reason) => api.post('/checks/accept', {}, { findingId, reason })}
+          onSubmit={(reason) => api.post('/checks/accept', {}, { findingId, key, reason })}
           onClose={() => setAsking(false)}
         />
       )}

@@ -1,6 +1,6 @@
 import type { Schemas } from '@evidenced/client';
-import { plainWords, sentenceOf } from '../../api/refusals';
-import { namesSheet, rowName } from '../../rules/sheet-rows';
+import { sentenceOf } from '../../api/refusals';
+import { rowName } from '../../rules/sheet-rows';
 
 type Problem = Schemas['BulkProblem'];
 
@@ -9,12 +9,12 @@ function sentence({ code, message }: Problem): string {
     return 'This decision is not understood. Give the meaning of each code, or choose the other list.';
   return code === 'unmappedReviewer' || code === 'unmatchedRow' || code === 'notActiveMember'
     ? (sentenceOf(code) ?? message)
-    : plainWords(message);
+    : message;
 }
 
 /** Why a row cannot be loaded. */
 export function LoadProblem({ problem }: { problem: Problem }) {
-  if (namesSheet(problem.message)) return <p class="error">{plainWords(problem.message)}</p>;
+  if (problem.sheet) return <p class="error">{problem.message}</p>;
   return (
     <p class="error">
       {rowName(problem.row)}

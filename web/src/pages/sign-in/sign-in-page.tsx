@@ -1,5 +1,4 @@
 import { useLocation } from 'wouter-preact';
-import { Failure } from '../../api/project-api';
 import { hasLinks } from '../../api/auth';
 import { ErrorNote } from '../../ui/layout';
 import { Invitation } from './invitation';
@@ -11,18 +10,13 @@ const LEADS: Record<string, string> = {
   'confirm-address': 'To confirm your address, open this link in a browser where you are signed in.',
 };
 
-/** Signing in again does not help a disabled person, so the server's own words are shown. */
-function messageOf({ result, message }: Failure): string {
-  return result.detail?.includes('is disabled') ? result.detail : message;
-}
-
 export function SignInPage({ error }: { error: unknown }) {
   const [, section = '', project = '', secret = ''] = useLocation()[0].split('/');
   const signsUp = section === 'join' && hasLinks();
   const lead = signsUp ? undefined : LEADS[section];
   return (
     <Welcome title="Welcome to evidenced" lead={lead ?? 'Screen, extract and write up a systematic review together.'}>
-      <ErrorNote error={error instanceof Failure ? messageOf(error) : error} />
+      <ErrorNote error={error} />
       {signsUp ? <Invitation key={secret} project={project} secret={secret} /> : <SignInCard />}
     </Welcome>
   );

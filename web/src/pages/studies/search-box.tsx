@@ -1,3 +1,4 @@
+import type { Schemas } from '@evidenced/client';
 import { useEffect, useRef } from 'preact/hooks';
 import { problemOf } from '../../api/project-api';
 import { Button, Form, textOf } from '../../ui/controls';
@@ -17,24 +18,25 @@ const EXAMPLES = {
   'Lund et al. 2020': 'A citation. A whole title, reference, DOI or PubMed ID works too',
 };
 
-/** The server's sentence about a query that it cannot read. */
-export function syntaxErrorOf(error: unknown): string | undefined {
+type Malformed = Schemas['Malformed'];
+
+/** The server's refusal of a query that it cannot read. */
+export function syntaxErrorOf(error: unknown): Malformed | undefined {
   const problem = problemOf(error, 'Malformed');
-  return problem?.parameter === 'query' ? problem.detail : undefined;
+  return problem?.parameter === 'query' ? problem : undefined;
 }
 
-function selectCulprit(input: HTMLInputElement, error: string): void {
-  const [, position, culprit = ''] = /At character (\d+): (?:“(.*?)”)?/.exec(error) ?? [];
+function selectCulprit(input: HTMLInputElement, { position, length = 0 }: Malformed): void {
   if (!position) return;
-  const start = [...input.value].slice(0, Number(position) - 1).join('').length;
+  const unitsBefore = (characters: number) => [...input.value].slice(0, characters).join('').length;
   input.focus();
-  input.setSelectionRange(start, start + culprit.length);
+  input.setSelectionRange(unitsBefore(position - 1), unitsBefore(position - 1 + length));
 }
 
 /** For a pasted title, whose punctuation and small words are no operators. */
 const asPhrase = (text: string): string => `"${text.replace(/[^\p{L}\p{M}\p{N}]+/gu, ' ').trim()}"`;
 
-type Props = { query?: string; error?: string; onSearch: (query: string) => void };
+type Props = { query?: string; error?: Malformed; onSearch: (query: string) => void };
 
 export function SearchBox({ query = '', error, onSearch }: Props) {
   const input = useRef<HTMLInputElement>(null);
@@ -58,7 +60,7 @@ export function SearchBox({ query = '', error, onSearch }: Props) {
       </Form>
       {error && (
         <Note tone="bad">
-          <span class="grow">{error}</span>
+          <span class="grow">{error.detail}</span>
           <Button onClick={() => onSearch(asPhrase(query))}>Find it as one phrase</Button>
         </Note>
       )}

@@ -27,6 +27,6 @@ void evd_comparison_checks_add(struct evd_comparison_checks *comparisons, struct
 
 /** An outcome that has a stored analysis gets no finding: a person has said what to pool. */
 void evd_comparison_checks_finish(const struct evd_comparison_checks *comparisons, struct evd_checks *checks,
-                                  evd_uuid form, const struct evd_analysed *analysed);
+                                  const struct evd_result_form *form, const struct evd_analysed *analysed);
 
 #endif

@@ -20,8 +20,8 @@ void evd_retraction_checks_add_merged(struct evd_retraction_checks *retractions,
 void evd_retraction_checks_add_citation(struct evd_retraction_checks *retractions, const struct evd_citation *citation);
 void evd_retraction_checks_finish(struct evd_retraction_checks *retractions);
 
-/** The id of the finding about a study that may be retracted. */
-evd_uuid evd_retraction_match_finding(evd_uuid study, const struct evd_retraction_match *match,
-                                      struct evd_arena *scratch);
+/** Of the finding about a study that may be retracted. */
+struct evd_finding_ids evd_retraction_match_finding(evd_uuid study, const struct evd_retraction_match *match,
+                                                    struct evd_arena *scratch);
 
 #endif

@@ -11,13 +11,15 @@
 
 enum evd_hint {
     EVD_NO_HINT,
-#define EVD_HINT(enumerator, sentence) EVD_HINT_##enumerator,
+#define EVD_HINT(enumerator, ...) EVD_HINT_##enumerator,
 #include "evidenced/synthesis/domain/results/hints.def"
 #undef EVD_HINT
 };
 
 /** The likely slip, and what to look for in the paper. Static. */
 const char *evd_hint_sentence(enum evd_hint hint);
+/** `quoteSaysSe`, … Static, and never renamed, because it is part of a finding's key. */
+const char *evd_hint_code(enum evd_hint hint);
 
 /** What one usable result shows by itself: against its quotes and its printed percentage, and against its own interval.
  */

@@ -161,10 +161,8 @@ void evd_methods_add_selection_gaps(const struct evd_methods *methods, struct ev
     evd_prose_counted_gap(builder, EVD_PLACE_OVERVIEW, "Records still await a decision", evd_methods_awaiting(methods),
                           "These numbers will change.");
     bool needs_repair = false;
-    for (size_t i = 0; i < methods->flow->warnings.count; i++) {
-        const struct evd_text warning = methods->flow->warnings.items[i];
-        needs_repair |= !evd_flow_warning_is_of_update(warning) && !evd_flow_warning_is_of_kept_records(warning);
-    }
+    for (size_t i = 0; i < methods->flow->warnings.count; i++)
+        needs_repair |= evd_flow_warning_kind(methods->flow, i) == EVD_WARNS_OF_ERROR;
     if (needs_repair) evd_builder_gap(builder, EVD_PLACE_FLOW, "The flow diagram has warnings. Resolve them. ");
 }
 

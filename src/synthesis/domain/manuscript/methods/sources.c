@@ -174,7 +174,7 @@ static void add_gaps(struct sources sources, enum evd_methods_style style, struc
 
 static void ask_about_kept_records(const struct evd_flow *flow, struct evd_builder *builder) {
     for (size_t i = 0; i < flow->warnings.count; i++)
-        if (evd_flow_warning_is_of_kept_records(flow->warnings.items[i]))
+        if (evd_flow_warning_kind(flow, i) == EVD_WARNS_OF_KEPT_RECORDS)
             evd_builder_gap(builder, EVD_PLACE_AUTHORS, EVD_TEXT_FMT " ", EVD_TEXT_ARG(flow->warnings.items[i]));
 }
 

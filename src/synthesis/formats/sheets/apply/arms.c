@@ -17,7 +17,7 @@ static void take_pool(struct evd_sheet_reader *reader, const struct evd_imported
         (stored->measure != given->measure || stored->pools_ratio_of_means != given->pools_ratio_of_means))
         (void)evd_source_failf(reader->source, EVD_ERROR_UNUSABLE_COLUMN,
                                "Two recipes pool “" EVD_TEXT_FMT
-                               "” differently. Give them the same `pool`, or other outcomes.",
+                               "” differently. Give them the same measure, or other outcomes.",
                                EVD_TEXT_ARG(evd_text_cut(given->name, EVD_LIMIT_ID_BYTES)));
     stored->measure = given->measure;
     stored->pools_ratio_of_means = given->pools_ratio_of_means;
@@ -189,7 +189,7 @@ static size_t place_repeat(struct evd_sheet_reader *reader, const struct evd_she
     if (equals(answer, "arms") && has_arms) return study;
     if (is_listed(answer, "arms|experiments")) {
         evd_sheet_reject(reader, place, place->sheet->by_role[EVD_HOLDS_STUDY],
-                         "has this result in an earlier row, and the recipe’s `repeats` does not tell them apart");
+                         "has this result in an earlier row, and the recipe does not tell repeats apart");
         return EVD_IMPORTED_NONE;
     }
     if (!equals(answer, "studies")) {

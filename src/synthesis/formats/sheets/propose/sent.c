@@ -103,18 +103,18 @@ static bool fit_tables(struct evd_sheet_reader *reader, const struct evd_recipe 
         if (is_in_sheet(reader, recipe, table) && table->column_count > widest) widest = table->column_count;
         has_rows |= reads(reader, recipe, table);
     }
-    if (widest == 0)
-        return evd_source_failf(reader->source, EVD_ERROR_UNUSABLE_COLUMN,
-                                "recipes[%zu].sheet: the file has no such sheet, or it is hidden or empty.",
-                                recipe->number);
-    if (!has_rows)
-        return evd_source_failf(reader->source, EVD_ERROR_UNUSABLE_COLUMN,
-                                "recipes[%zu].rows: the sheet has nothing there.", recipe->number);
+    if (widest == 0 || !has_rows)
+        return evd_source_fail_recipe(
+            reader->source,
+            evd_text_print(reader->arena, "recipes[%zu].%s", recipe->number, widest == 0 ? "sheet" : "rows"),
+            widest == 0 ? EVD_TEXT("the file has no such sheet, or it is hidden or empty.")
+                        : EVD_TEXT("the sheet has nothing there."));
     if (width > widest)
-        return evd_source_failf(reader->source, EVD_ERROR_UNUSABLE_COLUMN,
-                                "recipes[%zu].%s: column %s is beyond the sheet, which ends at %s.", recipe->number,
-                                reach.member.bytes, evd_column_letter(width - 1, reader->arena).bytes,
-                                evd_column_letter(widest - 1, reader->arena).bytes);
+        return evd_source_fail_recipe(
+            reader->source, evd_text_print(reader->arena, "recipes[%zu].%s", recipe->number, reach.member.bytes),
+            evd_text_print(reader->arena, "column %s is beyond the sheet, which ends at %s.",
+                           evd_column_letter(width - 1, reader->arena).bytes,
+                           evd_column_letter(widest - 1, reader->arena).bytes));
     for (size_t at = 0; at < reader->sheet_count; at++)
         if (reads(reader, recipe, &reader->sheets[at]) && reader->sheets[at].column_count < width)
             reader->sheets[at].column_count = width;

@@ -98,11 +98,11 @@ START_TEST(an_id_covers_the_cases_beyond_the_limits_in_any_order) {
     const struct evd_checklist_finding *group = last_finding(EVD_CHECKLIST_UNDECIDED, 1, 400);
     ck_assert_int_eq(group->study_count, 400);
     ck_assert_uint_eq(group->studies.count, EVD_MOST_NAMED_STUDIES);
-    ck_assert(evd_uuid_equal(group->id, last_finding(EVD_CHECKLIST_UNDECIDED, 400, 1)->id));
-    ck_assert(!evd_uuid_equal(group->id, last_finding(EVD_CHECKLIST_UNDECIDED, 1, 401)->id));
+    ck_assert(evd_uuid_equal(group->ids.key, last_finding(EVD_CHECKLIST_UNDECIDED, 400, 1)->ids.key));
+    ck_assert(!evd_uuid_equal(group->ids.key, last_finding(EVD_CHECKLIST_UNDECIDED, 1, 401)->ids.key));
     const struct evd_checklist_finding *rest = last_finding(EVD_CHECKLIST_LEFT_OUT, 1, 400);
     ck_assert_int_eq(rest->study_count, 400 - EVD_MOST_FINDINGS_OF_KIND);
-    ck_assert(!evd_uuid_equal(rest->id, last_finding(EVD_CHECKLIST_LEFT_OUT, 1, 401)->id));
+    ck_assert(!evd_uuid_equal(rest->ids.key, last_finding(EVD_CHECKLIST_LEFT_OUT, 1, 401)->ids.key));
     end();
 }
 END_TEST

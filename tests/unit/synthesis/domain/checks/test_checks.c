@@ -40,7 +40,7 @@ START_TEST(a_draft_is_one_finding_for_all_callers_but_only_administrators_see_wh
     const struct evd_checklist_finding *named = check_draft("admin", 9), *blind = check_draft("reconciler", 9);
     ck_assert(evd_text_starts_with(named->detail, EVD_TEXT("Ada changed")));
     ck_assert(evd_text_starts_with(blind->detail, EVD_TEXT("A reviewer changed")));
-    ck_assert(evd_uuid_equal(named->id, blind->id));
+    ck_assert(evd_uuid_equal(named->ids.key, blind->ids.key));
     ck_assert_ptr_null(check_draft("admin", 10));
     end();
 }

@@ -1,0 +1,25 @@
+/*
+ * Finds the dismissals of findings.
+ *
+ * A dismissal is stored under the finding's key. A daemon of release 0.8.0 knows only the old id, and may reopen the
+ * finding by it. So until the activation the dismissal is stored under the old id, and the record under the key only
+ * leads there. A dismissal of an earlier release has no such record, and holds while the old id stays the same.
+ */
+#ifndef EVIDENCED_WORKFLOW_DISMISSALS_H
+#define EVIDENCED_WORKFLOW_DISMISSALS_H
+
+#include "evidenced/domain/overview/checklist.h"
+
+struct evd_call;
+
+struct evd_dismissal {
+    const struct evd_finding_acceptance *acceptance; /* NULL: the finding is open */
+    const struct evd_finding_acceptance *at_key;     /* the same, or one that leads to an old id, or NULL */
+    evd_uuid id;                                     /* that the acceptance is stored under */
+};
+
+/** For a read hook. Returns one for each finding, in the call's arena. */
+const struct evd_dismissal *evd_dismissals_read(struct evd_call *call, const struct evd_finding_ids *findings,
+                                                size_t count);
+
+#endif

@@ -1,0 +1,45 @@
+#include "evidenced/workflow/dismissals.h"
+
+#include "evidenced/runtime/call.h"
+#include "evidenced/runtime/reader.h"
+
+enum { BATCH_FINDINGS = EVD_LIMIT_READ_KEYS / 2 };
+
+static void want(struct evd_call *call, evd_uuid finding, const struct evd_finding_acceptance **ret_record) {
+    EVD_WANT(call, FINDING_ACCEPTANCE, evd_acceptance_id(call->ids.project, finding), ret_record);
+}
+
+static bool leads_on(const struct evd_finding_acceptance *record) {
+    return record != NULL && !evd_uuid_is_nil(record->old_id);
+}
+
+static void read_batch(struct evd_call *call, const struct evd_finding_ids *findings, size_t count,
+                       struct evd_dismissal *found) {
+    bool has_lead = false;
+    for (size_t i = 0; i < count; i++) {
+        found[i].id = findings[i].old_id;
+        want(call, findings[i].key, &found[i].at_key);
+        if (!evd_uuid_equal(findings[i].key, findings[i].old_id)) want(call, findings[i].old_id, &found[i].acceptance);
+    }
+    evd_reader_fetch(call);
+    for (size_t i = 0; i < count; i++) {
+        if (found[i].acceptance != NULL || found[i].at_key == NULL) continue;
+        if (leads_on(found[i].at_key)) {
+            found[i].id = found[i].at_key->old_id;
+            want(call, found[i].id, &found[i].acceptance);
+            has_lead = true;
+        } else {
+            found[i].id = findings[i].key;
+            found[i].acceptance = found[i].at_key;
+        }
+    }
+    if (has_lead) evd_reader_fetch(call);
+}
+
+const struct evd_dismissal *evd_dismissals_read(struct evd_call *call, const struct evd_finding_ids *findings,
+                                                size_t count) {
+    struct evd_dismissal *found = EVD_NEW_ARRAY(evd_call_arena(call), struct evd_dismissal, count);
+    for (size_t at = 0; at < count; at += BATCH_FINDINGS)
+        read_batch(call, findings + at, count - at < BATCH_FINDINGS ? count - at : BATCH_FINDINGS, found + at);
+    return found;
+}
