@@ -58647,7 +58647,7 @@ components:
           type: string
           maxLength: 2000
           x-max-bytes: 2000
-          description: The label of the outcome whose numbers it concerns.
+          description: The label of the outcome, or other table, whose answers it concerns.
         stageId:
           type: string
           format: uuid

@@ -7,6 +7,7 @@ import type { Question } from '../../web/src/rules/tree.js';
 import { Amending } from '../http/support/amending.js';
 import type { Schemas } from '../http/support/caller.js';
 import { Daemon } from '../http/support/daemon.js';
+import { pdf, sha256, upload } from '../http/support/full_texts.js';
 import { approve } from '../http/support/gold.js';
 import { CASES, estimated, means } from '../http/support/pooling.js';
 import { republish } from '../http/support/publishing.js';
@@ -58,9 +59,11 @@ test('a row gets one hint, whose acceptance outlasts other studies', async () =>
   assert.match(hint!.detail!, /^Pain, 12 weeks: Drug 33, SD 1, n 100; Placebo 40, SD 1, n 100\. The SD is far smaller/);
   await body(review.admin.post(`${review.path}/checks/accept`, { findingId: hint!.id, reason: 'As printed' }));
   await complete(review, ada, await add(), usual(31)());
-  const quotes = [{ sha256: 'a'.repeat(64), page: 1, text: '29 (SEM 10)' }];
+  const [study, paper] = [await add(), pdf()];
+  await body(upload(review, review.admin, study, paper, 'name=paper.pdf'));
+  const quotes = [{ sha256: sha256(paper), page: 1, text: '29 (SEM 10)' }];
   const answers = flatten(usual(29)()).map((answer) => (answer.question === 'sd' ? { ...answer, quotes } : answer));
-  await body(ada.post(`${review.session(await add())}/complete`, review.body({}, { answers })));
+  await body(ada.post(`${review.session(study)}/complete`, review.body({}, { answers })));
   await approve(review);
   const open = (await findings()).filter(({ accepted }) => !accepted);
   assert.deepEqual(

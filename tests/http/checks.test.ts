@@ -8,6 +8,7 @@ import { Chain } from './support/chain.js';
 import { Daemon } from './support/daemon.js';
 import { Extraction } from './support/extraction.js';
 import { importCsv } from './support/flow.js';
+import { pdf, sha256, upload } from './support/full_texts.js';
 import { approve, choose, reconcile, start } from './support/gold.js';
 import { ctl, dataOf } from './support/integrity.js';
 import { find, paper, read } from './support/merging.js';
@@ -443,6 +444,7 @@ test('numbers are compared with their quotes, and left-out results are findings,
     findings.map(({ kind, studyCount, studies }) => `${kind} ${studyCount} ${studies.length}`),
     [
       'notInQuote 1 1',
+      ...Array(21).fill('unknownQuotedFile 1 1'),
       ...Array(19).fill('likelySlip 1 1'),
       'flowMismatch 130 100',
       'undecided 130 100',
@@ -454,6 +456,29 @@ test('numbers are compared with their quotes, and left-out results are findings,
   assert.equal(cells(await exported(review, 'left-out.csv'), 'reason').length, 110);
   for (const name of ['effects', 'left-out', 'risk-of-bias', 'results-codebook'])
     assert.match(await exported(review, `${name}.xlsx`), /^PK/);
+});
+
+test('a quote of a file that the study never had is found, but not one of a linked report’s or a deleted file', async () => {
+  const review = await Review.ready(daemon, 3, { target: 1 });
+  const [main, linked, other] = review.studies as [string, string, string];
+  const [own, further] = [pdf(), pdf()];
+  const quotes = [own, further].map((file, at) => ({ sha256: sha256(file), page: 998 + at, text: 'Randomised' }));
+  const answers = flatten({ randomised: false }).map((answer) => ({ ...answer, quotes }));
+  const unknown = async () =>
+    (await checks(review)).findings.flatMap(({ kind, detail }) =>
+      kind === 'unknownQuotedFile' ? detail!.match(/\d+/) : [],
+    );
+  await body((await review.member('reviewer')).post(`${review.session(main)}/complete`, review.body({}, { answers })));
+  await approve(review);
+  await body(upload(review, review.admin, other, own, 'name=a.pdf'));
+  assert.deepEqual((await unknown()).sort(), ['998', '999']);
+
+  const { id } = await body(upload(review, review.admin, main, own, 'name=a.pdf'));
+  await body(upload(review, review.admin, linked, further, 'name=b.pdf'));
+  assert.deepEqual(await unknown(), ['999']);
+  await body(review.admin.post(`${review.path}/studies/${linked}/link`, { mainReportId: main }));
+  await body(review.admin.ask('DELETE', `${review.path}/files/${id}`));
+  assert.deepEqual(await unknown(), []);
 });
 
 test('an unchecked pair and a forced stop are found', async () => {

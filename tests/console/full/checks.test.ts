@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { strFromU8, unzipSync } from 'fflate';
 import { Daemon } from '../../http/support/daemon.js';
+import { pdf, sha256, upload } from '../../http/support/full_texts.js';
 import { approve } from '../../http/support/gold.js';
 import { cells, flatten, questions } from '../../http/support/results.js';
 import { Review } from '../../http/support/review.js';
@@ -27,7 +28,8 @@ async function extracted(daemon: Daemon): Promise<Review> {
       year: 2020,
     })),
   );
-  const quotes = [{ sha256: 'a'.repeat(64), page: 1, text: '27/138 and 31/138 patients died' }];
+  const paper = pdf();
+  const quotes = [{ sha256: sha256(paper), page: 1, text: '27/138 and 31/138 patients died' }];
   for (const [at, deaths] of [72, 27].entries()) {
     const instances = [
       { arm: 'Walking', control: false, n: 138, deaths },
@@ -38,6 +40,7 @@ async function extracted(daemon: Daemon): Promise<Review> {
       quotes,
     }));
     await body(screening.decide(ada, review.studies[at]!, 'include'));
+    await body(upload(review, review.admin, review.studies[at]!, paper, 'name=paper.pdf'));
     await body(ada.post(`${review.session(review.studies[at])}/complete`, review.body({}, { answers })));
   }
   await approve(review);

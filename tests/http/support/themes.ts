@@ -1,6 +1,7 @@
 // A review of interview studies, whose findings are extracted as statements.
 import type { Caller, Schemas } from './caller.js';
 import type { Daemon } from './daemon.js';
+import { pdf, sha256, upload } from './full_texts.js';
 import { approve, reconcile, taskPath } from './gold.js';
 import { flatten } from './results.js';
 import { Review } from './review.js';
@@ -51,10 +52,12 @@ export class Interviews {
     await review.addStudies([{ title: `Interviews ${n}`, authors: `Author${n}, A.`, year: 2010 + n }]);
     const study = review.studies[n]!;
     await body(this.screening.decide(reviewer, study, 'include'));
+    const paper = pdf();
+    await body(upload(review, review.admin, study, paper, 'name=paper.pdf'));
     const instances = statements.map((statement, at) => ({ finding: `Finding ${at + 1}`, statement }));
     const answers = flatten({ interviews: 12, finding: { instances } }).map((answer) => {
       const text = QUOTES[answer.value as string];
-      return text ? { ...answer, quotes: [{ sha256: 'a'.repeat(64), page: 4, text }] } : answer;
+      return text ? { ...answer, quotes: [{ sha256: sha256(paper), page: 4, text }] } : answer;
     });
     await body(reviewer.post(`${review.session(study)}/complete`, review.body({}, { answers })));
     return study;

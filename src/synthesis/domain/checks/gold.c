@@ -225,7 +225,36 @@ struct evd_checked_study {
     struct evd_slip_checks slips;
     const struct evd_other_form_study *in_other_forms;
     struct evd_texts registrations;
+    struct evd_buffer quoted_files;
 };
+
+evd_uuid evd_quoted_file_id(struct evd_text sha256) {
+    return evd_uuid_derive("quotedFile", &sha256, 1);
+}
+
+static void add_quoted_files(struct evd_checked_study *checked, const struct evd_element *element,
+                             struct evd_uuid_map *seen) {
+    for (size_t i = 0; i < element->answer_count; i++)
+        for (size_t at = 0; at < element->answers[i].revision->quotes.count; at++) {
+            const struct evd_quote *quote = &element->answers[i].revision->quotes.items[at];
+            const struct evd_quoted_file quoted = {
+                .study = checked->id, .file = evd_quoted_file_id(quote->sha256), .page = quote->page};
+            if (evd_uuid_map_get(seen, quoted.file) == NULL)
+                evd_buffer_add(&checked->quoted_files, &quoted, sizeof quoted);
+            evd_uuid_map_put(seen, quoted.file, seen);
+        }
+}
+
+void evd_check_unknown_file(const struct evd_form_checks *results, struct evd_quoted_file quoted) {
+    const struct evd_text detail = evd_text_print(
+        results->checks->scratch, "A final answer quotes page %lld of a file that is not among the study's files.",
+        (long long)quoted.page);
+    evd_checklist_add(results->checks->checklist, (struct evd_checklist_case){.kind = EVD_CHECKLIST_UNKNOWN_QUOTED_FILE,
+                                                                              .form = results->form->id,
+                                                                              .study = quoted.study,
+                                                                              .facts = quoted.file,
+                                                                              .detail = detail});
+}
 
 static struct checked_effect checked_effect_of(const struct evd_effect *effect, struct evd_arena *arena,
                                                struct evd_arena *scratch) {
@@ -312,6 +341,11 @@ const struct evd_checked_study *evd_checked_study_of(const struct evd_form_check
         .registrations = evd_answered_registrations(&study->elements, arena)};
     for (size_t i = 0; i < checked->effect_count; i++)
         checked->effects[i] = checked_effect_of(&study->effects.effects[i], arena, own.scratch);
+    struct evd_uuid_map seen;
+    evd_uuid_map_init(&seen, own.scratch, 1);
+    evd_buffer_init(&checked->quoted_files, arena, 0);
+    for (size_t i = 0; i < study->elements.count; i++)
+        add_quoted_files(checked, &study->elements.items[i], &seen);
     own.checklist->recording = &checked->cases;
     evd_slip_checks_add(&checked->slips, &own, &alone.analysed, alone.form->id, study);
     evd_other_forms_add(&own, &alone.analysed, alone.form, study);
@@ -326,6 +360,7 @@ void evd_form_checks_add(struct evd_form_checks *results, const struct evd_check
         if (study->is_grouped) add_to_groups(results, study->id, each);
         evd_comparison_checks_add(&results->comparisons, results->checks, study->id, &each->compared);
     }
+    evd_buffer_add(&results->quoted_files, study->quoted_files.bytes, study->quoted_files.size_bytes);
     evd_slip_checks_append(&results->slips, results->checks, &study->slips);
     evd_other_forms_append(results->checks, study->in_other_forms);
     evd_check_registrations(results->checks, study->id, study->registrations);

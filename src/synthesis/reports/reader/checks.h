@@ -40,4 +40,7 @@ void evd_gold_checks_begin_batch(struct evd_call *call, struct evd_gold_checks *
 void evd_gold_checks_add_work(struct evd_call *call, const struct evd_gold_checks *checks,
                               const struct evd_gold_batch *batch, size_t at);
 
+/** After the last batch: the quoted files, against those that the studies have now or had. */
+void evd_gold_checks_add_files(struct evd_call *call, const struct evd_gold_checks *checks);
+
 #endif

@@ -12,7 +12,9 @@
 #include "evidenced/runtime/result_cache.h"
 #include "evidenced/synthesis/domain/checks/corrections.h"
 #include "evidenced/workflow/answers.h"
+#include "evidenced/workflow/batch.h"
 #include "evidenced/workflow/draft_copies.h"
+#include "evidenced/workflow/link.h"
 #include "evidenced/workflow/resolution.h"
 #include "evidenced/workflow/review.h"
 #include "evidenced/workflow/tasks.h"
@@ -55,6 +57,7 @@ struct evd_gold_checks *evd_gold_checks_new(struct evd_call *call, const struct 
                                                    .form = form,
                                                    .analysed = evd_analysed_of(&reading->checks, plan, form->id)},
                                        .of_batch = summarisers->of_batch};
+    evd_buffer_init(&checks->results.quoted_files, reading->checks.arena, 0);
     EVD_WANT(call, FORM, form->id, &head);
     evd_reader_fetch(call);
     if (head != NULL) { /* only a form without work is deleted */
@@ -249,4 +252,48 @@ void evd_gold_checks_add_work(struct evd_call *call, const struct evd_gold_check
     }
     if (found.cases == NULL) found.cases = cache_contradictions(call, checks, exported, found.id);
     evd_checklist_add_recorded(reading->checks.checklist, found.cases);
+}
+
+/* Quoted files. */
+
+static evd_uuid held_key(evd_uuid study, evd_uuid file) {
+    return evd_made_id("heldFile", study, file, 0);
+}
+
+/* Does one of its reports, or a duplicate that was merged into one, have the file, or did it? */
+static bool had_file(struct evd_call *call, const struct evd_uuid_map *held, struct evd_quoted_file quoted) {
+    const struct evd_study *owner;
+    EVD_WANT(call, STUDY, quoted.study, &owner);
+    evd_reader_fetch(call);
+    const struct evd_study_reports reports =
+        owner == NULL ? (struct evd_study_reports){0} : evd_study_reports_read(call, owner);
+    for (size_t i = 0; i < reports.count; i++)
+        for (size_t at = 0; at <= reports.items[i]->aliases.count; at++) {
+            const evd_uuid id = at == 0 ? reports.items[i]->base.id : reports.items[i]->aliases.items[at - 1];
+            if (evd_uuid_map_get(held, held_key(id, quoted.file)) != NULL) return true;
+            EVD_WANT(call, STUDY, id, &owner);
+            evd_reader_fetch(call);
+            for (size_t k = 0; owner != NULL && k < owner->deleted_files.count; k++)
+                if (evd_uuid_equal(evd_quoted_file_id(owner->deleted_files.items[k]), quoted.file)) return true;
+        }
+    return false;
+}
+
+void evd_gold_checks_add_files(struct evd_call *call, const struct evd_gold_checks *checks) {
+    const struct evd_quoted_file *quoted = (const struct evd_quoted_file *)checks->results.quoted_files.bytes;
+    const size_t count = checks->results.quoted_files.size_bytes / sizeof *quoted;
+    struct evd_uuid_map held;
+    if (count == 0) return;
+    evd_uuid_map_init(&held, checks->reading->checks.arena, count);
+    for (struct evd_batch batch = evd_batch_of(EVD_INDEX_files_of_study); evd_batch_next(call, &batch);)
+        for (size_t i = 0; i < batch.count; i++) {
+            const struct evd_study_file *file = batch.records[i];
+            evd_uuid_map_put(&held, held_key(file->study, evd_quoted_file_id(file->sha256)), &held);
+        }
+    for (size_t i = 0; i < count; i++) {
+        if (evd_uuid_map_get(&held, held_key(quoted[i].study, quoted[i].file)) != NULL) continue;
+        struct evd_reader_scope scope = evd_reader_scope_inherit(call);
+        if (!had_file(call, &held, quoted[i])) evd_check_unknown_file(&checks->results, quoted[i]);
+        evd_reader_scope_end(call, &scope);
+    }
 }

@@ -328,6 +328,7 @@ struct evd_outcome evd_report_visit(struct evd_call *call, const struct evd_repo
         batch = visit_batch(&visit, batch.after);
         evd_reader_scope_end(call, &scope);
     }
+    if (visit.checks != NULL) evd_gold_checks_add_files(call, visit.checks);
     if (visit.checks != NULL) evd_form_checks_finish(&visit.checks->results, report->analyses->plan);
     evd_reader_scope_end(call, &whole);
     return batch.outcome;
