@@ -3,7 +3,7 @@ import type { AnyProblem, Client, Schemas } from '@evidenced/client';
 import { sentenceOf, UNUSABLE } from './refusals';
 
 export type Fate = Awaited<ReturnType<Client['notices']['markRead']>>;
-type Outcome = { outcome: string; detail?: string; cause?: string; problem?: AnyProblem | null };
+type Outcome = { outcome: string; detail?: string; cause?: unknown; problem?: AnyProblem | null };
 
 /** Its message is in words for people. */
 export class Failure extends Error {
