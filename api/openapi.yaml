@@ -8860,7 +8860,7 @@ paths:
         - name: vote
           in: query
           description: Only studies on which the caller's vote in `stage` is this. `include` covers a Maybe, and `none` a vote
-            that no longer counts.
+            that no longer counts. `second` gives the studies that have one vote, by a colleague, and need another.
           schema:
             type: string
             enum:
@@ -8868,6 +8868,7 @@ paths:
               - maybe
               - exclude
               - none
+              - second
         - name: gold
           in: query
           description: Only studies whose gold on the form of `stage` is in this state; `any` is every state. Not for those who
@@ -9036,6 +9037,7 @@ paths:
               - maybe
               - exclude
               - none
+              - second
         - name: gold
           in: query
           description: As in ListStudies.
@@ -9178,6 +9180,7 @@ paths:
               - maybe
               - exclude
               - none
+              - second
         - name: gold
           in: query
           description: As in ListStudies.
@@ -9318,6 +9321,7 @@ paths:
               - maybe
               - exclude
               - none
+              - second
         - name: gold
           in: query
           description: As in ListStudies.
@@ -60660,6 +60664,12 @@ components:
           format: int64
           minimum: 0
           description: Studies that were left unscreened when screening was closed. They are not among `studies`.
+        unopened:
+          type: integer
+          format: int64
+          minimum: 0
+          description: Studies that need reviewers but are in no open batch. Left out for a caller from whom the totals of that
+            work are hidden.
     StageReadiness:
       type: object
       description: Whether a stage can be completed.
@@ -60766,12 +60776,12 @@ components:
           type:
             - array
             - "null"
-          maxItems: 4
+          maxItems: 5
           items:
             type: string
             maxLength: 40
             x-max-bytes: 40
-          description: "Members to remove: `formId`, `profileId`, `requiresInclude`, `maxUnfinishedStudies`."
+          description: "Members to remove: `formId`, `profileId`, `requiresInclude`, `maxUnfinishedStudies`, `secondVotesFirst`."
         force:
           type:
             - boolean
@@ -60780,6 +60790,12 @@ components:
         order:
           $ref: "#/components/schemas/ScreeningOrderOrNull"
           description: The order in which Next offers studies. `priority` needs a profile.
+        secondVotesFirst:
+          type:
+            - boolean
+            - "null"
+          description: Next offers the studies that await a second vote before any other, in an order that does not depend on how
+            anybody voted. It needs a profile. To turn it off, name it in `clear`.
       additionalProperties: false
     StageSettingsRequestOrNull:
       type:
@@ -60844,12 +60860,12 @@ components:
           type:
             - array
             - "null"
-          maxItems: 4
+          maxItems: 5
           items:
             type: string
             maxLength: 40
             x-max-bytes: 40
-          description: "Members to remove: `formId`, `profileId`, `requiresInclude`, `maxUnfinishedStudies`."
+          description: "Members to remove: `formId`, `profileId`, `requiresInclude`, `maxUnfinishedStudies`, `secondVotesFirst`."
         force:
           type:
             - boolean
@@ -60858,6 +60874,12 @@ components:
         order:
           $ref: "#/components/schemas/ScreeningOrderOrNull"
           description: The order in which Next offers studies. `priority` needs a profile.
+        secondVotesFirst:
+          type:
+            - boolean
+            - "null"
+          description: Next offers the studies that await a second vote before any other, in an order that does not depend on how
+            anybody voted. It needs a profile. To turn it off, name it in `clear`.
       additionalProperties: false
     StageSetup:
       type: object
@@ -60976,6 +60998,9 @@ components:
         order:
           $ref: "#/components/schemas/ScreeningOrder"
           description: "The order in which Next offers studies. Left out: `random`."
+        secondVotesFirst:
+          type: boolean
+          description: Next offers the studies that await a second vote before any other.
         screeningClosed:
           type: boolean
           description: The studies that nobody voted on are set aside.

@@ -18,6 +18,7 @@ import { seeds } from './support/renaming.js';
 import { questions, type Review } from './support/review.js';
 import { differences, walk, type Walk } from './support/route_walk.js';
 import { body, type Screening } from './support/screening.js';
+import { offeredTo, offerSecondVotesFirst } from './support/second_votes.js';
 
 const TITLES = ['Aspirin', 'Heparin', 'Warfarin', 'Clopidogrel', 'Apixaban'];
 const COUNTRY: Schemas['QuestionInput'] = { id: 'country', label: 'Country', kind: 'text' };
@@ -40,6 +41,7 @@ async function twin(daemon: Daemon, seed: number, isFirst: boolean) {
   await body(admin.post(`${path}/disclosures`, { wholeProject: true }));
   const [ben, cy] = [await review.member('reviewer'), await review.member('reviewer')];
   const viewer = await review.member('reviewer');
+  for (const stage of [screening, combined]) await offerSecondVotesFirst(stage, viewer);
   const years = ['studyId,year', ...review.studies.map((study) => `${study},2001`)];
   const updated = (await bulkUpdate(review, years)).id;
   const copy = await review.addForm({ target: 2 }, questions); // it shares its answers with the first form
@@ -163,6 +165,18 @@ async function twin(daemon: Daemon, seed: number, isFirst: boolean) {
       await setRoles(roles);
       return walk(daemon, viewer, ids);
     },
+    /** By stage: the titles that the filter lists, which must also be those that Next offers first. */
+    async secondVotes() {
+      await setRoles(['reviewer']);
+      const titles: string[][] = [];
+      for (const stage of [screening, combined]) {
+        const { items } = await body(viewer.get(`${path}/studies?stage=${stage.stage}&vote=second`));
+        const listed: string[] = items.map(({ id }: Schemas['StudyView']) => id).sort();
+        assert.deepEqual((await offeredTo(stage, viewer, listed.length)).sort(), listed);
+        titles.push(TITLES.filter((_, at) => listed.includes(review.studies[at]!)));
+      }
+      return titles;
+    },
     async ownDryRuns(roles: Schemas['Role'][]) {
       await setRoles(roles);
       await setRoles(['reviewer'], ben); // a load takes only the work of members
@@ -197,6 +211,8 @@ for (const seed of seeds(2))
     assert.notDeepEqual(seen, [], 'a reconciler, who cannot review, sees the work');
     for (const roles of BLINDED) assert.deepEqual(await told((each) => each.ownDryRuns(roles)), [], roles.join(', '));
     assert.deepEqual(await told((each) => each.leadsDryRuns()), [], 'the dry runs of a lead who sees the work');
+    const [first, second] = await Promise.all(twins.map((each) => each.secondVotes()));
+    assert.deepEqual(first, second, 'the studies that await a second vote');
   });
 
 test('every command with a preview or a dry run is sent', () => {

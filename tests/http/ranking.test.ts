@@ -15,6 +15,7 @@ import { expireDaemons } from './support/mongodb.js';
 import { closeScreening, ranked, screenNext } from './support/ranking.js';
 import { Review } from './support/review.js';
 import { Screening, body } from './support/screening.js';
+import { offerSecondVotesFirst } from './support/second_votes.js';
 import { verified } from './support/upgrade.js';
 
 let daemon: Daemon;
@@ -259,6 +260,24 @@ test('the test and the methods follow merges, splits, an undone import and chang
   await body(admin.finish(`${path}/settings`, { body: { baseVersion: 3, order: 'random' } }));
   assert.match(await methods(review), /in order of predicted relevance.*abstracts\.\n/);
   await verified(review);
+});
+
+test('a pair pilots, opens the rest with second votes first, and stops by the draws since then', async () => {
+  const { review, screening, screen, admin, ada } = await setUp('dual', 60);
+  const ben = await review.member('reviewer');
+  await offerSecondVotesFirst(screening, ada);
+  const pilot = [review.studies[0]!, ...review.studies.slice(-5)];
+  await body(admin.post(`${screening.path}/batches`, { planVersion: 0, studies: pilot }));
+  assert.deepEqual((await screen(ada, 6)).sort(), pilot.toSorted());
+  assert.deepEqual((await screen(ben, 6)).sort(), pilot.toSorted());
+  assert.match((await ranked(screening)).stopping!.statement, /wait for a batch or an earlier stage \(now 54\)/);
+  await until('the totals', async () => (await body(admin.get(`${screening.path}/progress`))).unopened === 54);
+  await body(admin.post(`${screening.path}/batches`, { planVersion: 1, all: true }));
+  while (!(await ranked(screening, '?recallTarget=0.5')).stopping!.canStop)
+    assert.deepEqual((await screen(ada, 3)).sort(), (await screen(ben, 3)).sort());
+  const { included, untouched, notDrawn, settingsVersion } = await ranked(screening);
+  assert.deepEqual([included, notDrawn, untouched > 15], [6, 0, true]);
+  await closeScreening(screening, { baseVersion: settingsVersion, recallTarget: '0.5' });
 });
 
 test('skips bar the statement, hand work leaves p alone, and a later vote repeats the test', async () => {

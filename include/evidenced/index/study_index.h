@@ -46,7 +46,7 @@ struct evd_index_changes {
     bool has_gap; /* for a query: some changes are missing, so it need not see all of `base` either */
 };
 
-enum { EVD_INDEX_CONDITIONS = 10 };
+enum { EVD_INDEX_CONDITIONS = 11 };
 
 struct evd_index_hit {
     evd_uuid id;

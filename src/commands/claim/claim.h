@@ -68,6 +68,10 @@ struct evd_claim_view *evd_claim_take(struct evd_call *call, struct evd_slot slo
 size_t evd_pool_scan(struct evd_call *call, const struct evd_stage *stage, int64_t key, size_t limit,
                      void *ret_records);
 
+/** How many candidates the caller leaves to others, at the top of a list that all reviewers walk. `seed`: see next.h.
+ */
+size_t evd_pool_deferral(const struct evd_call *call, evd_uuid seed);
+
 /** A mutable copy of the stage's pool record, or a new one. */
 struct evd_stage_pool *evd_pool_change(struct evd_call *call, const struct evd_stage_rules *rules);
 

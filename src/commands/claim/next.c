@@ -9,12 +9,15 @@
 #include "commands/claim/next.h"
 
 #include "commands/claim/ranked.h"
+#include "commands/claim/second_votes.h"
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/screening/vote_first.h"
 #include "evidenced/domain/sessions/standing.h"
 
 /* The work that one call may do, and what its parts cost. The unit is one pool entry read. */
 enum { BUDGET = 16384, STUDY_COST = 16, CANDIDATE_COST = 256, FIRST_PAGE = 4, LARGEST_PAGE = 256 };
+/* The walk over second votes has no cursor, so every call passes the same skipped studies again. */
+enum { SECOND_VOTE_COST = 8 };
 
 static enum evd_outcome_code try_study(struct evd_call *call, struct evd_next *state, const struct evd_study *study,
                                        enum evd_slot_kind kind) {
@@ -107,6 +110,17 @@ static enum evd_empty_reason try_entry(struct evd_call *call, struct evd_next *s
     if (evd_outcome_entry_of(code)->retryable) return EVD_EMPTY_UPDATING;
     if (code == EVD_STAGE_COMPLETED) return EVD_EMPTY_STAGE_COMPLETED;
     return code == EVD_AT_CAPACITY ? EVD_EMPTY_ALL_TAKEN : EVD_EMPTY_POOL;
+}
+
+/* Tries the studies that await a second vote. Leaves most of the budget to the other walks. */
+static void search_second_votes(struct evd_call *call, struct evd_next *state) {
+    struct evd_second_vote_walk *walk = evd_second_vote_walk_new(call, state->rules, state->seed);
+    const struct evd_pool_entry *entry;
+    while (state->found == NULL && state->spent < BUDGET / 4 &&
+           (entry = evd_second_vote_walk_next(call, walk)) != NULL) {
+        (void)try_entry(call, state, entry);
+        state->spent += SECOND_VOTE_COST;
+    }
 }
 
 /*
@@ -235,6 +249,7 @@ void evd_next_read(struct evd_call *call, struct evd_next *state) {
     if (state->found != NULL || state->reason != EVD_NONE_OF_empty_reason) return;
     state->needs_fill = evd_pool_needs_fill(call, state->workflow, state->rules);
     evd_reader_tolerate_future(call); /* a future-dated study must not stop the walk for everybody who meets it */
+    search_second_votes(call, state);
     search_ranked(call, state);
     if (state->found != NULL) return;
     state->reason = search(call, state) ? (enum evd_empty_reason)state->cursor.reason.value : EVD_EMPTY_SEARCHING;

@@ -21,6 +21,13 @@ size_t evd_pool_scan(struct evd_call *call, const struct evd_stage *stage, int64
     return count;
 }
 
+/* One conflict may be with a background write. After two, start lower down, or the losers would keep meeting. */
+size_t evd_pool_deferral(const struct evd_call *call, evd_uuid seed) {
+    enum { SPREAD = 16 };
+    if (call->attempts_charged <= 1) return 0;
+    return evd_made_id("rankedWalk", call->caller, seed, call->attempts_charged).bytes[0] % SPREAD;
+}
+
 struct evd_stage_pool *evd_pool_change(struct evd_call *call, const struct evd_stage_rules *rules) {
     const struct evd_stage_pool fresh = {.base.id = rules->stage->base.id};
     return EVD_CHANGE(call, stage_pool, rules->pool == NULL ? &fresh : rules->pool);

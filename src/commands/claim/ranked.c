@@ -2,7 +2,7 @@
 
 #include "evidenced/domain/screening/ranking.h"
 
-enum { FIRST_PAGE = 4, LARGEST_PAGE = 64, SPREAD = 16 };
+enum { FIRST_PAGE = 4, LARGEST_PAGE = 64 };
 
 struct evd_ranked_walk {
     const struct evd_stage_rules *rules;
@@ -19,9 +19,7 @@ struct evd_ranked_walk *evd_ranked_walk_new(struct evd_call *call, const struct 
     if (!evd_ranking_is_on(rules->settings)) return NULL;
     struct evd_ranked_walk *walk = EVD_NEW(evd_call_arena(call), struct evd_ranked_walk);
     *walk = (struct evd_ranked_walk){.rules = rules, .includes_skipped = includes_skipped, .limit = FIRST_PAGE};
-    /* One conflict may be with a background write. After two, start lower down, or the losers would keep meeting. */
-    if (call->attempts_charged > 1)
-        walk->deferred = evd_made_id("rankedWalk", call->caller, seed, call->attempts_charged).bytes[0] % SPREAD;
+    walk->deferred = evd_pool_deferral(call, seed);
     EVD_WANT(call, RANKING_HEAD, rules->settings->stage, &walk->head);
     return walk;
 }

@@ -103,6 +103,7 @@ types:
       setAside: Studies that were left unscreened when screening was closed. They are not among `studies`.
       screening: Null when the stage has no profile, or with `blindedScreening`.
       blindedScreening: Present when the stage has a profile and the caller is neither an administrator nor a reconciler.
+      unopened: Studies that need reviewers but are in no open batch. Left out for a caller from whom the totals of that work are hidden.
       extraction: Null when the stage has no form, with `blindedScreening`, or while strict blinding hides votes in another stage that has this form.
       reviewers: Reviewers with work on these studies, by id.
       ownScreening: Present when the stage has a profile and the caller is a reviewer.

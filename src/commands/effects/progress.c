@@ -63,7 +63,9 @@ static struct evd_reviewer_progress show_reviewer(const struct evd_call *call, c
 static void progress_derive(struct evd_call *call) {
     const struct progress *state = call->state;
     const struct evd_visible_totals *totals = state->totals;
+    const struct evd_step_totals *first_step = state->rules->profile != NULL ? totals->votes : totals->forms;
     struct evd_stage_progress view = {
+        .unopened = first_step == NULL || first_step->unopened < 0 ? 0 : first_step->unopened,
         .complete = state->complete,
         .fold_off = state->rules->stage->fold_off,
         .studies = totals->studies,

@@ -68,7 +68,7 @@ types:
     description: One page of stages.
   stage_view:
     description: A stage with its current settings.
-    members: {formId: "The form reviewers fill in here; null: none.", profileId: The screening profile that reviewers decide by here., order: "The order in which Next offers studies. Left out: `random`.", screeningClosed: The studies that nobody voted on are set aside., bypassedProfileId: "The last screening profile, if this stage has only a form and takes its studies from before that profile. Excluded studies can then reach the results."}
+    members: {formId: "The form reviewers fill in here; null: none.", profileId: The screening profile that reviewers decide by here., order: "The order in which Next offers studies. Left out: `random`.", secondVotesFirst: Next offers the studies that await a second vote before any other., screeningClosed: The studies that nobody voted on are set aside., bypassedProfileId: "The last screening profile, if this stage has only a form and takes its studies from before that profile. Excluded studies can then reach the results."}
   stage_settings_request:
     description: "The settings to change."
     members:
@@ -76,9 +76,10 @@ types:
       formId: "The form to bind."
       profileId: "The screening profile to bind."
       order: "The order in which Next offers studies. `priority` needs a profile."
+      secondVotesFirst: "Next offers the studies that await a second vote before any other, in an order that does not depend on how anybody voted. It needs a profile. To turn it off, name it in `clear`."
       maxUnfinishedStudies: "How many unfinished studies one reviewer may hold."
       capacity: "The bound form's new target and cap, in every stage that binds it."
-      clear: "Members to remove: `formId`, `profileId`, `requiresInclude`, `maxUnfinishedStudies`."
+      clear: "Members to remove: `formId`, `profileId`, `requiresInclude`, `maxUnfinishedStudies`, `secondVotesFirst`."
       force: "Confirms a lower target or cap, which can cost reviewers their claims."
   complete_stage_request:
     description: "How to complete it."

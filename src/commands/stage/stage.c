@@ -8,6 +8,7 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
 #include "evidenced/runtime/bulk_lock.h"
+#include "evidenced/runtime/level.h"
 #include "evidenced/workflow/definition.h"
 #include "evidenced/workflow/settings.h"
 
@@ -200,6 +201,8 @@ static bool clear(struct evd_settings_version *settings, const struct evd_stage_
         settings->requires_include = evd_uuid_nil();
     else if (evd_text_equal(member, EVD_TEXT("maxUnfinishedStudies")) && request->max_unfinished == 0)
         settings->max_unfinished = 0;
+    else if (evd_text_equal(member, EVD_TEXT("secondVotesFirst")) && !request->second_votes_first)
+        settings->second_votes_first = false;
     else
         return false;
     return true;
@@ -218,6 +221,7 @@ static void publish_read(struct evd_call *call) {
     if (!evd_uuid_is_nil(request->profile)) settings->profile = request->profile;
     if (!evd_uuid_is_nil(request->requires_include)) settings->requires_include = request->requires_include;
     if (request->order.value != EVD_NONE_OF_screening_order) settings->order = request->order;
+    settings->second_votes_first |= request->second_votes_first;
     settings->max_unfinished = given_or(request->max_unfinished, settings->max_unfinished);
     settings->session_timeout_minutes = given_or(request->session_timeout_minutes, settings->session_timeout_minutes);
     settings->suspended_grace_minutes = given_or(request->suspended_grace_minutes, settings->suspended_grace_minutes);
@@ -244,7 +248,10 @@ static struct evd_outcome publish_refuse(struct evd_call *call) {
     struct evd_outcome outcome = evd_settings_refuse(call, change->old, request->base_version);
     if (outcome.code != EVD_OK) return outcome;
     if (change->clears_unknown_member) return evd_invalid(call, "/clear", EVD_ERROR_NOT_CLEARABLE);
-    outcome = evd_bulk_lock_refuse_project(call);
+    if (request->second_votes_first && change->profile == NULL)
+        return evd_invalid(call, "/secondVotesFirst", EVD_ERROR_STAGE_WITHOUT_PROFILE);
+    if (request->second_votes_first) outcome = evd_call_require_level(call, EVD_LEVEL_SECOND_VOTES);
+    if (outcome.code == EVD_OK) outcome = evd_bulk_lock_refuse_project(call);
     if (outcome.code == EVD_OK) outcome = refuse_bindings(call, change);
     if (outcome.code == EVD_OK)
         outcome = evd_chain_refuse_gap(call, change->workflow, change->settings.stage, &change->settings);

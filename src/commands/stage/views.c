@@ -22,6 +22,7 @@ static struct evd_stage_view view_of(const struct evd_stage *stage, const struct
     view.requires_include = settings->requires_include;
     view.max_unfinished = settings->max_unfinished;
     view.order = settings->order;
+    view.second_votes_first = settings->second_votes_first;
     view.is_screening_closed = settings->closure != NULL;
     view.session_timeout_minutes = settings->session_timeout_minutes;
     view.suspended_grace_minutes = settings->suspended_grace_minutes;

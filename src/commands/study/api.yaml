@@ -22,7 +22,7 @@ operations:
       See docs/guide/searches.md#finding-studies.
     query:
       outcome: Only studies with this screening outcome in `stage`. `Pending` includes those without a vote. For administrators and reconcilers.
-      vote: Only studies on which the caller's vote in `stage` is this. `include` covers a Maybe, and `none` a vote that no longer counts.
+      vote: Only studies on which the caller's vote in `stage` is this. `include` covers a Maybe, and `none` a vote that no longer counts. `second` gives the studies that have one vote, by a colleague, and need another.
       gold: Only studies whose gold on the form of `stage` is in this state; `any` is every state. Not for those who only review or observe.
       tag: Only studies on which the caller sees this tag.
       import: Only studies with a record from this import.

@@ -11,11 +11,11 @@
 
 #include <assert.h>
 
-enum { VOTE_INCLUDE, VOTE_MAYBE, VOTE_EXCLUDE, VOTE_NONE };
+enum { VOTE_INCLUDE, VOTE_MAYBE, VOTE_EXCLUDE, VOTE_NONE, VOTE_SECOND };
 enum { GOLD_NONE, GOLD_ANY };
 
 static const char *const outcomes[] = {"Pending", "Included", "Excluded", "Conflict", NULL};
-static const char *const votes[] = {"include", "maybe", "exclude", "none", NULL};
+static const char *const votes[] = {"include", "maybe", "exclude", "none", "second", NULL};
 static const char *const golds[] = {"none", "any", "current", "outdated", "queried", NULL};
 
 const struct evd_parameter evd_parameter_outcome = {
@@ -75,6 +75,7 @@ static void add_vote(const struct evd_call *call, struct evd_study_filter *filte
         add(filter, evd_facet_maybe(call->page.stage, call->caller));
         return;
     }
+    if (vote == VOTE_SECOND) add(filter, evd_facet_awaits_second_vote(call->page.stage));
     add(filter, evd_facet_vote(call->page.stage, call->caller, EVD_VERDICT_INCLUDE))->is_negated = vote != VOTE_INCLUDE;
     add(filter, evd_facet_vote(call->page.stage, call->caller, EVD_VERDICT_EXCLUDE))->is_negated = vote != VOTE_EXCLUDE;
 }

@@ -163,6 +163,19 @@ struct evd_screening_outcome *evd_screening_evaluate(const struct evd_profile_su
     return outcome;
 }
 
+evd_uuid evd_screening_first_voter(const struct evd_study *study, const struct evd_profile *profile,
+                                   struct evd_arena *arena) {
+    const struct evd_profile_summary *entry = evd_screening_find(study, profile->base.id);
+    if (entry->votes.count == 0) return evd_uuid_nil();
+    const struct evd_screening_outcome *outcome = evd_screening_evaluate(entry, profile, arena);
+    /* Whether a third vote is needed depends on the first two verdicts. */
+    if (outcome->inputs.count != 1 || outcome->final.value != EVD_SCREENING_PENDING) return evd_uuid_nil();
+    size_t at = 0;
+    while (!evd_uuid_equal(entry->votes.items[at].decision, outcome->inputs.items[0]))
+        at++;
+    return entry->votes.items[at].reviewer;
+}
+
 static bool follows_profile(const struct evd_profile_summary *entry, const struct evd_profile *profile) {
     struct evd_screening_outcome tally = tally_of(entry, profile);
     return entry->outcome->profile_seq == profile->published_seq &&

@@ -211,6 +211,8 @@ struct evd_pool_entry *evd_pool_entry_of(const struct evd_stage_rules *rules, co
     if (occupancy.claims >= occupancy.unfilled)
         entry->open_at = occupancy.full == EVD_OK ? occupancy.first_expiry : INT64_MAX;
     entry->reviewers = past_reviewers(slot, study, arena);
+    if (rules->settings->second_votes_first && slot.kind == EVD_SLOT_PROFILE)
+        entry->first_voter = evd_screening_first_voter(study, rules->profile, arena);
     entry->skipped_by = reviewers_in(entry->stage, summary->skips.items, summary->skips.count, arena);
     if (!is_open_to_all(rules, study)) entry->only_for = evd_stage_grantees(study, entry->stage, arena);
     return entry;
@@ -227,7 +229,8 @@ bool evd_pool_entry_matches(const struct evd_pool_entry *stored, const struct ev
     return stored->random_key == derived->random_key && stored->kind.value == derived->kind.value &&
            stored->open_at == derived->open_at && evd_uuids_match(derived->reviewers, stored->reviewers) &&
            evd_uuids_match(derived->skipped_by, stored->skipped_by) &&
-           evd_uuids_match(derived->only_for, stored->only_for);
+           evd_uuids_match(derived->only_for, stored->only_for) &&
+           evd_uuid_equal(derived->first_voter, stored->first_voter);
 }
 
 /* A digest of the versions of all stages and required profiles, any of which can be on the stage's chain. */

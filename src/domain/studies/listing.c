@@ -39,6 +39,10 @@ evd_uuid evd_facet_maybe(evd_uuid stage, evd_uuid reviewer) {
     return facet("vote", stage, reviewer, EVD_TEXT("maybe"));
 }
 
+evd_uuid evd_facet_awaits_second_vote(evd_uuid stage) {
+    return facet("vote", stage, evd_uuid_nil(), EVD_TEXT("second"));
+}
+
 evd_uuid evd_facet_gold(evd_uuid stage, bool has_gold) {
     return facet("gold", stage, evd_uuid_nil(), evd_text_from(has_gold ? "any" : "none"));
 }
@@ -73,6 +77,8 @@ static void add_screening(struct evd_uuids *facets, const struct evd_stage_rules
     const struct evd_screening_outcome *outcome = evd_screening_evaluate(entry, rules->profile, arena);
     evd_uuid stage = rules->settings->stage;
     add(facets, evd_facet_outcome(stage, (enum evd_screening_result)outcome->final.value), arena);
+    if (!evd_uuid_is_nil(evd_screening_first_voter(study, rules->profile, arena)))
+        add(facets, evd_facet_awaits_second_vote(stage), arena);
     for (size_t i = 0; i < entry->votes.count; i++) {
         const struct evd_vote *vote = &entry->votes.items[i];
         if (!evd_uuids_contain(outcome->inputs, vote->decision)) continue;

@@ -42,6 +42,10 @@ int64_t evd_agreement_quorum(const struct evd_agreement *agreement);
 struct evd_screening_outcome *evd_screening_evaluate(const struct evd_profile_summary *entry,
                                                      const struct evd_profile *profile, struct evd_arena *arena);
 
+/** The author of the only vote that counts, while the study awaits a second; otherwise nil. No verdict affects it. */
+evd_uuid evd_screening_first_voter(const struct evd_study *study, const struct evd_profile *profile,
+                                   struct evd_arena *arena);
+
 /** Was the entry's outcome evaluated under the profile's current version and policy, and by today's rules? */
 bool evd_screening_is_current(const struct evd_profile_summary *entry, const struct evd_profile *profile);
 

@@ -10,7 +10,7 @@
 #include "evidenced/domain/studies/tag.h"
 
 /* Change this name when facets, sort keys or the index's schema change: every project is then indexed again. */
-#define EVD_LISTING_RULES "listing3"
+#define EVD_LISTING_RULES "listing4"
 
 enum { EVD_SORT_KEY_BYTES = 64 };
 
@@ -32,6 +32,9 @@ evd_uuid evd_facet_outcome(evd_uuid stage, enum evd_screening_result result);
 /** Only a vote that counts under the current criteria. */
 evd_uuid evd_facet_vote(evd_uuid stage, evd_uuid reviewer, enum evd_verdict verdict);
 evd_uuid evd_facet_maybe(evd_uuid stage, evd_uuid reviewer);
+
+/** Studies that have one vote and need another. */
+evd_uuid evd_facet_awaits_second_vote(evd_uuid stage);
 
 /** Studies that have reached the stage's form, with or without gold. */
 evd_uuid evd_facet_gold(evd_uuid stage, bool has_gold);
