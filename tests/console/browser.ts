@@ -123,7 +123,7 @@ export const PLACES: Record<string, string[]> = {
   Results: ['Analyses', 'Summary of findings', 'Checks', 'Agreement'],
   Paper: ['Manuscript', 'PRISMA', 'Exports', 'Versions', 'Steps done elsewhere'],
   Inbox: ['Change requests'],
-  Settings: ['Team', 'Stages', 'Project', 'Audit log'],
+  Settings: ['Team', 'Project', 'Audit log'],
 };
 
 /** A badge may follow the name. */
@@ -159,6 +159,30 @@ export async function visit(page: Page, name: string): Promise<void> {
   await places.locator(`[href="${firstPage}"][aria-current=page]`).waitFor({ state: 'attached' });
   const place = linkTo(places, name);
   if ((await place.getAttribute('href')) !== firstPage) await followInFrame(place);
+}
+
+/** Opens a stage's settings, or with 'Add a stage' that page. */
+export async function visitStage(page: Page, name: string): Promise<void> {
+  await visit(page, 'Team');
+  await followInFrame(linkTo(page.locator('.places'), name).last());
+  await page.getByRole('heading', { level: 1, name: name === 'Add a stage' ? 'New stage' : name }).waitFor();
+}
+
+export async function saveStage(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Save', exact: true }).click();
+  await page
+    .locator('[role=alertdialog][open], .setup > fieldset:disabled, .setup :text("are saved")')
+    .first()
+    .waitFor();
+  await agreeIfAsked(page);
+  await sees(page, 'The settings are saved');
+}
+
+/** Accepts the card that a lead gets before a review's first vote, if it comes. */
+export async function passStartCard(page: Page): Promise<void> {
+  const start = page.getByRole('button', { name: 'Start screening' });
+  await start.or(page.locator('.vote-bar')).waitFor();
+  if (await start.isVisible()) await start.click();
 }
 
 /** A step of the Overview's funnel. */

@@ -43,6 +43,7 @@ test(
   async () => {
     const { ada, page, screening, open } = await begin('single');
     await open(`next/${screening.stage}`);
+    await click(page, 'Start screening');
     const clicked = await untilNext(page, () => button(page, 'Exclude').click());
     await page.mouse.down({ clickCount: 2 });
     await page.mouse.up({ clickCount: 2 });
@@ -98,10 +99,9 @@ test('settling a conflict opens the next', { skip }, async () => {
     for (const study of review.studies) await body(screening.decide(reviewer, study, decision));
   }
   await open('conflicts');
-  await click(page, 'Resolve');
   await untilNext(page, () => voteByKeys(page, 'i'));
   await voteByKeys(page, 'i');
-  await sees(page, 'No votes are in conflict');
+  await sees(page, 'No other conflict waits for you');
 });
 
 test('the duplicate queue works by keyboard, and an earlier merge can be split', { skip }, async () => {

@@ -8,7 +8,7 @@ import { approve, choose, reconcile } from '../http/support/gold.js';
 import { flatten, outcomeTables } from '../http/support/results.js';
 import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
-import { asksBeforeClosing, audit, click, failRequests, sees, textbox, visit } from './browser.js';
+import { asksBeforeClosing, audit, click, failRequests, sees, textbox, visit, jumpTo } from './browser.js';
 import { giveReason, submitCorrection } from './reasons.js';
 import { daemon, open, setUpStories, story } from './stories.js';
 import { studyTab } from './study_page.js';
@@ -187,7 +187,7 @@ story('a stage that was completed in another tab can be reopened without a reloa
   const page = await open(review.admin, `/projects/${review.project}/inbox`);
   await page.getByRole('navigation').waitFor();
   await body(review.admin.finish(`${review.path}/stages/${review.stage}/complete`, { body: {} }));
-  await visit(page, 'Stages');
+  await jumpTo(page, 'Stages');
   await page.getByRole('button', { name: 'Reopen' }).waitFor();
 });
 

@@ -89,10 +89,9 @@ async function screen(page: Page) {
     await page.getByText(abstract).waitFor({ state: 'detached' });
   }
   await follow(page, 'Resolve conflicts');
-  await click(page, 'Record our consensus');
   await card(page, 'You').waitFor();
   await voteByKeys(page, 'e');
-  await sees(card(page, 'Title and abstract'), 'No votes are in conflict');
+  await sees(page, 'No other conflict waits for you');
 }
 
 async function extract(page: Page) {

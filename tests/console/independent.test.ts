@@ -4,7 +4,7 @@ import type { Page } from 'playwright-core';
 import { Caller, type Schemas } from '../http/support/caller.js';
 import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
-import { audit, card, click, download, question, sees, textbox, visit } from './browser.js';
+import { audit, card, click, download, question, sees, textbox, visit, visitStage } from './browser.js';
 import { unfoldExports } from './exports.js';
 import { voteByKeys } from './keyboard.js';
 import { daemon, open, setUpStories, story } from './stories.js';
@@ -72,7 +72,7 @@ async function openStudy(page: Page, authors: string) {
 async function settleVotes(page: Page) {
   await card(page, 'You').waitFor();
   await voteByKeys(page, 'i');
-  await sees(card(page, ABSTRACTS), 'No votes are in conflict');
+  await sees(page, 'No other conflict waits for you');
 }
 
 story('a default pair is independent, except on the one study that a partner asks to see', async () => {
@@ -80,14 +80,14 @@ story('a default pair is independent, except on the one study that a partner ask
   const [abbott, baker] = review.studies as [string, string];
 
   await screen(ben, ABSTRACTS, (title) => (title.endsWith('Abbott') ? 'e' : 'i'));
-  await visit(ada, 'Stages');
-  await sees(card(ada, ABSTRACTS), 'votes on studies in progress are hidden, because you could still add your own');
-  assert.deepEqual(await card(ada, ABSTRACTS).getByRole('cell').allInnerTexts(), ['Ben', '2', '0', '0', '2']);
+  await visitStage(ada, ABSTRACTS);
+  await ada.getByText('Each reviewer’s work').click();
+  await sees(ada, 'votes on studies in progress are hidden, because you could still add your own');
+  assert.deepEqual(await ada.getByRole('cell').allInnerTexts(), ['Ben', '2', '0', '0', '2']);
   await audit(ada, 'independent-stages');
   await screen(ada, ABSTRACTS);
 
   await visit(ada, 'Conflicts');
-  await click(ada, 'Record our consensus');
   await settleVotes(ada);
   await visit(ben, 'Inbox');
   await sees(ben, 'a colleague recorded your consensus on the votes. The study is included');

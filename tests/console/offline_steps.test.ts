@@ -206,7 +206,7 @@ story('a conflict ends with the decision that was chosen last', async () => {
   await click(page, 'Do not send');
   await reconnect();
   await click(page, 'Include I');
-  await sees(page, 'No votes are in conflict');
+  await sees(page, 'No other conflict waits for you');
   assert.equal((await screening.read(review.admin, study)).outcome?.finalResult, 'Included');
 });
 
@@ -232,7 +232,7 @@ story('an open tab follows a link to a new stage', async () => {
   const { review, page } = await stepsPage(),
     { stage } = await Screening.add(review, { agreement: { mode: 'single' } });
   await page.goto(page.url().replace(/steps$/, `stages/${stage}`));
-  await sees(page, 'Order of screening');
+  await sees(page, 'Likely inclusions first');
   await page.goto(page.url().replace(stage, review.form));
   await sees(page, 'This page does not exist');
 });

@@ -5,7 +5,7 @@ import { approve } from '../http/support/gold.js';
 import { Review } from '../http/support/review.js';
 import { body } from '../http/support/screening.js';
 import { Tab } from '../http/support/tab.js';
-import { audit, card, click, funnelStep, sees, visit } from './browser.js';
+import { audit, click, funnelStep, sees, visit } from './browser.js';
 import { daemon, open, setUpStories, story } from './stories.js';
 
 setUpStories();
@@ -64,9 +64,9 @@ story('completing a stage, and approving a change in it, say what is then open',
     study = review.studies[0]!;
   await chain.include(study);
   await body(fullText.decide(ben, study, 'include'));
-  const page = await open(review.admin, `/projects/${review.project}/stages`),
-    stage = card(page, 'Screening').last();
-  await click(stage, 'Check for completion');
+  const page = await open(review.admin, `/projects/${review.project}/stages/${fullText.stage}`),
+    stage = page.getByRole('main');
+  await click(stage, 'More › Complete the stage');
   await sees(stage, 'Screening: 1 study to screen');
   await audit(page, 'open-before-completion');
   await click(stage, 'Complete the stage');

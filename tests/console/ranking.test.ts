@@ -5,7 +5,7 @@ import { Daemon } from '../http/support/daemon.js';
 import { ranked, screenNext } from '../http/support/ranking.js';
 import { Review } from '../http/support/review.js';
 import { Screening } from '../http/support/screening.js';
-import { audit, click, faults, launch, newProfile, picture, sees, skip } from './browser.js';
+import { audit, click, faults, launch, newProfile, picture, sees, skip, saveStage } from './browser.js';
 
 test('screening stops by the test, and can be reopened; a broken chain is repaired', { skip }, async (t) => {
   const daemon = await Daemon.start({ 'console-directory': 'web/dist' }),
@@ -19,9 +19,9 @@ test('screening stops by the test, and can be reopened; a broken chain is repair
   await page.goto(
     `${daemon.api}/app/#/projects/${review.project}/stages/${screening.stage}?token=${review.admin.token}`,
   );
-  await page.getByLabel('Which studies come first').selectOption('Likely inclusions first');
-  await click(page, 'Save the order');
-  await click(page, 'Inclusions found, and when to stop');
+  await page.getByRole('switch', { name: 'Likely inclusions first' }).check();
+  await saveStage(page);
+  await click(page, 'When to stop');
   await ranked(screening);
   for (let votes = 0; votes < 22; votes++)
     await screenNext(screening, ada, (study) => review.studies.indexOf(study) < 8);

@@ -21,6 +21,8 @@ import {
   skip,
   textbox,
   visit,
+  visitStage,
+  passStartCard,
 } from './browser.js';
 import { doubleEveryClick } from './double_clicks.js';
 import { fillCredentials } from './joining.js';
@@ -118,6 +120,7 @@ async function importSearches(page: Page) {
 async function screen(page: Page, stage: string, total: number, keysFor: (title: string) => string, name?: string) {
   await press(page.getByRole('navigation'), 'Overview');
   await press(card(page, stage), 'Screen studies');
+  await passStartCard(page);
   await sees(page, `You have screened 0, ${total} are left`);
   for (let done = 0; done < total; done++) {
     const title = await shownTitle(page);
@@ -136,13 +139,11 @@ const onFullText = (title: string) => (paperOf(title) ? 'i' : '5e');
 async function recordConsensus(page: Page) {
   await visit(page, 'Overview');
   await click(page, 'Resolve conflicts');
-  await sees(card(page, ABSTRACTS), disputed);
-  await look(page, 'conflicts');
-  await click(page, 'Record our consensus');
+  await sees(page.locator('article'), disputed);
   await card(page, 'You').waitFor();
   await look(page, 'consensus', 640);
   await voteByKeys(page, 'i');
-  await sees(card(page, ABSTRACTS), 'No votes are in conflict');
+  await sees(page, 'No other conflict waits for you');
   await visit(page, 'Agreement');
   await sees(page, `Agreement${Number(((100 * (studies - 1)) / studies).toFixed(2))}%`);
   await look(page, 'agreement');
@@ -155,10 +156,9 @@ async function addQuestion(page: Page, label: string, type: string, group?: stri
 }
 
 async function buildForm(page: Page, reviewers: number) {
-  await visit(page, 'Stages');
-  await click(card(page, 'Data extraction'), 'Settings and batches');
-  await click(page, 'Delete');
-  await card(page, FULL_TEXTS).waitFor();
+  await visitStage(page, 'Data extraction');
+  await click(page, 'More › Delete');
+  await page.getByRole('heading', { name: ABSTRACTS }).waitFor();
   await visit(page, 'Forms and criteria');
   await click(card(page, 'Data extraction'), 'Delete');
   await card(page, 'Data extraction').waitFor({ state: 'detached' });
@@ -327,13 +327,12 @@ async function checkExports(page: Page, decisions: number) {
 /** The pages that the story does not need, so that SCREENSHOTS has them with its data. */
 async function tour(page: Page) {
   const tabs = ['Queries', 'Change requests', 'PRISMA', 'Retrieval', 'Steps done elsewhere', 'Forms and criteria'];
-  for (const name of ['Studies', 'Inbox', ...tabs, 'Project', 'Stages']) {
+  for (const name of ['Studies', 'Inbox', ...tabs, 'Project']) {
     await visit(page, name);
     await page.getByRole('heading', { name, level: 1 }).waitFor();
     await look(page, `tour-${name.toLowerCase().replaceAll(' ', '-')}`);
   }
-  await click(page, 'Settings and batches');
-  await page.waitForURL(/stages\/./);
+  await visitStage(page, ABSTRACTS);
   await look(page, 'tour-stage');
 }
 

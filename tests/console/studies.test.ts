@@ -6,7 +6,7 @@ import { Daemon } from '../http/support/daemon.js';
 import { approve, taskPath } from '../http/support/gold.js';
 import { body } from '../http/support/screening.js';
 import { twoTrialsAndPaper } from '../http/support/two_trials.js';
-import { audit, card, click, faults, launch, MARKUP, newProfile, sees, skip, visit } from './browser.js';
+import { audit, card, click, faults, launch, MARKUP, newProfile, sees, skip, visit, visitStage } from './browser.js';
 import { unfoldExports } from './exports.js';
 import { studyTab } from './study_page.js';
 
@@ -169,8 +169,7 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await page.goto(`${daemon.api}/app/#/projects/${review.project}/studies/${study}?tab=answers`);
   await sees(page, 'The exports leave these answers out');
 
-  await visit(page, 'Stages');
-  await click(page, 'Add a stage');
+  await visitStage(page, 'Add a stage');
   await page.getByRole('radio', { name: /^One person/, checked: true }).waitFor();
 
   const { stage } = await review.addForm();

@@ -215,7 +215,7 @@ const CASES: Record<TodoKind, Case | null> = {
       await body(stage.decide(await review.member('reviewer'), review.studies[0]!, 'include'));
       return { review };
     },
-    remedy: control('Open a batch'),
+    remedy: (page) => page.getByRole('radio', { name: 'Open all records' }),
   },
   findings: {
     async arrange() {

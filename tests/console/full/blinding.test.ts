@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { Review } from '../../http/support/review.js';
 import { body, Screening } from '../../http/support/screening.js';
-import { audit, card, click, download, sees, visit } from '../browser.js';
+import { audit, card, click, download, sees, visit, visitStage } from '../browser.js';
 import { unfoldExports } from '../exports.js';
 import { startedReview } from '../new_review.js';
 import { daemon, open, setUpStories, story } from '../stories.js';
@@ -21,8 +21,9 @@ story('a lead who does not review asks once, and the Team page and the audit log
   await click(lead, 'Ask to see all work');
   await lead.getByText('are hidden').waitFor({ state: 'detached' });
 
-  await visit(lead, 'Stages');
-  await card(lead, 'Title and abstract').getByRole('table').waitFor();
+  await visitStage(lead, 'Title and abstract');
+  await lead.getByText('Each reviewer’s work').click();
+  await lead.getByRole('table').waitFor();
   assert.equal(await lead.getByText(/hidden/i).count(), 0);
   await sees(card(await show(review.admin, 'studies', study), 'Colleagues’ work: Title and abstract'), 'In mice');
   await visit(lead, 'Team');

@@ -6,7 +6,7 @@ import { Extraction } from '../../http/support/extraction.js';
 import { find, paper, read } from '../../http/support/merging.js';
 import { Review } from '../../http/support/review.js';
 import { body, Screening } from '../../http/support/screening.js';
-import { click, closeTab, failRequests, reloadDuring, sees, textbox } from '../browser.js';
+import { click, closeTab, failRequests, reloadDuring, sees, textbox, saveStage } from '../browser.js';
 import { daemon, open, setUpStories, story } from '../stories.js';
 import { giveReason } from '../reasons.js';
 
@@ -105,9 +105,11 @@ story('a new stage arrives with its criteria, and a stale tab does not rename it
   const [stage] = (await read(review, 'stages')).items;
   assert.equal((await read(review, `profiles/${stage.profileId}`)).publishedVersion, 1);
   const stale = await manage(review, `stages/${stage.id}`);
+  await click(stale, 'More settings');
   await stale.getByLabel('Name of the stage').fill('Mine');
   await body(review.admin.post(`${review.path}/stages/${stage.id}/name`, { name: 'Theirs' }));
-  await click(stale, 'Rename');
+  await click(stale, 'Save');
+  await sees(stale, 'The name could not be saved');
   await sees(stale, 'changed after you opened it');
   assert.equal((await read(review, `stages/${stage.id}`)).name, 'Theirs');
 });
@@ -116,11 +118,10 @@ story('a change of team size that was cut off is listed, and can be repeated', a
   const { review, screening } = await screened(),
     page = await manage(review, `stages/${screening.stage}`);
   await page.getByLabel('One person').check();
-  await reloadDuring(page, 'Change the team size', /\/draft$/);
-  await sees(page, 'Change the team size: not finished');
+  await reloadDuring(page, 'Save', /\/draft$/);
+  await sees(page, 'Save the stage: not finished');
   await page.getByLabel('One person').check();
-  await click(page, 'Change the team size');
-  await sees(page, 'This is the team size now');
+  await saveStage(page);
 });
 
 story('undoing a link says that earlier links are still to be restored', async () => {

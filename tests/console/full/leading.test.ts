@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { Review } from '../../http/support/review.js';
 import { body, Screening } from '../../http/support/screening.js';
-import { attach, audit, card, click, download, MARKUP, sees, visit } from '../browser.js';
+import { attach, audit, card, click, download, MARKUP, sees, visit, saveStage, visitStage } from '../browser.js';
 import { daemon, open, setUpStories, story } from '../stories.js';
 
 setUpStories();
@@ -52,7 +52,7 @@ story('a pair sets up a review, moves in from Rayyan and Covidence, maps columns
   await click(page, 'Load the work on 3 studies');
   await finish();
   await click(page, 'Go to the conflicts');
-  await sees(page, 'Record our consensus');
+  await sees(page, 'Your choice counts as your consensus');
   await visit(page, 'Agreement');
   await sees(page, '66.67%');
   await sees(page.getByRole('table'), '0.40');
@@ -63,8 +63,7 @@ story('a pair sets up a review, moves in from Rayyan and Covidence, maps columns
   await page.getByLabel('The work was done in').selectOption('Covidence');
   await click(page, 'set its team size to one person');
   await page.getByLabel('One person').check();
-  await click(page, 'Change the team size');
-  await sees(page, 'This is the team size now');
+  await saveStage(page);
   await page.goBack();
   await page.getByLabel('The work was done in').selectOption('Covidence');
   await attach(page, 'included.csv', 'Title,Year\nNaps,2020\n');
@@ -129,11 +128,10 @@ story('a lead runs a screening stage: a merge conflict, retrieval, a batch and a
   const page = await open(admin, `/projects/${review.project}/conflicts`);
   await sees(page, 'Merged with a duplicate that was excluded');
 
-  await visit(page, 'Stages');
-  await click(page, 'Add a stage');
+  await visitStage(page, 'Add a stage');
   await page.getByLabel('Name of the stage').fill('Full text');
   await click(page, 'Add the stage');
-  await card(page, 'Full text').waitFor();
+  await page.getByRole('heading', { name: 'Full text', level: 1 }).waitFor();
   await visit(page, 'Retrieval');
   await Promise.all([
     page.waitForResponse('**/retrieval'),
@@ -142,18 +140,18 @@ story('a lead runs a screening stage: a merge conflict, retrieval, a batch and a
   assert.equal((await body(admin.get(`${review.path}/studies/${shifts}`))).retrieval, 'notRetrieved');
   await audit(page, 'leading-retrieval');
 
-  await visit(page, 'Stages');
-  await click(card(page, 'Screening'), 'Settings and batches');
+  await visitStage(page, 'Screening');
+  await click(page, 'More settings');
   await page.getByLabel('Unfinished studies per reviewer').fill('5');
-  await click(page, 'Save the settings');
-  await sees(page, 'The settings are saved');
+  await saveStage(page);
   assert.equal((await body(admin.get(screening.path))).maxUnfinishedStudies, 5);
-  await page.getByLabel('Random studies').fill('1');
-  await click(page, 'Open a batch');
+  await page.getByLabel('Keep to a batch of').fill('1');
+  await saveStage(page);
   await sees(page, '1 study for all reviewers');
   await audit(page, 'leading-stage');
-  await click(page, 'Open all studies');
-  await sees(page, 'All studies are open');
+  await page.getByLabel('Open all records').check();
+  await saveStage(page);
+  await sees(page, 'All studies for all reviewers');
 
   await body(admin.finish(`${screening.path}/complete`, { body: { force: true } }));
   const bens = await open(ben, `/projects/${review.project}/changes`);

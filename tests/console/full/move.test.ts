@@ -107,7 +107,6 @@ test('after a move, everybody continues their own work and nobody votes twice', 
   await ben.goto(`${project}/next/${screening.stage}`);
   await sees(ben, 'Nothing to review');
   await ben.goto(`${project}/conflicts`);
-  await click(ben, 'Record our consensus');
   await sees(card(ben, 'You'), 'Include');
 
   await cy.goto(cysLink);

@@ -40,7 +40,7 @@ story('a conflict that nobody may settle is announced, and two people become a p
     true,
   );
   assert.equal((await body(ben.get(`${review.path}/forms/${review.form}`))).consensus, true);
-  await sees(await show(ben, 'conflicts'), 'Record our consensus');
+  await sees(await show(ben, 'conflicts'), 'Your choice counts as your consensus');
 });
 
 story('Complete asks about an empty table, but not about one that says NR', async () => {

@@ -41,21 +41,22 @@ story('the partner gets the role in one click, settles a conflict and undoes it'
   await click(lead, 'Add the role');
   await lead.getByText('cannot see or resolve').waitFor({ state: 'detached' });
   await page.reload();
-  await click(page, 'Record our consensus');
   async function decide(name: RegExp) {
     await sees(card(page, 'Ada'), 'Include');
-    assert.deepEqual(await page.locator('.reading .columns h2').allInnerTexts(), ['You', 'Ada']);
+    assert.deepEqual(await page.locator('.conflict-votes h2').allInnerTexts(), ['You', 'Ada']);
     await page.getByRole('button', { name }).click();
   }
   await decide(/^Exclude/);
-  await sees(page, /^Excluded: \w+ trial/);
+  await page.getByRole('link', { name: /^Exclude: \w+ trial/ }).waitFor();
+  await page.getByRole('button', { name: 'Undo U' }).waitFor();
   await audit(page, 'pair-conflict');
   await decide(/^Include/);
-  await sees(page, 'No votes are in conflict');
+  await sees(page, 'No other conflict waits for you');
   await page.reload();
-  await click(page, 'Undo');
+  await click(page, 'Undo U');
+  await page.getByText('This conflict is resolved').waitFor({ state: 'detached' });
   await decide(/^Exclude/);
-  await sees(page, 'No votes are in conflict');
+  await sees(page, 'No other conflict waits for you');
   for (const study of review.studies) assert.equal((await screening.read(ada, study)).outcome!.finalResult, 'Excluded');
 
   await visit(page, 'Agreement');
@@ -63,7 +64,7 @@ story('the partner gets the role in one click, settles a conflict and undoes it'
   await audit(page, 'pair-agreement');
   await page.goto(`${daemon.api}/app/#${project}/studies/${review.studies[0]}`);
   await click(page, 'Change the decision');
-  await click(page, 'Undo');
+  await click(page, 'Undo U');
   await page.getByText('This conflict is resolved').waitFor({ state: 'detached' });
   await page.goBack();
   await studyTab(page, 'History');

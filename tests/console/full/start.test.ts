@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { Caller } from '../../http/support/caller.js';
 import { pooled } from '../analyses.js';
-import { attach, audit, card, click, MARKUP, reloadDuring, sees, visit } from '../browser.js';
+import { attach, audit, card, click, MARKUP, reloadDuring, sees, visit, saveStage, visitStage } from '../browser.js';
 import { giveReason } from '../reasons.js';
 import { setSlot, slot, startPage } from '../recipes.js';
 import { daemon, open, setUpStories, story } from '../stories.js';
@@ -239,15 +239,13 @@ story(
       .first()
       .waitFor();
 
-    await visit(page, 'Stages');
-    await click(card(page, 'Data extraction'), 'Settings and batches');
-    await click(page, 'Extract them again');
-    await sees(page, 'are extracted again, and compared with the import');
+    await visitStage(page, 'Data extraction');
+    await click(page, 'More settings');
+    await page.getByLabel('Extract imported studies again').check();
+    await saveStage(page);
     assert.deepEqual((await get(`/forms/${stage.formId}`)).capacity, { target: 2 });
-    await page.getByText('Let more reviewers work on a study').click();
     await page.getByLabel('Most reviewers per study').fill('4');
-    await click(page, 'Save the limit');
-    await sees(page, 'The limit is saved.');
+    await saveStage(page);
     assert.deepEqual((await get(`/forms/${stage.formId}`)).capacity, { target: 2, cap: 4 });
     await audit(page, 'stage-cap');
 

@@ -19,6 +19,7 @@ import {
   skip,
   textbox,
   visit,
+  visitStage,
 } from '../browser.js';
 import { voteByKeys } from '../keyboard.js';
 import { unfoldExports } from '../exports.js';
@@ -172,12 +173,10 @@ async function screenAndAdjudicate() {
   await screen(cleo, 'Title and abstract', { 'Nurse-led': 'i', Breathing: '5e', Airway: 'e' });
   await visit(ada, 'Conflicts');
   await sees(ada, 'Breathing');
-  await audit(ada, 'conflicts');
-  await click(ada, 'Resolve');
   await sees(ada, 'Reviewer B');
   await audit(ada, 'adjudication');
   await voteByKeys(ada, 'i');
-  await ada.getByRole('heading', { name: 'Conflicts' }).waitFor();
+  await sees(ada, 'No other conflict waits for you');
 
   await screen(ben, 'Full text', { 'Nurse-led': 'i', Breathing: 'i' });
   await visit(ben, 'Studies');
@@ -370,17 +369,17 @@ async function publishNewVersions() {
 }
 
 async function completeStage() {
-  await visit(ada, 'Stages');
-  const stage = card(ada, 'Title and abstract');
-  await click(stage, 'Check for completion');
-  await click(card(ada, 'Data extraction'), 'Check for completion');
-  await click(stage, 'Complete the stage');
-  await sees(stage, 'Reason for reopening');
+  await visitStage(ada, 'Data extraction');
+  await click(ada, 'More › Complete the stage');
   await sees(ada, `An unfinished form (Ben ${MARKUP})`);
   await audit(ada, 'stages');
-  await stage.getByLabel('Reason for reopening').fill('The search was repeated');
-  await click(stage, 'Reopen');
-  await sees(stage, /^Active$/);
+  await visitStage(ada, 'Title and abstract');
+  await click(ada, 'Complete the stage');
+  await sees(ada, 'Nothing blocks this stage');
+  await click(ada, 'Complete the stage');
+  await ada.getByLabel('Reason for reopening').fill('The search was repeated');
+  await click(ada, 'Reopen');
+  await card(ada, 'Who screens').waitFor();
 }
 
 async function readInboxAndSignOut() {

@@ -3,7 +3,19 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import type { Browser, Page } from 'playwright-core';
-import { attach, card, click, leadTeam, faults, launch, question, sees, skip, visit } from '../browser.js';
+import {
+  attach,
+  card,
+  click,
+  leadTeam,
+  faults,
+  launch,
+  question,
+  sees,
+  skip,
+  visit,
+  passStartCard,
+} from '../browser.js';
 import { fillCredentials } from '../joining.js';
 import { voteByKeys } from '../keyboard.js';
 import { Machine } from './machine.js';
@@ -145,6 +157,7 @@ test('three people join and vote', { skip }, async () => {
     await page.reload();
     await visit(page, 'Overview');
     await click(card(page, 'Title and abstract'), 'Screen studies');
+    await passStartCard(page);
     const title = await page.locator('article h2').innerText();
     const [vote] = await Promise.all([
       page.waitForResponse((response) => response.url().endsWith('/decision')),

@@ -69,13 +69,13 @@ const REFUSALS: Partial<Record<Code, { sentence?: string; remedies?: Remedy[] }>
   },
   StudyBusy: {
     sentence:
-      'Somebody has this study open, has unsaved answers on it, or is comparing them. That may be you. Under Stages, “Check for completion” lists the open work and changes nothing.',
+      'Somebody has this study open, has unsaved answers on it, or is comparing them. That may be you. In the stage’s settings, “Complete the stage” first lists the open work.',
     remedies: [manage('Go to the stages', 'stages')],
   },
   TaskHeld: { sentence: 'Somebody else is working on this.', remedies: [COMPARISONS] },
   ConflictedLegacyAnswer: { sentence: 'An answer from another tool has two values. Choose one first.' },
   PreviewDigestChanged: { sentence: 'More work was done since the preview. Preview the change again.' },
-  NotReady: { sentence: 'The stage has unfinished work. Under Stages, “Check for completion” lists it.' },
+  NotReady: { sentence: 'The stage has unfinished work. In its settings, “Complete the stage” lists it.' },
   ValidationFailed: { sentence: 'This could not be saved. Check what you entered.' },
   CommandDigestMismatch: { sentence: 'This step was already sent with other content. Reload the page and try again.' },
   Cancelled: { sentence: 'This was cancelled.' },

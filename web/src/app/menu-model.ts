@@ -33,6 +33,8 @@ export type PageRoute = {
 export type Place = PageRoute & {
   name: string;
   icon: IconName;
+  /** Takes the place of its row in the side list. */
+  links?: ComponentType;
   /** Listed last. */
   isRare?: boolean;
   /** Otherwise it is listed only while it is open or work waits there. */

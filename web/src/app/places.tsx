@@ -7,17 +7,20 @@ type Props = { entry: MenuEntry; current: Place; counts: Counts };
 /** The pages of one menu entry, in the side list. The rare ones come last, below a line. */
 export function Places({ entry: { label, places }, current, counts }: Props) {
   const { link } = useProject();
-  const row = (place: Place) => (
-    <SideLink
-      key={place.path}
-      href={link(place.path)}
-      icon={place.icon}
-      isCurrent={place === current}
-      count={countOf([place], counts)}
-    >
-      {place.name}
-    </SideLink>
-  );
+  const row = (place: Place) =>
+    place.links ? (
+      <place.links key={place.path} />
+    ) : (
+      <SideLink
+        key={place.path}
+        href={link(place.path)}
+        icon={place.icon}
+        isCurrent={place === current}
+        count={countOf([place], counts)}
+      >
+        {place.name}
+      </SideLink>
+    );
   const rare = places.filter(({ isRare }) => isRare);
   return (
     <div class="places" role="group" aria-label="Related pages">

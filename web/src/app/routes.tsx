@@ -8,6 +8,7 @@ import { ScreenListPage } from '../pages/screening/list-page';
 import { FirstVotesPage, MyVotesPage } from '../pages/screening/my-votes';
 import { managing, reporting, reviewing } from './bundles/lazy';
 import type { MenuEntry, Need, Roles } from './menu-model';
+import { StageLinks } from './stage-links';
 
 const AnalysesPage = reporting('AnalysesPage');
 
@@ -134,6 +135,7 @@ export const MENU: MenuEntry[] = [
         below: [
           { path: 'next/:stage', page: NextPage, placeWithoutVotes: 'extraction' },
           { path: 'screen/:stage/:study', page: ScreenPage },
+          { path: 'start-screening/:stage', page: managing('StartScreeningPage'), roles: ADMIN },
         ],
       },
       {
@@ -151,7 +153,7 @@ export const MENU: MenuEntry[] = [
         page: reviewing('ConflictsPage'),
         roles: UNBLINDED,
         isNeeded: hasTwoVotes,
-        below: [{ path: 'adjudicate/:stage/:study', page: reviewing('AdjudicatePage') }],
+        below: [{ path: 'adjudicate/:stage/:study', page: reviewing('ConflictPage'), staysMounted: true }],
       },
     ],
   },
@@ -279,20 +281,21 @@ export const MENU: MenuEntry[] = [
     isApart: true,
     places: [
       { name: 'Team', icon: 'team', path: 'team', page: managing('TeamPage'), roles: ADMIN },
+      { name: 'Project', icon: 'settings', path: 'settings', page: managing('SettingsPage'), roles: ADMIN },
+      { name: 'Audit log', icon: 'log', path: 'audit', page: managing('AuditPage'), roles: ADMIN },
       {
         name: 'Stages',
         icon: 'stages',
         path: 'stages',
         page: managing('StagesPage'),
         roles: ADMIN,
+        links: StageLinks,
         below: [
           { path: 'stages/:stage', page: managing('StagePage') },
           { path: 'new-stage', page: managing('NewStagePage') },
           { path: 'stopping/:stage', page: managing('StoppingPage') },
         ],
       },
-      { name: 'Project', icon: 'settings', path: 'settings', page: managing('SettingsPage'), roles: ADMIN },
-      { name: 'Audit log', icon: 'log', path: 'audit', page: managing('AuditPage'), roles: ADMIN },
     ],
   },
 ];

@@ -13,6 +13,7 @@ export const TOPICS: Record<string, string[]> = {
   'starting-from-data#moving-in': ['move-in'],
   'api-workflow#bulk-updates': ['update'],
   screening: ['screening', 'next', 'screen', 'screen-list'],
+  'screening#before-the-first-vote': ['start-screening'],
   'screening#changing-an-earlier-vote': ['votes', 'my-votes'],
   'screening#when-the-votes-differ': ['conflicts', 'adjudicate'],
   'screening#can-you-stop': ['stopping'],

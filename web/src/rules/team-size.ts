@@ -6,18 +6,29 @@ export type TeamSize = 'solo' | 'pair' | 'team';
 export const TEAM_SIZES: Record<TeamSize, { label: string; about: string; reviewers: number; consensus: boolean }> = {
   solo: { label: 'One person', about: 'One reviewer decides each study.', reviewers: 1, consensus: true },
   pair: {
-    label: 'Two, by consensus',
+    label: 'Two, who settle conflicts together',
     about: 'Both review each study, then discuss their differences and record what they agree.',
     reviewers: 2,
     consensus: true,
   },
   team: {
-    label: 'Three or more',
+    label: 'Two, and a third decides',
     about: 'Two people review each study, and a third decides where they disagree.',
     reviewers: 2,
     consensus: false,
   },
 };
+
+export const TEAM_LABELS = { solo: TEAM_SIZES.solo.label, pair: TEAM_SIZES.pair.label, team: TEAM_SIZES.team.label };
+
+/** One sentence on who does a stage's work. `reviewers` are their names. */
+export function whoReviews(size: TeamSize | null, reviewers: string[], screens: boolean): string {
+  if (!size) return 'This stage follows another rule now.';
+  if (size === 'solo') return screens ? 'One vote decides each record.' : 'One person extracts each study.';
+  const work = screens ? 'vote on every record' : 'extract every study';
+  if (reviewers.length === 2) return `${reviewers.join(' and ')} both ${work}, independently.`;
+  return `Two people ${work}, independently.${reviewers.length < 2 ? ' A second reviewer has yet to join.' : ''}`;
+}
 
 /** Undefined for a rule that is none of the three, such as a majority of five. */
 export function teamSizeOf(reviewers: number | undefined, consensus = false): TeamSize | undefined {

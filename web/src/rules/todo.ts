@@ -51,9 +51,9 @@ export function remedyOf({ kind, step, stageId, studyId, investigatorId }: Todo)
     case 'changeRequests':
       return onPage('See the requests', 'changes');
     case 'frozen':
-      return onPage('Reopen the stage', 'stages');
+      return onPage('Reopen the stage', 'stages', `stages/${stageId}`);
     case 'unopened':
-      return onPage('Open a batch', 'stages', `stages/${stageId}`);
+      return onPage('Open more studies', 'stages', `stages/${stageId}`);
   }
 }
 
@@ -74,13 +74,15 @@ export function countsByPlace(todo: Todo[]): Record<string, number> {
 
 /** What opening each menu entry leads to, most urgent first. */
 const ENTRY_WORK: Record<'screening' | 'extraction', Todo['kind'][]> = {
-  screening: ['votes', 'conflicts'],
+  screening: ['unopened', 'votes', 'conflicts'],
   extraction: ['unfinished', 'additions', 'forms', 'comparisons'],
 };
 
 /** The page of the next piece of work, if any waits for the user. */
 export function nextWorkPath(todo: Todo[], entry: keyof typeof ENTRY_WORK): string | undefined {
-  const [first] = ENTRY_WORK[entry].flatMap((kind) => todo.filter((item) => item.kind === kind));
+  const [first] = ENTRY_WORK[entry].flatMap((kind) =>
+    todo.filter((item) => item.kind === kind && (kind !== 'unopened' || item.step === entry)),
+  );
   return first && remedyOf(first).path;
 }
 

@@ -16,3 +16,10 @@ export function reasonText({ reason, subReasons }: Vote, profile?: Schemas['Prof
   );
   return [known?.label ?? 'A reason that is no longer on the list', ...details].join(' · ');
 }
+
+/** The reason for exclusion, if all who gave one gave the same. */
+export function sharedReason(votes: Vote[]): Pick<Vote, 'reason' | 'subReasons'> | undefined {
+  const [first, ...others] = votes.filter(({ reason }) => reason);
+  if (!first || others.some(({ reason }) => reason !== first.reason)) return undefined;
+  return { reason: first.reason, subReasons: first.subReasons };
+}

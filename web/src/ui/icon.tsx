@@ -1,6 +1,7 @@
 // Icons are decoration: their control carries the name.
 import {
   Archive,
+  ArrowDownWideNarrow,
   ArrowRightLeft,
   Blend,
   ChartGantt,
@@ -19,6 +20,7 @@ import {
   ExternalLink,
   EyeOff,
   FileText,
+  FlaskConical,
   Image,
   Inbox,
   Layers,
@@ -98,6 +100,8 @@ const ICONS = {
   skip: SkipForward,
   undo: Undo2,
   stages: Layers,
+  pilot: FlaskConical,
+  order: ArrowDownWideNarrow,
   log: ScrollText,
   link: Link,
   split: Split,

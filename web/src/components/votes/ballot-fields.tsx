@@ -4,8 +4,14 @@ import { Choice } from '../../ui/controls';
 import { toggled } from '../../rules/format';
 import type { Ballot } from './ballot';
 
+/** `voterOfReason` names whoever gave a reason, for the person who resolves their conflict. */
+type Props = { ballot: Ballot; voterOfReason?: (reason: string) => string | undefined };
+
 /** The reason and the quotes for an exclusion, and the note. */
-export function BallotFields({ ballot: { profile, subject, isSending, entered, enter, fields } }: { ballot: Ballot }) {
+export function BallotFields({
+  ballot: { profile, subject, isSending, entered, enter, fields },
+  voterOfReason,
+}: Props) {
   const { exclusionReasons = [], reasonRequired } = profile.definition ?? {};
   const { reason, notes } = entered;
   const subReasons = entered.subReasons ?? [];
@@ -24,7 +30,11 @@ export function BallotFields({ ballot: { profile, subject, isSending, entered, e
               checked={id === reason}
               onChange={() => enter({ reason: id, subReasons: [] })}
             >
-              {label} {index < 9 && <kbd>{index + 1}</kbd>}
+              <span>
+                {label}
+                {voterOfReason?.(id) && <small> · {voterOfReason(id)}</small>}
+              </span>{' '}
+              {index < 9 && <kbd>{index + 1}</kbd>}
             </Choice>
           ))}
         </fieldset>

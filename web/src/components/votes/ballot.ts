@@ -15,12 +15,15 @@ export type BallotOptions = {
   /** Names what is decided, such as the study. Its entries are kept until then, and start from `initial`. */
   subject: string;
   initial?: Entered | null;
+  /** Without `initial`, the entries start from this. */
+  suggested?: Entered;
   /** The decision that this one replaces. */
   baseDecision?: string;
   offersMaybe?: boolean;
   /** Set if `onDecide` and `onSkip` honour a hold, so that their keys can act at once. */
   holds?: { isLastHeld: () => boolean };
-  onDecide: (decision: Decision, hold?: Hold) => unknown;
+  /** Without it, the user can only read and move on. */
+  onDecide?: (decision: Decision, hold?: Hold) => unknown;
   onSkip?: (notes?: string, hold?: Hold) => unknown;
   onUndo?: () => unknown;
   /** Shows the reasons and the note, where they can be out of view. */
@@ -47,7 +50,7 @@ export function useBallot(options: BallotOptions): Ballot {
   const { profile, subject, initial, baseDecision, offersMaybe, holds, onDecide, onSkip, onUndo } = options;
   const { exclusionReasons = [], reasonRequired } = profile.definition ?? {};
   const [edits, setEdits] = useUnsent<Entered>(`ballot ${profile.id} ${subject} ${baseDecision ?? ''}`);
-  const entered = edits ?? initial ?? {};
+  const entered = edits ?? initial ?? options.suggested ?? {};
   const [sentSubject, setSentSubject] = useState<string>();
   const isSending = sentSubject === subject;
   function enter(changes: Entered) {
@@ -76,7 +79,7 @@ export function useBallot(options: BallotOptions): Ballot {
       ...(choice === 'exclude' && chosen && { reason: chosen.id, subReasons: entered.subReasons }),
       ...(choice === 'exclude' && { quotes: entered.quotes }),
     };
-    const sent = onDecide(decision, hold);
+    const sent = onDecide?.(decision, hold);
     if (sent instanceof Promise) {
       setSentSubject(subject);
       await sent.finally(() => setSentSubject(undefined));
@@ -92,9 +95,9 @@ export function useBallot(options: BallotOptions): Ballot {
   }
 
   const commands: Ballot['commands'] = {
-    include: (hold) => decide('include', hold),
+    include: onDecide && ((hold) => decide('include', hold)),
     maybe: offersMaybe ? (hold) => decide('maybe', hold) : undefined,
-    exclude: (hold) => decide('exclude', hold),
+    exclude: onDecide && ((hold) => decide('exclude', hold)),
     skip: onSkip && skip,
     undo: onUndo,
   };
@@ -102,7 +105,8 @@ export function useBallot(options: BallotOptions): Ballot {
     commands[name] && ((hold?: Hold) => action.run(() => commands[name]!(hold)));
   const reasonKeys = exclusionReasons.map(({ id }, index) => [
     index + 1,
-    () => enter({ reason: id === chosen?.id ? undefined : id, subReasons: [] }),
+    // The key clears a reason that the user chose, but confirms a suggested one.
+    () => enter({ reason: id === (edits ?? initial)?.reason ? undefined : id, subReasons: [] }),
   ]);
   const focusNote = () => fields.current?.querySelector('textarea')?.focus();
   // After a wait for the server, an early key may be an impatient repeat that was meant for the previous subject.

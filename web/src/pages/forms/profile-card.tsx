@@ -44,7 +44,9 @@ export function ProfileCard({ edits, differing, isCompleted, onSeparate, onPrevi
       }
     >
       {isShared && <p class="muted">A change applies to {namesOf(edits)}.</p>}
-      {isCompleted && <Note>Screening is completed here. To change these criteria, reopen it under Stages.</Note>}
+      {isCompleted && (
+        <Note>Screening is completed here. To change these criteria, reopen the stage under Settings.</Note>
+      )}
       {differing && !isCompleted && !isSame(criteria, definition.criteria) && (
         <div class="row">
           <span class="muted">“{differing.name}” has other criteria.</span>

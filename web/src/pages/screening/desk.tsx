@@ -23,6 +23,10 @@ type Props = Omit<BallotOptions, 'subject'> & {
   highlights: Highlights;
   /** Who sees the votes, or what the last one was. */
   status: ComponentChildren;
+  subject?: string;
+  /** The votes to resolve, which go above the buttons. */
+  votes?: ComponentChildren;
+  voterOfReason?: (reason: string) => string | undefined;
   /** Notes about the study. */
   children?: ComponentChildren;
 };
@@ -31,12 +35,12 @@ type Props = Omit<BallotOptions, 'subject'> & {
 type Sheet = 'criteria' | 'reason' | 'note';
 const FIRST_CONTROL: Record<Sheet, string> = { criteria: '.criteria p', reason: '[name=reason]', note: 'textarea' };
 
-/** Goes inside a `DeskPage`, which shows the full text if there is one to show. */
-export function Desk({ study, tags, highlights, status, children, ...options }: Props) {
+/** Goes inside a `DeskFrame`, which shows the full text if there is one to show. */
+export function Desk({ study, tags, highlights, status, votes, voterOfReason, children, ...options }: Props) {
   const [opened, setOpened] = useState<{ study: string; sheet: Sheet }>();
   const sheet = opened?.study === study.id ? opened.sheet : undefined;
   const open = (next?: Sheet) => setOpened(next && { study: study.id, sheet: next });
-  const ballot = useBallot({ ...options, subject: study.id, offersMaybe: true, onNeedsFields: () => open('reason') });
+  const ballot = useBallot({ subject: study.id, offersMaybe: true, ...options, onNeedsFields: () => open('reason') });
   const isBesidePaper = useShowsFullText(options.profile.id, study);
   const { criteria, exclusionReasons = [] } = options.profile.definition ?? {};
   const reading = useRef<HTMLDivElement>(null);
@@ -66,7 +70,7 @@ export function Desk({ study, tags, highlights, status, children, ...options }: 
           </p>
         </section>
       )}
-      <BallotFields ballot={ballot} />
+      <BallotFields ballot={ballot} voterOfReason={voterOfReason} />
       <div class="stack tight aids">
         <StudyTags study={study.id} loaded={tags} />
         <HighlightsCard highlights={highlights} />
@@ -91,6 +95,7 @@ export function Desk({ study, tags, highlights, status, children, ...options }: 
         <Pane label="Criteria and reasons">{fields}</Pane>
         <div class="toolbar vote-bar">
           {notes}
+          {votes}
           <VoteButtons ballot={ballot} />
         </div>
       </>
@@ -109,6 +114,7 @@ export function Desk({ study, tags, highlights, status, children, ...options }: 
       <div class="vote-bar">
         {exclusionReasons.length > 0 && sheetButton('reason', 'tag', ballot.entered.reason ? 'Reason ✓' : 'Reason')}
         {sheetButton('note', 'note', ballot.entered.notes ? 'Note ✓' : 'Note')}
+        {votes}
         <VoteButtons ballot={ballot} />
       </div>
       <div ref={side} class="desk-side" onKeyDown={({ key }) => key === 'Escape' && open()}>

@@ -1,6 +1,7 @@
 // Getting a study.
 import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
+import { Redirect } from 'wouter-preact';
 import { ok } from '../../api/project-api';
 import { useProject } from '../../api/context';
 import { QueuePage } from './queue-page';
@@ -8,6 +9,7 @@ import { useLoad, useNavigate } from '../../ui/hooks';
 import { Loaded, Page } from '../../ui/layout';
 import { NothingLeft } from './nothing-left';
 import { UnfinalisedNote } from './unfinalised-note';
+import { useNeedsStartCard } from './use-start-card';
 
 function NextFormPage({ stage }: { stage: Schemas['StageView'] }) {
   const { api, link } = useProject();
@@ -41,5 +43,15 @@ function NextFormPage({ stage }: { stage: Schemas['StageView'] }) {
   );
 }
 
-export const NextPage = ({ stage }: { stage: Schemas['StageView'] }) =>
-  stage.profileId ? <QueuePage stage={stage} /> : <NextFormPage stage={stage} />;
+export function NextPage({ stage }: { stage: Schemas['StageView'] }) {
+  const { link } = useProject();
+  const needsStartCard = useNeedsStartCard(stage);
+  if (needsStartCard === undefined)
+    return (
+      <p class="loading" role="status">
+        Loading…
+      </p>
+    );
+  if (needsStartCard) return <Redirect to={link('start-screening', stage.id).slice(1)} replace />;
+  return stage.profileId ? <QueuePage stage={stage} /> : <NextFormPage stage={stage} />;
+}

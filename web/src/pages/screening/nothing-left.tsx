@@ -1,9 +1,9 @@
 import type { Schemas } from '@evidenced/client';
 import type { ComponentChildren } from 'preact';
 import { useProject } from '../../api/context';
-import { useLatestOverview } from '../../components/overview/use-overview';
-import { remedyOf } from '../../rules/todo';
+import { useGet } from '../../api/query';
 import { Card, Empty } from '../../ui/layout';
+import { NextWorkLink } from './next-work-link';
 
 const REASONS: Record<Schemas['EmptyReason'], string> = {
   poolEmpty: 'No study needs a reviewer here. More may arrive from an import or an earlier stage.',
@@ -16,6 +16,8 @@ const REASONS: Record<Schemas['EmptyReason'], string> = {
   notPublished: 'This stage has not been published yet.',
   stageCompleted: 'This stage is completed.',
 };
+
+const BATCH_DONE = 'You have done your part of the pilot. More records come when an administrator opens them.';
 
 const SHARED_STAGE_COMPLETED =
   'The remaining studies also belong to a completed stage. Ask an administrator to reopen it.';
@@ -37,28 +39,25 @@ export function NothingLeft({
   onSkipped,
   children,
 }: Props) {
-  const { link } = useProject();
-  // The list may not know yet that this stage is done.
-  const next = useLatestOverview()
-    .value?.todo.map(remedyOf)
-    .find(({ path }) => path !== `next/${stageId}`);
+  const { link, hasRole } = useProject();
+  const isBatched = useGet('/stages/{stage}/progress', { stage: stageId }).value?.ownScreening?.batched;
+  const endsBatch = isBatched && (reason === 'poolEmpty' || reason === 'needsOthers');
   if (!reason) return null;
   return (
     <Card>
       <Empty>
         <strong>Nothing to review right now</strong>
-        {completedStageId ? SHARED_STAGE_COMPLETED : REASONS[reason]}
+        {completedStageId ? SHARED_STAGE_COMPLETED : endsBatch ? BATCH_DONE : REASONS[reason]}
         {ownWorkLeft && ' You still have unfinished studies in your work list.'}
       </Empty>
       <div class="row centered">
-        {next && (
-          <a class="button primary" href={link(next.path)}>
-            Next: {next.label}
+        {endsBatch && hasRole('admin') ? (
+          <a class="button primary" href={link('stages', stageId)}>
+            Next: See how the pilot went
           </a>
+        ) : (
+          <NextWorkLink stageId={stageId} finished={['votes', 'forms']} />
         )}
-        <a class={next ? 'button' : 'button primary'} href={link()}>
-          Back to the overview
-        </a>
         {reason === 'onlySkipped' ? (
           <button onClick={onSkipped}>Review a skipped study</button>
         ) : (

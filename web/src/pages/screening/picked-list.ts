@@ -55,7 +55,7 @@ export class PickedList {
   }
 
   async #readPage(): Promise<void> {
-    const unvoted = { ...this.filters, stage: this.stage, vote: 'none' };
+    const unvoted = { ...this.filters, stage: this.stage, vote: this.filters['vote'] === 'second' ? 'second' : 'none' };
     const page = await completePage(this.api, unvoted, { limit: PAGE, cursor: this.#cursor ?? undefined });
     this.total ??= page.total;
     this.#waiting = page.items;

@@ -13,7 +13,7 @@ import { Button } from '../../ui/controls';
 import { useLoad, useNavigate } from '../../ui/hooks';
 import { Loaded, Note } from '../../ui/layout';
 import { useQueryState } from '../../ui/location';
-import { loadScreening } from '../../components/votes/decision';
+import { loadScreening } from '../../components/votes/screening';
 import { useLiveProfile } from './live-profile';
 import { lastVotes } from './last-vote';
 import { holdClaim } from '../../components/study/claim';

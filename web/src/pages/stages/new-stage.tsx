@@ -5,6 +5,7 @@ import { useNavigate } from '../../ui/hooks';
 import { Card, Page } from '../../ui/layout';
 import { useRead, useAll } from '../../api/query';
 import { readTeamSize } from '../../components/stages/stage-team';
+import { lastScreening } from '../../components/study/filters';
 import { StudySourceField } from './study-source-field';
 import { agreementOf, type TeamSize } from '../../rules/team-size';
 import { TeamSizePicker } from '../../components/stages/team-size-picker';
@@ -14,6 +15,7 @@ export function NewStagePage() {
   const navigate = useNavigate();
   const forms = useAll('/forms', {});
   const [formId, setFormId] = useState('');
+  const [source, setSource] = useState(lastScreening(stages)?.profileId ?? '');
   const [chosen, setSize] = useState<TeamSize>();
   const usual = useRead(['team size', stages[0]?.id], () => readTeamSize(api, stages[0]!), {
     enabled: stages.length > 0,
@@ -22,11 +24,11 @@ export function NewStagePage() {
 
   async function create(data: FormData) {
     const name = textOf(data, 'name');
-    const requiresInclude = textOf(data, 'requiresInclude') || undefined;
+    const requiresInclude = source || undefined;
     const agreement = { ...agreementOf(size), unsureIsConflict: Boolean(requiresInclude) };
     const work = formId ? { formId } : { profile: { agreement } };
-    await api.post('/stages', {}, { name, ...work, requiresInclude }, { resultPage: link('stages') });
-    navigate(link('stages'));
+    const { id } = await api.post('/stages', {}, { name, ...work, requiresInclude }, { resultPage: link('stages') });
+    navigate(link('stages', id));
   }
 
   return (
@@ -44,7 +46,7 @@ export function NewStagePage() {
               ))}
             </select>
           </Field>
-          <StudySourceField />
+          <StudySourceField source={source} onChange={setSource} />
           {!formId && <TeamSizePicker legend="Who reviews this stage?" size={size} onChange={setSize} />}
         </Form>
       </Card>

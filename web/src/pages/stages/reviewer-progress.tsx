@@ -8,8 +8,11 @@ import { Table } from '../../ui/layout';
 type Column = [label: string, count: (row: Schemas['ReviewerProgress']) => number];
 type Props = { stage: Schemas['StageView']; progress: Schemas['StageProgress']; members: Schemas['MemberView'][] };
 
+export const votesOf = ({ included, excluded, hiddenVotes = 0 }: Schemas['ReviewerProgress']): number =>
+  included + excluded + hiddenVotes;
+
 const VOTES: Column[] = [
-  ['Screened', ({ included, excluded, hiddenVotes = 0 }) => included + excluded + hiddenVotes],
+  ['Screened', votesOf],
   ['Included', (row) => row.included],
   ['Excluded', (row) => row.excluded],
 ];
@@ -32,10 +35,13 @@ export function ReviewerProgress({ stage, progress: { reviewers, extraction }, m
   if (reviewers.length === 0) return null;
   return (
     <>
-      <Table
-        columns={['Reviewer', ...columns.map(([label]) => label)]}
-        rows={reviewers.map((row) => [nameOf(row.reviewerId, members), ...columns.map(([, count]) => count(row))])}
-      />
+      <details>
+        <summary>Each reviewer’s work</summary>
+        <Table
+          columns={['Reviewer', ...columns.map(([label]) => label)]}
+          rows={reviewers.map((row) => [nameOf(row.reviewerId, members), ...columns.map(([, count]) => count(row))])}
+        />
+      </details>
       {hidden && (
         <HiddenNote
           what={`Your colleagues’ ${hidden} on studies in progress`}

@@ -4,7 +4,13 @@ import { useGet, useAll } from '../../api/query';
 import { FilterSelect } from './filter-select';
 import type { Filters, Stage } from '../../components/study/filters';
 
-const VOTES = { include: 'Include', maybe: 'Maybe', exclude: 'Exclude', none: 'Not voted' };
+const VOTES = {
+  include: 'Include',
+  maybe: 'Maybe',
+  exclude: 'Exclude',
+  none: 'Not voted',
+  second: 'Due as the second vote',
+};
 const GOLD = {
   any: 'Finalised',
   current: 'Up to date',

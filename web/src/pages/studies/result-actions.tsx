@@ -14,7 +14,8 @@ export function ResultActions({ filters, stage, isEmpty }: Props) {
   const screening = stage ?? stages.find(({ profileId }) => profileId);
   const isEditable = !archived && !filters['removed'];
   const mayNeedVotes =
-    (filters['vote'] ?? 'none') === 'none' && !['Included', 'Excluded'].includes(filters['outcome'] ?? '');
+    ['none', 'second'].includes(filters['vote'] ?? 'none') &&
+    !['Included', 'Excluded'].includes(filters['outcome'] ?? '');
   const mayScreen = isEditable && mayNeedVotes && isFiltered(filters) && hasRole('reviewer');
   const close = () => setDialog(undefined);
   // Removing a tag can empty the list while its dialog shows the result.

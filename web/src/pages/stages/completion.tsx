@@ -4,16 +4,12 @@ import { useProject } from '../../api/context';
 import { nameOf } from '../../components/members/members';
 import { OpenWork } from '../../components/overview/open-work';
 import { StudyTitle } from '../../components/study/study-link';
-import { ProgressBars } from '../../components/stages/progress';
-import { Button, Field, Form, textOf } from '../../ui/controls';
+import { Button } from '../../ui/controls';
 import { count } from '../../rules/format';
-import { useGet, useAll } from '../../api/query';
-import { Badge, Card, Empty, Loaded, Note, Page } from '../../ui/layout';
+import { useLoad } from '../../ui/hooks';
+import { ErrorNote, Note } from '../../ui/layout';
 import { AbandonedWork, hasLeft } from './abandoned-work';
-import { ReviewerProgress } from './reviewer-progress';
-import { ChainRepair } from '../../components/stages/chain-repair';
 import { OperationProgress } from '../../ui/operation';
-import { FirstStages } from './first-stages';
 
 type Props = { stage: Schemas['StageView']; members: Schemas['MemberView'][] };
 
@@ -34,18 +30,20 @@ function pageOf(stage: Schemas['StageView'], kind: Schemas['BlockerKind'], study
   return kind === 'conflict' ? ['adjudicate', stage.id, study] : ['studies', study];
 }
 
-function Completion({ stage, members }: Props) {
+/** Lists what blocks a stage, and then offers to complete it. */
+export function Completion({ stage, members }: Props) {
   const { api, link } = useProject(),
     [operation, setOperation] = useState<OperationView>();
   const { blockers = [], blockerCount = 0, belowTarget = 0, unopened = 0 } = operation?.result ?? {};
   async function complete(request: Schemas['CompleteStageRequest']) {
     await api.follow((await api.post('/stages/{stage}/complete', { stage: stage.id }, request)).id, setOperation);
   }
+  const check = useLoad(() => complete({ dryRun: true }));
   return (
     <>
-      <div class="row">
-        <Button onClick={() => complete({ dryRun: true })}>Check for completion</Button>
-      </div>
+      <ErrorNote error={check.error}>
+        <Button onClick={check.reload}>Try again</Button>
+      </ErrorNote>
       <OperationProgress operation={operation} />
       {operation && operation.status !== 'running' && (
         <OpenWork stage={stage}>
@@ -57,7 +55,7 @@ function Completion({ stage, members }: Props) {
           <div class="grow">
             {blockerCount > 0
               ? `${count(blockerCount, 'item is', 'items are')} still open.`
-              : 'Nothing blocks this stage.'}
+              : 'Nothing blocks this stage. Completing it freezes its votes and answers.'}
             {belowTarget > 0 && ` ${count(belowTarget, 'study needs', 'studies need')} more reviewers.`}
             {unopened > 0 && ` ${count(unopened, 'study is', 'studies are')} in no batch yet.`}
             <ul>
@@ -81,6 +79,7 @@ function Completion({ stage, members }: Props) {
               ))}
             </ul>
           </div>
+          {blockerCount > 0 && <Button onClick={check.reload}>Check again</Button>}
           {blockerCount === 0 ? (
             <Button kind="primary" onClick={() => complete({})}>
               Complete the stage
@@ -96,85 +95,5 @@ function Completion({ stage, members }: Props) {
         </Note>
       )}
     </>
-  );
-}
-
-function StageCard({ stage, members }: Props) {
-  const { api, link } = useProject(),
-    ids = { stage: stage.id },
-    progress = useGet('/stages/{stage}/progress', ids);
-  return (
-    <Card
-      title={stage.name}
-      actions={
-        <>
-          {stage.source === 'external' ? (
-            <a href={link('move-in', stage.id)}>Finish moving in</a>
-          ) : (
-            <Badge tone={stage.status === 'Completed' ? 'good' : 'info'}>{stage.status}</Badge>
-          )}
-          {stage.order === 'priority' && (
-            <a class="button" href={link('stopping', stage.id)}>
-              {stage.screeningClosed ? 'Screening is closed' : 'When to stop'}
-            </a>
-          )}
-          <a class="button" href={link('stages', stage.id)}>
-            Settings and batches
-          </a>
-        </>
-      }
-    >
-      <Loaded from={progress}>
-        {(value) => (
-          <>
-            <ProgressBars progress={value} />
-            <ReviewerProgress stage={stage} progress={value} members={members} />
-          </>
-        )}
-      </Loaded>
-      {stage.status === 'Completed' && (
-        <OpenWork stage={stage}>This stage is completed, but work is open in it or before it.</OpenWork>
-      )}
-      {stage.status !== 'Completed' ? (
-        <Completion stage={stage} members={members} />
-      ) : (
-        <Form
-          inline
-          submit="Reopen"
-          onSubmit={(data) => api.post('/stages/{stage}/reopen', ids, { reason: textOf(data, 'reason') })}
-        >
-          <Field label="Reason for reopening">
-            <input name="reason" required />
-          </Field>
-        </Form>
-      )}
-    </Card>
-  );
-}
-
-export function StagesPage() {
-  const { link, stages } = useProject();
-  const members = useAll('/members', {});
-  return (
-    <Page
-      title="Stages"
-      lead="Completing a stage freezes its votes and answers."
-      actions={
-        <a class="button" href={link('new-stage')}>
-          Add a stage
-        </a>
-      }
-    >
-      <ChainRepair />
-      {stages.length === 0 && (
-        <Card>
-          <Empty>This project has no stages yet.</Empty>
-          <FirstStages />
-        </Card>
-      )}
-      <Loaded from={members}>
-        {(value) => stages.map((stage) => <StageCard key={stage.id} stage={stage} members={value} />)}
-      </Loaded>
-    </Page>
   );
 }

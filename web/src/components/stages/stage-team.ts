@@ -1,16 +1,7 @@
 // The team size of a stage. It is stored with the stage's criteria or form.
 import type { Schemas } from '@evidenced/client';
-import { useState } from 'preact/hooks';
 import type { ProjectApi } from '../../api/project-api';
-import { useProject } from '../../api/context';
-import { Button } from '../../ui/controls';
-import { Card, Loaded, Note } from '../../ui/layout';
-import { useRead } from '../../api/query';
-import { NEWCOMER_ADVICE } from '../../rules/blinding';
 import { agreementOf, TEAM_SIZES, teamSizeOf, votesOf, type TeamSize } from '../../rules/team-size';
-import { TeamSizePicker } from './team-size-picker';
-import { ImportedStudies, setCapacity } from './imported-studies';
-import { ReviewerCap } from './reviewer-cap';
 import { listedIfCutOff } from '../../api/unfinished';
 
 const RESIZING = { label: 'Change the team size', advice: 'Check the size, and choose it again if necessary.' };
@@ -40,7 +31,18 @@ async function resizeScreening(api: ProjectApi, profile: string, size: TeamSize)
   const agreement = { ...definition.agreement, reviewers: undefined, ...agreementOf(size) };
   const edit = { baseVersion: version, definition: { ...definition, agreement } };
   const edited = await api.post('/profiles/{profile}/draft', { profile }, edit);
-  return api.post('/profiles/{profile}/publications', { profile }, { baseVersion: edited.version });
+  const { operationId } = await api.post(
+    '/profiles/{profile}/publications',
+    { profile },
+    { baseVersion: edited.version },
+  );
+  if (operationId) await api.succeeded(operationId);
+}
+
+export async function setCapacity(api: ProjectApi, stage: string, capacity: Schemas['Capacity']) {
+  const { settingsVersion } = await api.get('/stages/{stage}', { stage });
+  const settings = { baseVersion: settingsVersion, capacity, force: true };
+  await api.succeeded((await api.post('/stages/{stage}/settings', { stage }, settings)).id);
 }
 
 async function resizeExtraction(api: ProjectApi, stage: Stage, form: string, size: TeamSize) {
@@ -50,6 +52,11 @@ async function resizeExtraction(api: ProjectApi, stage: Stage, form: string, siz
   await setCapacity(api, stage.id, { target: reviewers, importedSuffices });
 }
 
+export async function resizeTeam(api: ProjectApi, stage: Stage, size: TeamSize) {
+  if (stage.profileId) await resizeScreening(api, stage.profileId, size);
+  if (stage.formId) await resizeExtraction(api, stage, stage.formId, size);
+}
+
 /** Lets the two reviewers of each stage that expects a third person settle their own differences. */
 export const allowConsensus = (api: ProjectApi, stages: Stage[]) =>
   listedIfCutOff(RESIZING, async () => {
@@ -57,47 +64,6 @@ export const allowConsensus = (api: ProjectApi, stages: Stage[]) =>
       // Read in turn, because stages can share their criteria or form.
       if ((await readTeamSize(api, stage)) !== 'team') continue;
       if (stage.formId) await api.post('/forms/{form}/consensus', { form: stage.formId }, { consensus: true });
-      if (!stage.profileId) continue;
-      const { operationId } = await resizeScreening(api, stage.profileId, 'pair');
-      if (operationId) await api.succeeded(operationId);
+      if (stage.profileId) await resizeScreening(api, stage.profileId, 'pair');
     }
   });
-
-export function StageTeam({ stage }: { stage: Stage }) {
-  const { api } = useProject();
-  const current = useRead(['team size', stage.id], () => readTeamSize(api, stage));
-  const [chosen, setChosen] = useState<TeamSize>();
-
-  async function save(size: TeamSize) {
-    if (stage.profileId) await resizeScreening(api, stage.profileId, size);
-    if (stage.formId) await resizeExtraction(api, stage, stage.formId, size);
-  }
-
-  return (
-    <Card title="Team size">
-      <Loaded from={current}>
-        {(size) => (
-          <>
-            <TeamSizePicker legend="Who reviews this stage?" size={chosen ?? size ?? undefined} onChange={setChosen} />
-            {size === null && <small>This stage follows another rule now.</small>}
-            {chosen === size && <Note tone="good">This is the team size now.</Note>}
-            {chosen && chosen !== size && (
-              <div class="row">
-                <Button
-                  kind="primary"
-                  confirm="All work is kept, but it is counted again by the new rule, so results can change. Continue?"
-                  consequences={size === 'solo' ? [NEWCOMER_ADVICE] : []}
-                  onClick={() => listedIfCutOff(RESIZING, () => save(chosen))}
-                >
-                  Change the team size
-                </Button>
-              </div>
-            )}
-            {stage.formId && <ImportedStudies stage={stage.id} form={stage.formId} />}
-            {stage.formId && <ReviewerCap stage={stage.id} form={stage.formId} />}
-          </>
-        )}
-      </Loaded>
-    </Card>
-  );
-}

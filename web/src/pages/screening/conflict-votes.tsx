@@ -1,0 +1,34 @@
+import type { Schemas } from '@evidenced/client';
+import { QuoteList } from '../../components/quotes/quote-list';
+import { VoteBadge } from '../../components/votes/vote-badge';
+import { reasonText } from '../../rules/vote';
+import { Avatar } from '../../ui/avatar';
+import type { Voter } from './use-voters';
+
+/** A column of votes for each button of the decision. A Maybe is above Include. */
+export function ConflictVotes({ voters, profile }: { voters: Voter[]; profile: Schemas['ProfileView'] }) {
+  const column = (decision: Schemas['Verdict']) => (
+    <div class="stack tight">
+      {voters
+        .filter(({ vote }) => vote.decision === decision)
+        .map(({ vote, label, avatar }) => (
+          <section key={vote.id} aria-label={`Vote of ${label}`}>
+            <div class="row tight">
+              <Avatar name={avatar} /> <h2>{label}</h2> <VoteBadge vote={vote} />
+            </div>
+            <p class="lines">
+              {vote.reason && <b>{reasonText(vote, profile)}. </b>}
+              {vote.notes}
+            </p>
+            <QuoteList quotes={vote.quotes} />
+          </section>
+        ))}
+    </div>
+  );
+  return (
+    <div class="conflict-votes" role="group" aria-label="Votes" tabIndex={0}>
+      {column('include')}
+      {column('exclude')}
+    </div>
+  );
+}

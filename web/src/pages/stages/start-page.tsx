@@ -1,0 +1,63 @@
+// Before the first vote, a lead sets up the team, a pilot and the order.
+import type { Schemas } from '@evidenced/client';
+import { useState } from 'preact/hooks';
+import { Redirect } from 'wouter-preact';
+import { useProject } from '../../api/context';
+import { useGet } from '../../api/query';
+import { isUpgradePending, SECOND_VOTES_LEVEL } from '../../api/upgrade';
+import { count } from '../../rules/format';
+import { hasWork, isUnconfigured, openBatches, proposedSetup } from '../../rules/stage-setup';
+import { useNavigate } from '../../ui/hooks';
+import { Loaded, Page } from '../../ui/layout';
+import type { Stored } from './save-setup';
+import { SetupCard } from './setup-card';
+import { SetupRow } from './setup-row';
+import { useProgress, useSetup, useStoredSetup } from './use-setup';
+
+function StartCard({ stored, progress }: { stored: Stored; progress: Schemas['StageProgress'] }) {
+  const { link, hasRole } = useProject();
+  const navigate = useNavigate();
+  const { stage } = stored;
+  const next = hasRole('reviewer') ? link('next', stage.id) : link('stages', stage.id);
+  // A colleague may have begun, or Back may lead here.
+  const [hasBegun] = useState(!isUnconfigured(stage) || hasWork(progress) || openBatches(stored.batches).length > 0);
+  const criteria = useGet('/profiles/{profile}', { profile: stage.profileId! }).value?.definition?.criteria;
+  const editing = useSetup(stored, ({ size }) => ({
+    ...proposedSetup(progress.studies, size),
+    ...(isUpgradePending(SECOND_VOTES_LEVEL) && { secondVotesFirst: false }),
+  }));
+
+  async function start() {
+    // Saved settings are what marks the stage as set up, so they are sent even if none changed.
+    if (await editing.save({ isRanked: editing.setup.isRanked })) navigate(next, 'replace');
+  }
+
+  if (hasBegun) return <Redirect to={link('stages', stage.id).slice(1)} replace />;
+  const submit = editing.setup.opens === 'batch' ? 'Start the pilot' : 'Start screening';
+  return (
+    <div class="stack start-screening">
+      <Page
+        title={`Ready to screen ${count(progress.studies, 'record')}`}
+        lead="These settings suit most reviews. You can change them later."
+      >
+        <SetupCard editing={editing} progress={progress} submit={submit} onSubmit={start}>
+          <SetupRow
+            icon="protocol"
+            title="What you look for"
+            action={<a href={link('protocol')}>{criteria ? 'Edit' : 'Write'} the criteria</a>}
+            about={criteria ? <span class="criteria-text">{criteria}</span> : 'No criteria are written yet.'}
+          />
+        </SetupCard>
+      </Page>
+    </div>
+  );
+}
+
+export function StartScreeningPage({ stage }: { stage: Schemas['StageView'] }) {
+  const progress = useProgress(stage.id);
+  return (
+    <Loaded from={useStoredSetup(stage.id)}>
+      {(stored) => <Loaded from={progress}>{(counted) => <StartCard stored={stored} progress={counted} />}</Loaded>}
+    </Loaded>
+  );
+}

@@ -1,0 +1,27 @@
+import { useProject } from '../../api/context';
+import { nameOf, useMembers } from '../../components/members/members';
+import { TEAM_LABELS, whoReviews } from '../../rules/team-size';
+import { Segments } from '../../ui/segments';
+import { SetupRow } from './setup-row';
+import type { Editing } from './use-setup';
+
+export function TeamRow({ editing: { stored, setup, edit } }: { editing: Editing }) {
+  const { me, link } = useProject();
+  const members = useMembers();
+  const reviewers = members
+    .filter(({ roles }) => roles.includes('reviewer'))
+    .map(({ investigatorId }) => investigatorId);
+  const colleagues = reviewers.filter((id) => id !== me).map((id) => nameOf(id, members));
+  const screens = Boolean(stored.stage.profileId);
+  const title = screens ? 'Who screens' : 'Who extracts';
+  return (
+    <SetupRow
+      icon="team"
+      title={title}
+      action={<a href={link('team')}>Invite somebody</a>}
+      about={whoReviews(setup.size, reviewers.includes(me) ? ['You', ...colleagues] : colleagues, screens)}
+    >
+      <Segments label={title} options={TEAM_LABELS} chosen={setup.size} onChange={(size) => edit({ size })} />
+    </SetupRow>
+  );
+}
