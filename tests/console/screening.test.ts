@@ -56,6 +56,7 @@ test('a reviewer screens by keyboard and loses no vote', { skip }, async (t) => 
   const url = `${daemon.api}/app/#/projects/${review.project}/next/${screening.stage}?token=${ada.token}`;
   let page = await newProfile(browser);
   await page.goto(url);
+  await click(page, 'Start screening');
   await sees(page, 'You have screened 0, 6 are left for you');
 
   await click(page, 'Add terms to highlight');

@@ -175,6 +175,7 @@ static const struct {
     {22, EVD_IN_PROFILE, {"name"}},
     {23, EVD_IN_OUTCOME_VERSION, {"studyId", "profileId", "seq"}},
     {24, EVD_IN_POOL_ENTRY, {"stageId", "randomKey"}},
+    {185, EVD_IN_POOL_ENTRY, {"stageId", "firstVoterId"}},
     {25, EVD_IN_POOL_EVENT, {"stageId", "stamp"}},
     {27, EVD_IN_STUDY, {"canonicalSummary.claims.routeStageId"}},
     {28, EVD_IN_STUDY, {"canonicalSummary.firstClaimExpiry"}},

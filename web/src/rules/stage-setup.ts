@@ -75,6 +75,12 @@ export function hasWork({ screening, extraction }: Schemas['StageProgress']): bo
   return included + excluded + conflict + pending + (extraction?.ready ?? 0) + (extraction?.inProgress ?? 0) > 0;
 }
 
+/** Does the stage have records, but neither a vote nor a batch? Undefined while they are being counted. */
+export function awaitsStart(progress: Schemas['StageProgress']): boolean | undefined {
+  if (hasWork(progress) || progress.unopened || progress.ownScreening?.batched) return false;
+  return progress.complete || progress.foldOff ? progress.studies > 0 : undefined;
+}
+
 /** The studies of the open batches that still need a reviewer. Conflicts do not count. */
 export function leftToReview({ screening, extraction, unopened = 0 }: Schemas['StageProgress']): number {
   const left = screening

@@ -1,8 +1,8 @@
 import type { Schemas } from '@evidenced/client';
-import { useRef } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import { useGet } from '../../api/query';
-import { hasWork, isUnconfigured } from '../../rules/stage-setup';
+import { awaitsStart, isUnconfigured } from '../../rules/stage-setup';
 
 const RECOUNT_MS = 500;
 
@@ -10,12 +10,11 @@ const RECOUNT_MS = 500;
 export function useNeedsStartCard(stage: Schemas['StageView']): boolean | undefined {
   const { hasRole, archived } = useProject();
   const isCandidate = hasRole('admin') && !archived && isUnconfigured(stage);
-  const decision = useRef(isCandidate ? undefined : false);
+  const [decision, setDecision] = useState(isCandidate ? undefined : false);
   const { value, error } = useGet('/stages/{stage}/progress', { stage: stage.id }, undefined, {
-    enabled: decision.current === undefined,
+    enabled: decision === undefined,
     refetchInterval: RECOUNT_MS,
   });
-  if (error || (value && (hasWork(value) || value.unopened || value.ownScreening?.batched))) decision.current ??= false;
-  if (value?.complete || value?.foldOff) decision.current ??= value.studies > 0;
-  return decision.current;
+  useLayoutEffect(() => setDecision(decision ?? (error ? false : value && awaitsStart(value))), [value, error]);
+  return decision;
 }

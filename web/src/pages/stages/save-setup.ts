@@ -1,11 +1,8 @@
 // Saves a stage's card. Its parts are separate commands, so some can succeed while others fail.
-import type { Schemas } from '@evidenced/client';
 import type { ProjectApi } from '../../api/project-api';
 import { readTeamSize, resizeTeam, setCapacity } from '../../components/stages/stage-team';
 import { count } from '../../rules/format';
 import { changesOf, settingsOf, setupOf, type Setup } from '../../rules/stage-setup';
-
-type Stage = Schemas['StageView'];
 
 export async function readSetup(api: ProjectApi, id: string) {
   const ids = { stage: id };
