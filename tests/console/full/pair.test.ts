@@ -43,7 +43,7 @@ story('the partner gets the role in one click, settles a conflict and undoes it'
   await page.reload();
   async function decide(name: RegExp) {
     await sees(card(page, 'Ada'), 'Include');
-    assert.deepEqual(await page.locator('.conflict-votes h2').allInnerTexts(), ['You', 'Ada']);
+    assert.deepEqual(await page.locator('.conflict-votes h2').allInnerTexts(), ['Ada', 'You']);
     await page.getByRole('button', { name }).click();
   }
   await decide(/^Exclude/);
