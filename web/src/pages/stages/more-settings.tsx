@@ -77,7 +77,7 @@ export function MoreSettings({ editing: { stored, setup, changes, edit } }: { ed
           <input class="short" type="number" min={1} required {...bound('batchSize')} />
         </Field>
       )}
-      <Field label="Who gets the next pilot or batch" hint="Choose one person to give them a share of their own.">
+      <Field label="Who gets the next pilot or batch" hint="Choose a reviewer to give them a share of their own.">
         <select value={setup.batchFor} onChange={(event) => edit({ batchFor: event.currentTarget.value })}>
           <option value="">All reviewers</option>
           <MemberOptions roles={['reviewer']} />
