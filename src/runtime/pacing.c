@@ -57,7 +57,7 @@ void evd_pacing_leave(struct evd_runtime *runtime, const struct evd_call *call) 
     (void)pthread_mutex_lock(&runtime->mutex);
     if (pacing->running == call) {
         pacing->running = NULL;
-        evd_pacer_end(&pacing->pacer, now_us(runtime));
+        evd_pacer_end(&pacing->pacer);
         if (pacing->first != NULL) (void)pthread_cond_signal(&runtime->timer);
     }
     (void)pthread_mutex_unlock(&runtime->mutex);
@@ -65,7 +65,7 @@ void evd_pacing_leave(struct evd_runtime *runtime, const struct evd_call *call) 
 
 int64_t evd_pacing_wait_ms_locked(const struct evd_runtime *runtime) {
     const struct evd_pacing *pacing = &runtime->pacing;
-    return pacing->first == NULL ? INT64_MAX : evd_pacer_wait_us(&pacing->pacer, now_us(runtime)) / 1000;
+    return pacing->first == NULL ? INT64_MAX : (evd_pacer_wait_us(&pacing->pacer, now_us(runtime)) + 999) / 1000;
 }
 
 struct evd_call *evd_pacing_take_locked(struct evd_runtime *runtime) {

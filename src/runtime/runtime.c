@@ -379,7 +379,7 @@ static void enter_share(struct evd_runtime *runtime, struct evd_call *call) {
     if (share == NULL || evd_share_enter(share, call)) run_admitted(runtime, call);
 }
 
-static void task_has_rested(struct evd_task *task) {
+static void task_may_begin(struct evd_task *task) {
     struct evd_call *call = call_of_task(task);
     enter_share(call->runtime, call);
 }
@@ -462,7 +462,7 @@ void evd_call_end_backoff_locked(struct evd_call *call) {
 }
 
 void evd_call_end_pacing(struct evd_call *call) {
-    post_again(call->runtime, call, task_has_rested);
+    post_again(call->runtime, call, task_may_begin);
 }
 
 /* Repeats an attempt that could not write, or continues a seal that had no lease. */

@@ -74,13 +74,13 @@ START_TEST(on_an_idle_daemon_an_import_has_large_commits_and_no_rests) {
 }
 END_TEST
 
-START_TEST(after_a_save_an_import_has_small_commits_and_rests_between_them) {
+START_TEST(after_a_save_an_import_has_small_commits_and_no_rests) {
     begin();
     save();
     upload(EVD_OK);
     end_with_all_rows();
     ck_assert_uint_eq(commits, 2 * SMALL_BATCHES);
-    ck_assert_uint_eq(rests, commits - 2); /* none after the first part, which is the request itself, or the last */
+    ck_assert_uint_eq(rests, 0);
 }
 END_TEST
 
@@ -103,4 +103,4 @@ START_TEST(a_resumed_upload_keeps_its_batch_size) {
 END_TEST
 
 EVD_TEST_MAIN("commands: pacing", on_an_idle_daemon_an_import_has_large_commits_and_no_rests,
-              after_a_save_an_import_has_small_commits_and_rests_between_them, a_resumed_upload_keeps_its_batch_size)
+              after_a_save_an_import_has_small_commits_and_no_rests, a_resumed_upload_keeps_its_batch_size)

@@ -1,9 +1,8 @@
 /*
  * The pacing rule: when the next background attempt may begin.
  *
- * All commits share one write queue and the processors. While interactive commands arrive, background attempts run one
- * at a time, and each is followed by a rest in proportion to its duration. Rests are bounded, so background work
- * finishes under any load. Without interactive commands nothing waits.
+ * All commits share one write queue and the processors. While interactive commands arrive, background attempts
+ * therefore run one at a time. Without interactive commands nothing waits.
  *
  * Pure: times are monotonic microseconds, given by the caller. A zeroed pacer is idle.
  */
@@ -15,14 +14,12 @@
 
 enum {
     EVD_PACER_ACTIVE_US = 250000,      /* after an interactive command */
-    EVD_PACER_REST_PER_WORK = 1,       /* the floor: background work has half of the time */
-    EVD_PACER_LONGEST_REST_US = 50000, /* also the longest that one attempt holds up the next */
-    EVD_PACER_SHORTEST_REST_US = 1000, /* shorter ones add up, because timers count milliseconds */
+    EVD_PACER_LONGEST_WAIT_US = 50000, /* for the attempt before, which may hang */
 };
 
 struct evd_pacer {
     _Atomic int64_t active_until_us; /* the only member that needs no lock */
-    int64_t began_us, rest_until_us;
+    int64_t began_us;
     bool is_running;
 };
 
@@ -34,6 +31,6 @@ int64_t evd_pacer_wait_us(const struct evd_pacer *pacer, int64_t now_us);
 
 /** A paced attempt begins, and the one that began last ends. */
 void evd_pacer_begin(struct evd_pacer *pacer, int64_t now_us);
-void evd_pacer_end(struct evd_pacer *pacer, int64_t now_us);
+void evd_pacer_end(struct evd_pacer *pacer);
 
 #endif

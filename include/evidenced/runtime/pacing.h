@@ -1,6 +1,6 @@
 /*
- * Pacing, for commands that work in the background. The runtime spaces their attempts while interactive commands
- * arrive. A command only has to keep each commit small, because interactive ones wait behind it.
+ * Pacing, for commands that work in the background. The runtime runs their attempts one at a time while interactive
+ * commands arrive. A command only has to keep each commit small, because interactive ones wait behind it.
  */
 #ifndef EVIDENCED_RUNTIME_PACING_H
 #define EVIDENCED_RUNTIME_PACING_H

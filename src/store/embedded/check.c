@@ -10,7 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum { READ_BYTES = 16 << 10, PACE_BYTES = 256 << 10 };
+enum { READ_BYTES = 16 << 10, PACE_BYTES = 256 << 10, BUSY_US = 250000, LONGEST_REST_US = 50000 };
 
 bool evd_disk_check_fail(struct evd_disk_check *check, enum evd_store_status status, const char *format, ...) {
     char text[PATH_MAX];
@@ -49,19 +49,16 @@ bool evd_disk_check_fail_database(struct evd_disk_check *check, const char *erro
     return evd_disk_check_fail(check, is_transient ? EVD_STORE_UNAVAILABLE : EVD_STORE_CORRUPT, "%s", error);
 }
 
-/* Pauses the check to yield to commits. The store cannot tell which commits are interactive, so all count. */
+/* While the store is committing, pauses for as long as the check has just worked, which leaves it half of the time. */
 static void rest(struct evd_disk_check *check, const struct evd_embedded *store) {
-    int64_t now_us = evd_clock_monotonic_us(store->clock);
-    uint64_t commits = store->commits;
-    if (check->pacer.is_running) {
-        if (commits != check->commits_seen) evd_pacer_note_interactive(&check->pacer, now_us);
-        evd_pacer_end(&check->pacer, now_us);
-    }
-    const struct timespec wait = {.tv_nsec = 1000 * evd_pacer_wait_us(&check->pacer, now_us)};
-    if (wait.tv_nsec > 0) (void)nanosleep(&wait, NULL);
+    const int64_t now_us = evd_clock_monotonic_us(store->clock), worked_us = now_us - check->resumed_us;
+    const uint64_t commits = store->commits;
+    if (check->resumed_us != 0 && commits != check->commits_seen) check->busy_until_us = now_us + BUSY_US;
+    const struct timespec wait = {.tv_nsec = 1000 * (worked_us < LONGEST_REST_US ? worked_us : LONGEST_REST_US)};
+    if (now_us < check->busy_until_us) (void)nanosleep(&wait, NULL);
     check->commits_seen = commits;
     check->unpaced_bytes = 0;
-    evd_pacer_begin(&check->pacer, evd_clock_monotonic_us(store->clock));
+    check->resumed_us = evd_clock_monotonic_us(store->clock);
 }
 
 bool evd_disk_check_pace(struct evd_disk_check *check, size_t size_bytes) {

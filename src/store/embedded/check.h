@@ -12,7 +12,6 @@
 #ifndef EVIDENCED_STORE_EMBEDDED_CHECK_H
 #define EVIDENCED_STORE_EMBEDDED_CHECK_H
 
-#include "evidenced/base/pacer.h"
 #include "files.h"
 
 #define EVD_CONTENT_PREFIX  EVD_FILES_DIRECTORY "/"
@@ -25,7 +24,8 @@ struct evd_disk_check {
     const struct evd_embedded *yields_to; /* the check pauses while this store is committing; NULL: it never pauses */
     uint64_t commits_seen;
     size_t unpaced_bytes;
-    struct evd_pacer pacer;
+    int64_t resumed_us;    /* monotonic, when the last pause ended; 0 before the first */
+    int64_t busy_until_us; /* monotonic: the store counts as committing until then */
 };
 
 /** Records a failure in the check, and returns false. Paths in the message become relative to the check's directory. */
