@@ -41,9 +41,9 @@ export const plainClient = (token = accessToken): Client =>
   new Client({ baseUrl, token, person: '', own: tabStore, channel: null, fetch: fetchFromNewest });
 
 /** Finishes a sign-in that the URL carries, and removes it from the address bar. Returns whether somebody is signed in. */
-export async function resumeSession(): Promise<boolean> {
+export async function resumeSession(response: Promise<Response>): Promise<boolean> {
   if (!isSecureContext) throw new Error('The console must be served over HTTPS, except on localhost.');
-  settings = (await (await fetch('settings.json')).json()) as Settings;
+  settings = (await (await response).json()) as Settings;
   const [route, linkedToken] = location.hash.split('?token=');
   if (linkedToken) {
     history.replaceState(null, '', route);

@@ -1,6 +1,6 @@
 // Reads, through TanStack Query.
 import type { Schemas } from '@evidenced/client';
-import { keepPreviousData, QueryClient, useQuery, type Query as CachedQuery } from '@tanstack/preact-query';
+import { hashKey, keepPreviousData, QueryClient, useQuery, type Query as CachedQuery } from '@tanstack/preact-query';
 import { useContext } from 'preact/hooks';
 import { overviewAfterVote, progressAfterVote } from '../rules/todo';
 import { ProjectContext, useProject } from './context';
@@ -32,6 +32,22 @@ export type ReadOptions = {
   meta?: { isSnapshot?: boolean };
 };
 
+/** Responses that were requested before their page could ask, by the hash of its query's key. Each is used once. */
+const earlyReads = new Map<string, Promise<unknown>>();
+addEventListener('hashchange', () => earlyReads.clear());
+
+/** Gives `response` to the first fetch of the query `key` in `project`, unless a command or another page comes first. */
+export function readEarly(project: string, key: unknown[], response: Promise<unknown>): void {
+  response.catch(() => {}); // the query reports it
+  earlyReads.set(hashKey([project, ...key]), response);
+}
+
+function takeEarlyRead<T>(queryKey: readonly unknown[]): Promise<T> | undefined {
+  const response = earlyReads.get(hashKey(queryKey));
+  earlyReads.delete(hashKey(queryKey));
+  return response as Promise<T> | undefined;
+}
+
 /** For a read of several requests, which `key` names within the project. The previous value stays while a new key loads. */
 export function useRead<T>(
   key: unknown[],
@@ -41,7 +57,7 @@ export function useRead<T>(
   const project = useContext(ProjectContext)?.api.project;
   const { data, error, refetch } = useQuery<T>({
     queryKey: [options?.project ?? project, ...key],
-    queryFn: ({ signal }) => read(signal),
+    queryFn: ({ queryKey, signal }) => takeEarlyRead<T>(queryKey) ?? read(signal),
     placeholderData: keepPreviousData,
     ...options,
   });
@@ -61,6 +77,7 @@ export function useAll<P extends Readable>(path: P, ids: Ids<P>, query?: Query<P
 
 async function refresh(matches: (key: readonly unknown[]) => boolean): Promise<void> {
   const predicate = ({ queryKey, meta }: CachedQuery) => matches(queryKey) && !meta?.['isSnapshot'];
+  earlyReads.clear();
   // Invalidating alone would keep a first fetch that began before the command.
   await queryClient.cancelQueries({ predicate: (query) => predicate(query) && query.state.data === undefined });
   await queryClient.invalidateQueries({ predicate });

@@ -19,10 +19,12 @@ async function replaceStyle(): Promise<void> {
 }
 
 try {
+  const settings = fetch('settings.json');
+  settings.catch(() => {}); // the sign-in page reports it
   await cacheAll([CHUNKS.style, ...CHUNKS.first]);
   const main = import(urlOf(CHUNKS.entry)) as Promise<typeof import('./main')>;
   const [{ start }] = await Promise.all([main, replaceStyle()]);
-  start(CHUNKS);
+  start(CHUNKS, settings);
   setTimeout(cacheAll, QUIET_MS, [...new Set(Object.values(CHUNKS.pages).flat())]);
 } catch (error) {
   document.getElementById('root')!.textContent = 'The console could not be loaded. Reload this page.';

@@ -25,6 +25,7 @@ import { migrateVotes } from '../api/votes';
 import { fetchFromNewest, hasMetOlderRelease } from '../api/upgrade';
 import { Banner } from './banner';
 import { managing } from './bundles/lazy';
+import { startFirstReads } from './first-reads';
 import { Frame } from './frame';
 import { OLDER_RELEASE, watchForUpgrade } from './upgrade-note';
 import { useLeaveGuard } from './use-leave-guard';
@@ -35,8 +36,9 @@ const ServerPage = managing('ServerPage');
 const StartPage = managing('StartPage');
 const TokensCard = managing('TokensCard');
 
-async function connect() {
-  if (!(await resumeSession())) return null;
+async function connect(settings: Promise<Response>) {
+  if (!(await resumeSession(settings))) return null;
+  startFirstReads(plainClient());
   // The client's storage is keyed by person, and only the server knows the id.
   const me = await loadMe(plainClient());
   const client = new Client({
@@ -53,8 +55,8 @@ async function connect() {
   return { me, client };
 }
 
-function App() {
-  const session = useLoad(connect),
+function App({ settings }: { settings: Promise<Response> }) {
+  const session = useLoad(() => connect(settings)),
     [path] = useLocation(),
     [, signInLink] = useRoute('/sign-in/:secret'),
     [crash] = useErrorBoundary();
@@ -125,8 +127,8 @@ function App() {
   );
 }
 
-/** Called by loader.ts. */
-export function start(chunks: Chunks): void {
+/** Called by loader.ts, which has requested settings.json together with the scripts. */
+export function start(chunks: Chunks, settings: Promise<Response>): void {
   setChunks(chunks);
   ignoreRepeats();
   growTextAreas();
@@ -135,7 +137,7 @@ export function start(chunks: Chunks): void {
   render(
     <QueryClientProvider client={queryClient}>
       <Router hook={useFragmentPath} searchHook={useFragmentSearch}>
-        <App />
+        <App settings={settings} />
       </Router>
     </QueryClientProvider>,
     document.getElementById('root')!,

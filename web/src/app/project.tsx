@@ -2,8 +2,8 @@
 import type { Client } from '@evidenced/client';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { matchRoute, useLocation, useRouter } from 'wouter-preact';
-import { nullIfMissing, ProjectApi } from '../api/project-api';
-import { inWorkflowOrder, ProjectContext, projectLink, useProject } from '../api/context';
+import { ProjectApi } from '../api/project-api';
+import { ProjectContext, projectLink, useProject } from '../api/context';
 import { MENU } from './routes';
 import { Card, Empty, Loaded, Note, Page } from '../ui/layout';
 import { useRead } from '../api/query';
@@ -11,6 +11,7 @@ import { MissingRole } from '../components/members/missing-role';
 import { LinkRequestNote } from '../components/account/link-request-note';
 import { useLinkRequests } from '../components/account/link-requests';
 import { Banner } from './banner';
+import { PROJECT, readProject } from './first-reads';
 import { Menu } from './menu';
 import { listedMenu, type PageProps, type PageRoute, type Place } from './menu-model';
 import { Places } from './places';
@@ -96,14 +97,9 @@ function ProjectPages({ isCurrent }: { isCurrent: boolean }) {
   );
 }
 
-async function readProject(api: ProjectApi) {
-  const view = await api.get('', {}).catch(nullIfMissing);
-  return view && { ...view, stages: inWorkflowOrder(await api.all('/stages', {})) };
-}
-
 export function ProjectShell({ client, account, id }: { client: Client; account: User['me']; id: string }) {
   const api = useMemo(() => new ProjectApi(client, id), [client, id]);
-  const loading = useRead(['project'], () => readProject(api), { project: id });
+  const loading = useRead(PROJECT, () => readProject(api), { project: id });
   // A colleague may have added the stage that a link names, or changed the user's roles.
   const [path] = useLocation();
   const [checkedPath, setCheckedPath] = useState<string>();

@@ -2,10 +2,13 @@ import type { Schemas } from '@evidenced/client';
 import { useLayoutEffect } from 'preact/hooks';
 import { useProject } from '../../api/context';
 import type { ProjectApi } from '../../api/project-api';
-import { queryClient, LATEST_OVERVIEW, useGet, useRead, type Loading } from '../../api/query';
+import { queryClient, LATEST_OVERVIEW, useRead, type Loading } from '../../api/query';
 
 /** A busy project is checked again each time. */
 const REFRESH_MS = 60_000;
+
+export const QUICK_OVERVIEW = ['quick overview'];
+export const readQuickOverview = (api: ProjectApi) => api.get('/overview', {}, { review: true });
 
 /**
  * The overview as it was last read, for the frame and for small notes. Only the frame `reads` it. It never starts the
@@ -14,7 +17,7 @@ const REFRESH_MS = 60_000;
  */
 export function useLatestOverview({ reads = false } = {}): Loading<Schemas['Overview']> {
   const { api } = useProject();
-  return useRead([LATEST_OVERVIEW], () => api.get('/overview', {}, { review: true }), {
+  return useRead([LATEST_OVERVIEW], () => readQuickOverview(api), {
     enabled: reads,
     staleTime: Infinity,
     refetchInterval: REFRESH_MS,
@@ -28,7 +31,7 @@ const readComplete = async (api: ProjectApi): Promise<Schemas['Overview']> =>
 /** The quick overview at once. If that is partial, the complete one replaces it when it arrives. */
 export function useOverview(): Loading<Schemas['Overview']> {
   const { api } = useProject();
-  const quick = useGet('/overview', {}, { review: true }, { refetchInterval: REFRESH_MS });
+  const quick = useRead(QUICK_OVERVIEW, () => readQuickOverview(api), { refetchInterval: REFRESH_MS });
   const isPartial = quick.value?.complete === false;
   const basis = JSON.stringify(quick.value);
   const complete = useRead(['complete overview', basis], async () => ({ basis, overview: await readComplete(api) }), {

@@ -1,0 +1,27 @@
+// What a project's pages need before they can show anything.
+import type { Client } from '@evidenced/client';
+import { inWorkflowOrder } from '../api/context';
+import { nullIfMissing } from '../api/failure';
+import { ProjectApi } from '../api/project-api';
+import { readEarly } from '../api/query';
+import { QUICK_OVERVIEW, readQuickOverview } from '../components/overview/use-overview';
+
+export const PROJECT = ['project'];
+
+/** Null if the project does not exist, or the user is no member. */
+export async function readProject(api: ProjectApi) {
+  const [view, stages] = await Promise.all([
+    api.get('', {}).catch(nullIfMissing),
+    api.all('/stages', {}).catch(nullIfMissing),
+  ]);
+  return view && stages && { ...view, stages: inWorkflowOrder(stages) };
+}
+
+/** If the address names a project, requests it at once. The pages would ask only after the user is known. */
+export function startFirstReads(client: Client): void {
+  const [, id, page] = /^#\/projects\/([\w-]+)\/?([^?]*)/.exec(location.hash) ?? [];
+  if (!id) return;
+  const api = new ProjectApi(client, id);
+  readEarly(id, PROJECT, readProject(api));
+  if (page === '' || page === 'overview') readEarly(id, QUICK_OVERVIEW, readQuickOverview(api));
+}
