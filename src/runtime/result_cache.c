@@ -251,6 +251,23 @@ void evd_result_cache_put_pieces(struct evd_call *call, evd_uuid id, const struc
     if (revision != 0 && evd_result_cache_serves(call)) put(call, id, revision, pieces, count);
 }
 
+static bool memo_get(void *call, evd_uuid key, size_t size_bytes, void *ret_value) {
+    struct evd_cached_part *entry = entry_ref(call, key, 0);
+    const bool is_found = entry != NULL && entry->size_bytes == size_bytes;
+    if (is_found) memcpy(ret_value, entry->bytes, size_bytes);
+    entry_unref(entry);
+    return is_found;
+}
+
+static void memo_put(void *call, evd_uuid key, const void *value, size_t size_bytes) {
+    evd_result_cache_put(call, key, (struct evd_text){value, size_bytes});
+}
+
+const struct evd_memo *evd_result_cache_memo(struct evd_call *call, struct evd_arena *arena) {
+    const struct evd_memo memo = {.self = call, .get = memo_get, .put = memo_put};
+    return evd_result_cache_serves(call) ? evd_arena_copy(arena, &memo, sizeof memo) : NULL;
+}
+
 /* Returns the result's size, or 0 after a miss. Copies it if that is `room_bytes`. */
 static size_t copy_current(struct evd_call *call, evd_uuid id, size_t room_bytes, char *ret_bytes) {
     const uint64_t revision = evd_call_revision(call);

@@ -39,7 +39,7 @@ static void try_row(enum slip slip, size_t at, struct evd_hint_row changed) {
         copies[i] = i == at ? changed : analysis[i];
         rows[i] = &copies[i];
     }
-    evd_hints_find(rows, row_count, &arena);
+    evd_hints_find(rows, row_count, NULL, &arena);
     evd_arena_done(&arena);
     rates[slip].tried++;
     rates[slip].flagged += copies[at].hint != EVD_NO_HINT;

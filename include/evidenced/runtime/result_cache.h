@@ -7,6 +7,7 @@
 #ifndef EVIDENCED_RUNTIME_RESULT_CACHE_H
 #define EVIDENCED_RUNTIME_RESULT_CACHE_H
 
+#include "evidenced/base/memo.h"
 #include "evidenced/runtime/call.h"
 
 /** Copies `result`, unless it is too large. */
@@ -47,6 +48,9 @@ extern const struct evd_parameter evd_parameter_uncached;
 
 /** False for commands that write, and with evd_parameter_uncached. The functions on parts need it to be true. */
 bool evd_result_cache_serves(const struct evd_call *call);
+
+/** The cache as a memo for this call's rules, in `arena`. NULL unless it serves the call. */
+const struct evd_memo *evd_result_cache_memo(struct evd_call *call, struct evd_arena *arena);
 
 /** NULL after a miss. */
 const void *evd_cached_part_borrow(struct evd_call *call, evd_uuid id, struct evd_arena *holder);

@@ -98,8 +98,8 @@ static struct evd_candidates eligible_among(struct evd_candidates all, const str
         bool is_eligible = all.items[i]->obstacle.reason == EVD_POOLED;
         for (size_t j = 0; is_eligible && j < all.count; j++)
             is_eligible = all.items[j]->obstacle.reason != EVD_POOLED ||
-                          !evd_candidates_compete(all.items[i], all.items[j]) ||
-                          !is_preferred(all.items[j], all.items[i], rules->definition->score.value);
+                          !is_preferred(all.items[j], all.items[i], rules->definition->score.value) ||
+                          !evd_candidates_compete(all.items[i], all.items[j]);
         if (is_eligible) eligible.items[eligible.count++] = all.items[i];
     }
     return eligible;

@@ -15,7 +15,8 @@ struct evd_meta_settings evd_meta_settings_for_total(const struct evd_meta_setti
                                       .conventions = settings->conventions,
                                       .is_hartung_knapp = settings->is_hartung_knapp,
                                       .correlation = settings->correlation,
-                                      .predicts_by_t = settings->predicts_by_t};
+                                      .predicts_by_t = settings->predicts_by_t,
+                                      .memo = settings->memo};
 }
 
 static void add_funnel(struct evd_meta_result *result, struct evd_meta_table *table, struct evd_arena *arena) {

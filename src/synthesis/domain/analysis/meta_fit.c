@@ -239,7 +239,8 @@ struct evd_mixed_data evd_meta_table_data(const struct evd_meta_table *table) {
                                    .column_count = 1,
                                    .samples = is_correlated(table) ? table->selected_samples : NULL,
                                    .correlation = table->settings->correlation,
-                                   .weighted = table->weighted};
+                                   .weighted = table->weighted,
+                                   .memo = table->settings->memo};
 }
 
 static bool has_levels(const struct evd_meta_fit *fit) {
@@ -556,5 +557,11 @@ void evd_meta_table_weigh(struct evd_meta_table *table, size_t subgroup, const s
     select_rows(table, subgroup, SIZE_MAX);
     if (total->status == EVD_META_FITTED && !evd_meta_model_of(table->settings)->fits_counts)
         assign_weights(table, total);
-    if (!table->settings->omits_leave_one_out) leave_each_out(table, subgroup, total);
+    if (table->settings->omits_leave_one_out) return;
+    /* A fit without each of hundreds of studies would push everything else out of the memo. */
+    struct evd_meta_settings settings = *table->settings;
+    struct evd_meta_table without_memo = *table;
+    settings.memo = NULL;
+    without_memo.settings = &settings;
+    leave_each_out(&without_memo, subgroup, total);
 }

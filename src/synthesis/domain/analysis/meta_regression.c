@@ -66,7 +66,8 @@ static void select_rows(struct regression *regression) {
                                 .row_count = count,
                                 .column_count = 1,
                                 .samples = evd_meta_model_of(table->settings)->is_correlated ? samples : NULL,
-                                .correlation = table->settings->correlation};
+                                .correlation = table->settings->correlation,
+                                .memo = table->settings->memo};
 }
 
 /* The design. */

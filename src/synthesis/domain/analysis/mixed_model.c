@@ -4,6 +4,8 @@
  */
 #include "synthesis/domain/analysis/mixed_model.h"
 
+#include "evidenced/base/array.h"
+#include "evidenced/base/sha256.h"
 #include "synthesis/domain/correlated/solve.h"
 
 #include <assert.h>
@@ -21,6 +23,26 @@ struct study {
 
 static const double *design_row(const struct evd_mixed_data *data, size_t row) {
     return data->design + row * data->column_count;
+}
+
+_Static_assert(sizeof(struct evd_mixed_data) == 8 * sizeof(void *) + sizeof(double), "add a new member to the key");
+
+evd_uuid evd_mixed_memo_key(const char *step, const struct evd_mixed_data *data, const void *arguments,
+                            size_t arguments_bytes) {
+    struct evd_sha256_running running;
+    evd_sha256_begin(&running);
+    for (size_t row = 0; row < data->row_count; row++) /* member by member, because an effect has padding */
+        evd_sha256_add(&running, (double[]){data->effects[row].estimate, data->effects[row].variance},
+                       2 * sizeof(double));
+    const struct evd_sha256 effects = evd_sha256_so_far(&running);
+    const struct evd_text parts[] = {
+        {(const char *)effects.bytes, sizeof effects.bytes},
+        {(const char *)data->studies, data->row_count * sizeof *data->studies},
+        {(const char *)data->design, data->row_count * data->column_count * sizeof *data->design},
+        {(const char *)data->samples, data->samples == NULL ? 0 : data->row_count * sizeof *data->samples},
+        {(const char *)&data->correlation, sizeof data->correlation},
+        {arguments, arguments_bytes}};
+    return evd_uuid_derive(step, parts, EVD_COUNT_OF(parts));
 }
 
 static void read_study(const struct evd_mixed_data *data, struct evd_mixed_variances variances, size_t first,

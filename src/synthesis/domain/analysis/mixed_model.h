@@ -5,6 +5,7 @@
 #ifndef SYNTHESIS_DOMAIN_ANALYSIS_MIXED_MODEL_H
 #define SYNTHESIS_DOMAIN_ANALYSIS_MIXED_MODEL_H
 
+#include "evidenced/base/memo.h"
 #include "evidenced/synthesis/domain/analysis/meta_regression.h"
 
 /* Leaving out one row of more moves a fit little, and a full search without each would take seconds. */
@@ -26,7 +27,8 @@ struct evd_mixed_data {
     /* Optional, for correlated rows. */
     const size_t *samples; /* by row. A study's rows of one sample are adjacent, and have the correlation */
     double correlation;
-    double *weighted; /* room for column_count + 1 numbers a row: see evd_correlated_solve */
+    double *weighted;            /* room for column_count + 1 numbers a row: see evd_correlated_solve */
+    const struct evd_memo *memo; /* may be NULL */
 };
 
 /* The variances of the random effects. With `between` at 0, this is the usual model and `within` its tau-squared. */
@@ -45,6 +47,13 @@ struct evd_mixed_fit {
     /* The deviance's slope by each variance is its trace less its squares. */
     struct evd_mixed_variances traces, squares;
 };
+
+/**
+ * The key under which the memo keeps `step` of a fit to these data. `arguments` holds whatever else that step reads.
+ * Every method, moderator and choice of rows reaches a fit only through the data, so the key cannot miss one.
+ */
+evd_uuid evd_mixed_memo_key(const char *step, const struct evd_mixed_data *data, const void *arguments,
+                            size_t arguments_bytes);
 
 /** False if the weights differ too much for the arithmetic. `fit` is overwritten either way. */
 bool evd_mixed_solve(const struct evd_mixed_data *data, struct evd_mixed_variances variances,

@@ -166,7 +166,8 @@ static size_t find_starts(const struct grid *grid, size_t starts[MAX_STARTS + 1]
     return count;
 }
 
-bool evd_mixed_reml(const struct evd_mixed_data *data, bool has_levels, struct evd_mixed_variances *ret_variances) {
+static bool search_from_grid(const struct evd_mixed_data *data, bool has_levels,
+                             struct evd_mixed_variances *ret_variances) {
     const struct search search = search_of(data, has_levels);
     struct grid grid = {0};
     size_t starts[MAX_STARTS + 1];
@@ -183,6 +184,16 @@ bool evd_mixed_reml(const struct evd_mixed_data *data, bool has_levels, struct e
     }
     if (has_converged) *ret_variances = variances_at(&search, best.x);
     return has_converged;
+}
+
+bool evd_mixed_reml(const struct evd_mixed_data *data, bool has_levels, struct evd_mixed_variances *ret_variances) {
+    const struct evd_memo *memo = data->memo;
+    if (memo == NULL) return search_from_grid(data, has_levels, ret_variances);
+    const evd_uuid key = evd_mixed_memo_key("reml", data, &has_levels, sizeof has_levels);
+    if (memo->get(memo->self, key, sizeof *ret_variances, ret_variances)) return true;
+    if (!search_from_grid(data, has_levels, ret_variances)) return false;
+    memo->put(memo->self, key, ret_variances, sizeof *ret_variances);
+    return true;
 }
 
 bool evd_mixed_reml_near(const struct evd_mixed_data *data, struct evd_mixed_variances start,

@@ -519,6 +519,7 @@ static struct evd_pooling *pool(const struct evd_analysis *analysis, const struc
     evd_unclear_subgroups_find(&run.rows, settings.totals == EVD_META_ALL_TOTALS, &pooling->view);
     settings.omits_leave_one_out = extent < WITH_LEAVE_ONE_OUT;
     settings.omits_checks = extent < WITH_CHECKS;
+    settings.memo = data->memo;
     pooling->meta = evd_meta_analyse(settings, run.rows.items, run.rows.count, arena);
     evd_meta_add_unconverted(&pooling->meta, settings, arena);
     pooling->only_subgroup = only_subgroup_of(pooling, arena);

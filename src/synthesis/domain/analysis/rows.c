@@ -67,7 +67,7 @@ struct source {
     struct evd_text label;
     struct evd_candidate **items;
     size_t count;
-    unsigned aspects; /* see evd_correlated_aspects */
+    const struct evd_row_terms *study_terms, *subgroup_terms; /* NULL unless the rows are correlated */
 };
 
 /* Moderators. */
@@ -297,12 +297,12 @@ static struct evd_text only_participants(const struct evd_analysis_rows *rows, c
 
 /* The next row of these candidates, from `first`. */
 static struct source source_at(const struct evd_analysis_rows *rows, struct source study,
-                               const struct evd_study_parts *parts, struct evd_candidates selected, size_t first) {
+                               struct evd_candidates selected, size_t first) {
     study.items = &selected.items[first];
     study.count = rows->rules->definition->experiments_apart ? 1 : selected.count;
     struct evd_text name = only_participants(rows, &study);
     if (rows->rules->is_correlated)
-        name = evd_correlated_row_name(study.items[0], selected, parts, study.aspects, name, rows->rules);
+        name = evd_correlated_row_name(study.items[0], study.subgroup_terms, study.study_terms, name, rows->rules);
     else if (study.count < selected.count)
         name = experiment_name(study.items[0], rows->rules->arena);
     if (study.count == 1) name = evd_names_join(name, ", ", study.items[0]->description, rows->rules->arena);
@@ -333,19 +333,22 @@ static void add_row(struct evd_analysis_rows *rows, const struct source *source,
     note_subject(rows, source);
 }
 
+static const struct evd_row_terms *terms_of(const struct evd_analysis_rows *rows, struct evd_candidates selected) {
+    return rows->rules->is_correlated ? evd_row_terms_of_subgroup(selected, rows->rules->arena) : NULL;
+}
+
 void evd_analysis_rows_add(struct evd_analysis_rows *rows, const struct evd_study_data *study, struct evd_risk risk,
                            const struct evd_study_parts *parts) {
-    const struct source whole = {.study = study,
-                                 .risk = risk,
-                                 .label = study->label,
-                                 .aspects = rows->rules->is_correlated ? evd_correlated_aspects(parts) : 0};
+    struct source whole = {.study = study, .risk = risk, .label = study->label}, source;
+    if (rows->rules->is_correlated) whole.study_terms = evd_row_terms_of_study(parts, rows->rules->arena);
     const size_t first = rows->count;
-    struct source source;
-    for (const struct evd_study_part *part = parts->items; part < parts->items + parts->count; part++)
+    for (const struct evd_study_part *part = parts->items; part < parts->items + parts->count; part++) {
+        whole.subgroup_terms = terms_of(rows, part->selected);
         for (size_t i = 0; i < part->selected.count; i += source.count) {
-            source = source_at(rows, whole, parts, part->selected, i);
+            source = source_at(rows, whole, part->selected, i);
             add_row(rows, &source, part->subgroup);
         }
+    }
     if (rows->count > EVD_LIMIT_ANALYSIS_ROWS) return;
     if (rows->rules->is_correlated) evd_correlated_rows_link(rows, first);
     if (rows->total_items == NULL) return;
@@ -359,8 +362,9 @@ void evd_analysis_rows_add(struct evd_analysis_rows *rows, const struct evd_stud
     reserve(rows, most_in_total);
     for (size_t i = first; parts->combined.count == 0 && i < rows->count; i++)
         rows->total_items[rows->total_count++] = rows->items[i];
+    whole.subgroup_terms = terms_of(rows, parts->combined);
     for (size_t i = 0; i < parts->combined.count; i += source.count) {
-        source = source_at(rows, whole, parts, parts->combined, i);
+        source = source_at(rows, whole, parts->combined, i);
         rows->total_items[rows->total_count++] = row_of(rows, &source);
         rows->has_combined_total = true;
     }

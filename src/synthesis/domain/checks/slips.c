@@ -337,7 +337,7 @@ void evd_slip_checks_finish(const struct evd_slip_checks *slips, struct evd_chec
                                                                          .subjects = unchecked,
                                                                          .detail = detail});
     }
-    evd_hints_find(numbers, slips->count, checks->scratch);
+    evd_hints_find(numbers, slips->count, checks->memo, checks->scratch);
     for (size_t i = 0; i < slips->count; i++) {
         const struct evd_hint_row *twin = numbers[i]->twin;
         if (numbers[i]->hint == EVD_NO_HINT || rows[i]->is_repeat) continue;

@@ -7,7 +7,50 @@
 #include <float.h>
 #include <math.h>
 
-enum { MOST_STEPS_PER_VALUE = 30 };
+enum { MOST_STEPS_PER_VALUE = 30, LANES = 4 };
+
+/*
+ * These loops take most of a large fit's time. They handle several cells in each turn, which lets the compiler use
+ * vector instructions and the processor overlap the additions. Each sum keeps its order, and so its rounding.
+ */
+
+void evd_vector_add(double *restrict to, double factor, const double *restrict from, size_t count) {
+    size_t at = 0;
+    for (; at + LANES <= count; at += LANES)
+        for (size_t lane = 0; lane < LANES; lane++)
+            to[at + lane] += factor * from[at + lane];
+    for (; at < count; at++)
+        to[at] += factor * from[at];
+}
+
+/* Subtracts a * x + b * y. */
+static void subtract_both(double *restrict from, double a, const double *restrict x, double b, const double *restrict y,
+                          size_t count) {
+    size_t at = 0;
+    for (; at + LANES <= count; at += LANES)
+        for (size_t lane = 0; lane < LANES; lane++)
+            from[at + lane] -= a * x[at + lane] + b * y[at + lane];
+    for (; at < count; at++)
+        from[at] -= a * x[at] + b * y[at];
+}
+
+void evd_matrix_multiply(const double *cells, size_t stride, size_t rows, size_t columns, const double *vector,
+                         double *ret_product) {
+    size_t i = 0;
+    for (; i + 4 <= rows; i += 4) {
+        const double *row = cells + i * stride;
+        double first = 0, second = 0, third = 0, fourth = 0;
+        for (size_t j = 0; j < columns; j++) {
+            first += row[j] * vector[j];
+            second += row[stride + j] * vector[j];
+            third += row[2 * stride + j] * vector[j];
+            fourth += row[3 * stride + j] * vector[j];
+        }
+        memcpy(ret_product + i, (double[]){first, second, third, fourth}, 4 * sizeof(double));
+    }
+    for (; i < rows; i++)
+        ret_product[i] = evd_dot_product(cells + i * stride, vector, columns);
+}
 
 bool evd_matrix_factorise(struct evd_matrix matrix, double least) {
     assert(matrix.rows == matrix.columns);
@@ -43,14 +86,14 @@ static double reflect(struct evd_matrix matrix, size_t k, struct evd_matrix bloc
     const double next = -copysign(sqrt(normal[0] * normal[0] + rest), normal[0]);
     normal[0] -= next;
     const double scale = 2 / (normal[0] * normal[0] + rest);
+    evd_matrix_multiply(evd_matrix_row(matrix, first) + first, matrix.columns, count, count, normal, work);
     for (size_t i = 0; i < count; i++)
-        work[i] = scale * evd_dot_product(evd_matrix_row(matrix, first + i) + first, normal, count);
+        work[i] *= scale;
     const double along = scale * evd_dot_product(work, normal, count) / 2;
     for (size_t i = 0; i < count; i++)
         work[i] -= along * normal[i];
     for (size_t i = 0; i < count; i++)
-        for (size_t j = 0; j < count; j++)
-            evd_matrix_row(matrix, first + i)[first + j] -= normal[i] * work[j] + work[i] * normal[j];
+        subtract_both(evd_matrix_row(matrix, first + i) + first, normal[i], work, work[i], normal, count);
     for (size_t j = 0; j < block.columns; j++) {
         double product = 0;
         for (size_t i = 0; i < count; i++)

@@ -18,6 +18,13 @@ static inline double *evd_matrix_row(struct evd_matrix matrix, size_t row) {
     return matrix.cells + row * matrix.columns;
 }
 
+/** Adds `factor` times `from` to `to`, which does not overlap it. */
+void evd_vector_add(double *restrict to, double factor, const double *restrict from, size_t count);
+
+/** Multiplies `vector` by a part of a matrix, which begins at `cells` and whose rows lie `stride` cells apart. */
+void evd_matrix_multiply(const double *cells, size_t stride, size_t rows, size_t columns, const double *vector,
+                         double *ret_product);
+
 /** Replaces the lower half of a symmetric matrix by its Cholesky factor. False unless each pivot is above `least`. */
 bool evd_matrix_factorise(struct evd_matrix matrix, double least);
 

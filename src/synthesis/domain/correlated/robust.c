@@ -64,15 +64,16 @@ static struct evd_matrix residual_covariance(struct evd_matrix factor, struct ev
                                              struct evd_arena *arena) {
     const size_t size = factor.rows, columns = block.columns / 2;
     const struct evd_matrix product = evd_matrix_new(size, size, arena), result = evd_matrix_new(size, size, arena);
-    for (size_t k = 0; k < size; k++)
-        for (size_t i = 0; i <= k; i++)
-            for (size_t j = 0; j <= k; j++)
-                evd_matrix_row(product, i)[j] += evd_matrix_row(factor, k)[i] * evd_matrix_row(factor, k)[j];
     for (size_t i = 0; i < size; i++)
+        for (size_t k = i; k < size; k++)
+            evd_vector_add(evd_matrix_row(product, i), evd_matrix_row(factor, k)[i], evd_matrix_row(factor, k), k + 1);
+    for (size_t i = 0; i < size; i++) {
+        double *row = evd_matrix_row(result, i);
+        evd_matrix_multiply(product.cells, size, i + 1, size, evd_matrix_row(product, i), row);
         for (size_t j = 0; j <= i; j++)
-            evd_matrix_row(result, i)[j] = evd_matrix_row(result, j)[i] =
-                evd_dot_product(evd_matrix_row(product, i), evd_matrix_row(product, j), size) -
+            evd_matrix_row(result, j)[i] = row[j] -=
                 evd_dot_product(evd_matrix_row(block, i) + columns, evd_matrix_row(block, j) + columns, columns);
+    }
     return result;
 }
 
@@ -145,30 +146,48 @@ static bool adjust(const struct evd_robust *robust, const struct evd_mixed_data 
     return true;
 }
 
+static bool adjust_all(const struct evd_robust *robust, const struct evd_mixed_data *data,
+                       struct evd_mixed_variances variances) {
+    bool is_adjusted = true;
+    for (size_t at = 0, first = 0; is_adjusted && at < robust->study_count; at++) {
+        const struct evd_arena_mark mark = evd_arena_mark(robust->arena);
+        is_adjusted = adjust(robust, data, variances, first, &robust->studies[at]);
+        evd_arena_rewind(robust->arena, mark);
+        first = evd_correlated_study_end(data, first);
+    }
+    return is_adjusted;
+}
+
 const struct evd_robust *evd_robust_of(const struct evd_mixed_data *data, struct evd_mixed_variances variances,
                                        const struct evd_mixed_fit *fit, struct evd_arena *arena) {
-    const size_t columns = data->column_count;
+    const size_t columns = data->column_count, square = columns * columns, cells_per_study = columns + 2 * square;
     struct evd_robust *robust = EVD_NEW(arena, struct evd_robust);
-    *robust =
-        (struct evd_robust){.fit = fit, .studies = EVD_NEW_ARRAY(arena, struct study, data->row_count), .arena = arena};
-    for (size_t first = 0; first < data->row_count; first = evd_correlated_study_end(data, first)) {
-        struct study *study = &robust->studies[robust->study_count++];
-        *study = (struct study){.score = EVD_NEW_ARRAY(arena, double, columns),
-                                .own = evd_matrix_new(columns, columns, arena),
-                                .shared = evd_matrix_new(columns, columns, arena)};
-        const struct evd_arena_mark mark = evd_arena_mark(arena);
-        const bool is_adjusted = adjust(robust, data, variances, first, study);
-        evd_arena_rewind(arena, mark);
-        if (!is_adjusted) return NULL;
+    *robust = (struct evd_robust){.fit = fit, .arena = arena};
+    for (size_t first = 0; first < data->row_count; first = evd_correlated_study_end(data, first))
+        robust->study_count++;
+    robust->studies = EVD_NEW_ARRAY(arena, struct study, robust->study_count);
+    double *cells = EVD_NEW_ARRAY(arena, double, robust->study_count *cells_per_study); /* one block, for the memo */
+    for (size_t at = 0; at < robust->study_count; at++) {
+        double *own = cells + at * cells_per_study;
+        robust->studies[at] = (struct study){.own = {.cells = own, .rows = columns, .columns = columns},
+                                             .shared = {.cells = own + square, .rows = columns, .columns = columns},
+                                             .score = own + 2 * square};
     }
+    const struct evd_memo *memo = data->memo;
+    if (memo == NULL) return adjust_all(robust, data, variances) ? robust : NULL;
+    /* `fit` follows from the data and the variances. */
+    const evd_uuid key = evd_mixed_memo_key("robust", data, &variances, sizeof variances);
+    const size_t size_bytes = robust->study_count * cells_per_study * sizeof *cells;
+    if (memo->get(memo->self, key, size_bytes, cells)) return robust;
+    if (!adjust_all(robust, data, variances)) return NULL;
+    memo->put(memo->self, key, cells, size_bytes);
     return robust;
 }
 
 /* Contrasts. Each is a row of a matrix, in the standardised coordinates. */
 
 static void multiply(struct evd_matrix matrix, const double *vector, double *product) {
-    for (size_t i = 0; i < matrix.rows; i++)
-        product[i] = evd_dot_product(evd_matrix_row(matrix, i), vector, matrix.columns);
+    evd_matrix_multiply(matrix.cells, matrix.columns, matrix.rows, matrix.columns, vector, product);
 }
 
 static double between(const double *left, struct evd_matrix matrix, const double *right) {

@@ -2,6 +2,7 @@
 #include "evidenced/synthesis/domain/results/hints.h"
 
 #include "evidenced/base/array.h"
+#include "evidenced/base/sha256.h"
 #include "evidenced/base/uuid_map.h"
 
 #include <assert.h>
@@ -334,7 +335,49 @@ static void mark_several_comparisons(struct evd_hint_row *const *sorted, size_t 
     }
 }
 
-void evd_hints_find(struct evd_hint_row *const *rows, size_t count, struct evd_arena *scratch) {
+static void compare_with_peers(struct evd_hint_row *const *sorted, size_t count) {
+    for (struct position position = {.rows = sorted, .count = count}; position.at < count; position.at++) {
+        struct evd_hint_row *row = sorted[position.at];
+        if (row->hint == EVD_NO_HINT) row->hint = hint_of_arms(position);
+        if (row->hint == EVD_NO_HINT) row->hint = hint_of_sds(position);
+        if (row->hint == EVD_NO_HINT) row->hint = hint_of_effect(position);
+    }
+}
+
+/* Of every member that compare_with_peers reads, apart from those that evd_hints_find derives from these. */
+static evd_uuid memo_key_of(struct evd_hint_row *const *sorted, size_t count) {
+    struct evd_sha256_running running;
+    evd_sha256_begin(&running);
+    for (size_t i = 0; i < count; i++) {
+        const struct evd_hint_row *row = sorted[i];
+        const evd_uuid names[] = {row->outcome, row->time, row->unit, row->comparison};
+        const double numbers[] = {(double)row->study, row->type,     row->scale, row->direction,
+                                  row->estimate,      row->variance, row->hint};
+        evd_sha256_add(&running, names, sizeof names);
+        evd_sha256_add(&running, numbers, sizeof numbers);
+        evd_sha256_add(&running, row->arms, sizeof row->arms);
+    }
+    const struct evd_sha256 digest = evd_sha256_so_far(&running);
+    return evd_uuid_derive("hints", &(struct evd_text){(const char *)digest.bytes, sizeof digest.bytes}, 1);
+}
+
+static void compare_or_recall(struct evd_hint_row *const *sorted, size_t count, const struct evd_memo *memo,
+                              struct evd_arena *scratch) {
+    const evd_uuid key = memo_key_of(sorted, count);
+    enum evd_hint *hints = EVD_NEW_ARRAY(scratch, enum evd_hint, count);
+    if (memo->get(memo->self, key, count * sizeof *hints, hints)) {
+        for (size_t i = 0; i < count; i++)
+            sorted[i]->hint = hints[i];
+        return;
+    }
+    compare_with_peers(sorted, count);
+    for (size_t i = 0; i < count; i++)
+        hints[i] = sorted[i]->hint;
+    memo->put(memo->self, key, hints, count * sizeof *hints);
+}
+
+void evd_hints_find(struct evd_hint_row *const *rows, size_t count, const struct evd_memo *memo,
+                    struct evd_arena *scratch) {
     if (count == 0) return;
     struct evd_hint_row **sorted = EVD_NEW_ARRAY(scratch, struct evd_hint_row *, count);
     struct evd_uuid_map seen;
@@ -347,10 +390,8 @@ void evd_hints_find(struct evd_hint_row *const *rows, size_t count, struct evd_a
     }
     qsort(sorted, count, sizeof(struct evd_hint_row *), compare_rows);
     mark_several_comparisons(sorted, count);
-    for (struct position position = {.rows = sorted, .count = count}; position.at < count; position.at++) {
-        struct evd_hint_row *row = sorted[position.at];
-        if (row->hint == EVD_NO_HINT) row->hint = hint_of_arms(position);
-        if (row->hint == EVD_NO_HINT) row->hint = hint_of_sds(position);
-        if (row->hint == EVD_NO_HINT) row->hint = hint_of_effect(position);
-    }
+    if (memo == NULL)
+        compare_with_peers(sorted, count);
+    else
+        compare_or_recall(sorted, count, memo, scratch);
 }

@@ -27,7 +27,7 @@ static void find_declared(struct linking *linking) {
     for (size_t i = 0; i < linking->count; i++)
         for (size_t j = 0; j < i; j++) {
             const struct evd_candidate *a = candidate_at(linking, i), *b = candidate_at(linking, j);
-            if (evd_candidates_compete(a, b) && evd_names_are_disjoint(a->first->subgroup, b->first->subgroup))
+            if (evd_names_are_disjoint(a->first->subgroup, b->first->subgroup) && evd_candidates_compete(a, b))
                 evd_uuid_map_put(&linking->declared, pair_of(a, b), linking);
         }
 }
@@ -118,17 +118,60 @@ static struct evd_term term_of(const struct evd_candidate *candidate, enum aspec
     return terms[aspect];
 }
 
-/* A control or a unit is named only where the dose or the outcome does not imply it. */
-static bool tells_apart(const struct evd_candidate *own, const struct evd_candidate *other, enum aspect aspect) {
-    if (aspect == CONTROL && !evd_terms_equal(term_of(own, DOSE), term_of(other, DOSE))) return false;
-    if (aspect == UNIT && !evd_terms_equal(term_of(own, OUTCOME), term_of(other, OUTCOME))) return false;
-    return !evd_terms_equal(term_of(own, aspect), term_of(other, aspect));
+/* A control is compared only among the rows of one dose, and a unit among those of one outcome, which may imply it. */
+static evd_uuid peer_key_of(const struct evd_candidate *candidate, enum aspect aspect) {
+    if (aspect == CONTROL) return term_of(candidate, DOSE).key;
+    return aspect == UNIT ? term_of(candidate, OUTCOME).key : evd_uuid_nil();
 }
 
-static bool differs_among(const struct evd_candidate *own, struct evd_candidates others, enum aspect aspect) {
-    for (size_t i = 0; i < others.count; i++)
-        if (tells_apart(own, others.items[i], aspect)) return true;
-    return false;
+struct peer_terms {
+    struct evd_term first;
+    bool has_others;
+};
+
+struct evd_row_terms {
+    struct evd_uuid_map peers[ASPECTS]; /* struct peer_terms by peer_key_of */
+};
+
+static struct evd_row_terms *row_terms_new(size_t row_count, struct evd_arena *arena) {
+    struct evd_row_terms *terms = EVD_NEW(arena, struct evd_row_terms);
+    for (enum aspect aspect = 0; aspect < ASPECTS; aspect++)
+        evd_uuid_map_init(&terms->peers[aspect], arena, aspect == CONTROL || aspect == UNIT ? row_count + 1 : 1);
+    return terms;
+}
+
+static void add_terms(struct evd_row_terms *terms, struct evd_candidates rows, struct evd_arena *arena) {
+    for (size_t i = 0; i < rows.count; i++)
+        for (enum aspect aspect = 0; aspect < ASPECTS; aspect++) {
+            const struct peer_terms own = {.first = term_of(rows.items[i], aspect)};
+            const evd_uuid key = peer_key_of(rows.items[i], aspect);
+            struct peer_terms *peers = evd_uuid_map_get(&terms->peers[aspect], key);
+            if (peers == NULL)
+                evd_uuid_map_put(&terms->peers[aspect], key, evd_arena_copy(arena, &own, sizeof own));
+            else
+                peers->has_others |= !evd_terms_equal(peers->first, own.first);
+        }
+}
+
+const struct evd_row_terms *evd_row_terms_of_subgroup(struct evd_candidates rows, struct evd_arena *arena) {
+    struct evd_row_terms *terms = row_terms_new(rows.count, arena);
+    add_terms(terms, rows, arena);
+    return terms;
+}
+
+const struct evd_row_terms *evd_row_terms_of_study(const struct evd_study_parts *parts, struct evd_arena *arena) {
+    size_t row_count = 0;
+    for (size_t i = 0; i < parts->count; i++)
+        row_count += parts->items[i].selected.count;
+    struct evd_row_terms *terms = row_terms_new(row_count, arena);
+    for (size_t i = 0; i < parts->count; i++)
+        add_terms(terms, parts->items[i].selected, arena);
+    return terms;
+}
+
+static bool differs_among(const struct evd_candidate *own, const struct evd_row_terms *others, enum aspect aspect) {
+    const struct peer_terms *peers = evd_uuid_map_get(&others->peers[aspect], peer_key_of(own, aspect));
+    return peers != NULL && (peers->has_others || !evd_terms_equal(peers->first, term_of(own, aspect)));
 }
 
 static bool is_in_heading(enum aspect aspect, const struct evd_analysis_definition *definition) {
@@ -137,29 +180,13 @@ static bool is_in_heading(enum aspect aspect, const struct evd_analysis_definiti
            (aspect == OUTCOME && within == EVD_WITHIN_OUTCOME) || (aspect == UNIT && within == EVD_WITHIN_SCALE);
 }
 
-unsigned evd_correlated_aspects(const struct evd_study_parts *parts) {
-    const struct evd_candidate *first = NULL;
-    unsigned aspects = 0;
-    for (size_t at = 0; at <= parts->count; at++) {
-        const struct evd_candidates own = at < parts->count ? parts->items[at].selected : parts->combined;
-        for (size_t i = 0; i < own.count; i++) {
-            if (first == NULL) first = own.items[i];
-            for (enum aspect aspect = 0; aspect < ASPECTS; aspect++)
-                if (!evd_terms_equal(term_of(first, aspect), term_of(own.items[i], aspect))) aspects |= 1U << aspect;
-        }
-    }
-    return aspects;
-}
-
-struct evd_text evd_correlated_row_name(const struct evd_candidate *candidate, struct evd_candidates of_subgroup,
-                                        const struct evd_study_parts *parts, unsigned aspects,
-                                        struct evd_text participants, const struct evd_analysis_rules *rules) {
+struct evd_text evd_correlated_row_name(const struct evd_candidate *candidate, const struct evd_row_terms *of_subgroup,
+                                        const struct evd_row_terms *of_study, struct evd_text participants,
+                                        const struct evd_analysis_rules *rules) {
     struct evd_text name = participants;
     for (enum aspect aspect = 0; aspect < ASPECTS; aspect++) {
-        if ((aspects & 1U << aspect) == 0) continue;
-        bool differs = differs_among(candidate, of_subgroup, aspect);
-        for (size_t i = 0; !differs && !is_in_heading(aspect, rules->definition) && i < parts->count; i++)
-            differs = differs_among(candidate, parts->items[i].selected, aspect);
+        const bool differs = differs_among(candidate, of_subgroup, aspect) ||
+                             (!is_in_heading(aspect, rules->definition) && differs_among(candidate, of_study, aspect));
         if (!differs) continue;
         if (aspect == SUBGROUP) name = EVD_TEXT(""); /* it holds the participants */
         name = evd_names_join(name, aspect == CONTROL ? " v " : ", ", term_of(candidate, aspect).name, rules->arena);

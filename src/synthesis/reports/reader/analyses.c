@@ -1,4 +1,5 @@
 #include "synthesis/reports/analyses/analyses.h"
+#include "evidenced/runtime/result_cache.h"
 #include "evidenced/synthesis/domain/wording/names.h"
 #include "evidenced/synthesis/reports/stored/analysis_plan.h"
 #include "evidenced/synthesis/reports/stored/protocol.h"
@@ -19,6 +20,7 @@ struct evd_outcome evd_report_analyses_read(struct evd_call *call, struct evd_re
         .plan = plan, .items = plan->analyses.items, .count = plan->analyses.count, .data.arena = report->totals};
     analyses->data.glossary = report->glossary;
     analyses->data.doubts = doubts;
+    analyses->data.memo = evd_result_cache_memo(call, report->totals);
     analyses->data.moved = evd_moved_exclusions_read(call, plan, report->request.stamp);
     analyses->finals = (struct evd_final_results){.arena = report->totals};
     struct evd_protocol protocol;

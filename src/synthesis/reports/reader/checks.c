@@ -4,6 +4,7 @@
 #include "evidenced/domain/references/duplicate.h"
 #include "evidenced/domain/stages/summary.h"
 #include "evidenced/runtime/level.h"
+#include "evidenced/runtime/result_cache.h"
 #include "evidenced/synthesis/domain/checks/analyses.h"
 #include "evidenced/synthesis/domain/checks/project.h"
 #include "evidenced/synthesis/domain/checks/ratings.h"
@@ -99,6 +100,7 @@ struct evd_report_checks *evd_report_checks_new(struct evd_call *call, const str
     for (; forms.count < report->form_count; forms.count++)
         forms.items[forms.count] = report->forms[forms.count].results.id;
     evd_checks_init(&reading->checks, call->membership, report->totals, evd_call_arena(call));
+    reading->checks.memo = evd_result_cache_memo(call, report->totals);
     reading->studies = (struct evd_study_checks){
         .checks = &reading->checks, .workflow = report->workflow, .flow = report->rules, .forms = forms};
     const struct evd_retraction_coverage coverage = evd_retraction_coverage_read(call, report->request.stamp);

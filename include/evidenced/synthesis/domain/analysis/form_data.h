@@ -2,6 +2,7 @@
 #ifndef EVIDENCED_SYNTHESIS_DOMAIN_ANALYSIS_FORM_DATA_H
 #define EVIDENCED_SYNTHESIS_DOMAIN_ANALYSIS_FORM_DATA_H
 
+#include "evidenced/base/memo.h"
 #include "evidenced/synthesis/domain/analysis/views.h"
 #include "evidenced/synthesis/domain/conversion/formulas.h"
 #include "evidenced/synthesis/domain/identity/arms.h"
@@ -185,6 +186,7 @@ struct evd_review_data {
     const struct evd_glossary *glossary; /* that labelled the gold and the plan; may be NULL */
     struct evd_doubtful_names doubts;    /* of the plan */
     struct evd_moved_exclusions moved;   /* likewise */
+    const struct evd_memo *memo;         /* for slow fits; may be NULL */
     bool keeps_sources;
     bool keeps_appraisals; /* also of the forms that no analysis names */
     size_t item_count;     /* past EVD_MOST_ANALYSED_ITEMS nothing more is added, and the data must not be used */

@@ -7,6 +7,7 @@
 #ifndef EVIDENCED_SYNTHESIS_DOMAIN_ANALYSIS_META_H
 #define EVIDENCED_SYNTHESIS_DOMAIN_ANALYSIS_META_H
 
+#include "evidenced/base/memo.h"
 #include "evidenced/synthesis/domain/analysis/meta_model.h"
 #include "evidenced/synthesis/domain/analysis/meta_regression.h"
 #include "evidenced/synthesis/domain/analysis/meta_row.h"
@@ -60,6 +61,7 @@ struct evd_meta_settings {
     /* Optional: a meta-regression on the rows of the overall total. At most EVD_META_MAX_MODERATORS. */
     const struct evd_meta_moderator *moderators;
     size_t moderator_count;
+    const struct evd_memo *memo; /* optional: keeps the slow steps of nested and correlated fits */
 };
 
 static inline const struct evd_meta_model_info *evd_meta_model_of(const struct evd_meta_settings *settings) {

@@ -6,6 +6,7 @@
 #ifndef EVIDENCED_SYNTHESIS_DOMAIN_CHECKS_CHECKS_H
 #define EVIDENCED_SYNTHESIS_DOMAIN_CHECKS_CHECKS_H
 
+#include "evidenced/base/memo.h"
 #include "evidenced/domain/overview/checklist.h"
 
 struct evd_person_name {
@@ -21,6 +22,7 @@ struct evd_checks {
     struct evd_uuid_map names;                   /* struct evd_person_name by person */
     struct evd_uuid_map registrations;           /* those seen so far; starts zeroed */
     struct evd_other_form_study *in_other_forms; /* see other_forms.h */
+    const struct evd_memo *memo;                 /* for the hints; may be NULL */
 };
 
 /** Borrows all three. */

@@ -6,7 +6,7 @@
 #ifndef EVIDENCED_SYNTHESIS_DOMAIN_RESULTS_HINTS_H
 #define EVIDENCED_SYNTHESIS_DOMAIN_RESULTS_HINTS_H
 
-#include "evidenced/base/uuid.h"
+#include "evidenced/base/memo.h"
 #include "evidenced/synthesis/domain/results/effect_measure.h"
 
 enum evd_hint {
@@ -35,7 +35,7 @@ struct evd_hint_arm {
     double size; /* participants, or person-time */
 };
 
-/* A row of the effect table, as numbers. */
+/* A row of the effect table, as numbers. Add a new member to the memo's key in hints.c. */
 struct evd_hint_row {
     size_t study;                 /* equal for the rows of one study */
     evd_uuid outcome, time, unit; /* digests of the names; the unit's includes whether it is a change */
@@ -51,7 +51,11 @@ struct evd_hint_row {
     const struct evd_hint_row *twin; /* with EVD_HINT_SAME_NUMBERS: the row of the earlier study */
 };
 
-/** Give each of a form's rows the first hint that applies. A row is compared with at most 60 other studies. */
-void evd_hints_find(struct evd_hint_row *const *rows, size_t count, struct evd_arena *scratch);
+/**
+ * Give each of a form's rows the first hint that applies. A row is compared with at most 60 other studies. `memo` may
+ * be NULL.
+ */
+void evd_hints_find(struct evd_hint_row *const *rows, size_t count, const struct evd_memo *memo,
+                    struct evd_arena *scratch);
 
 #endif

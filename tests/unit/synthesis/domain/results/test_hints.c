@@ -28,7 +28,7 @@ static enum evd_hint hint_beside(struct evd_hint_row row, size_t count) {
         rows[i] = &others[i];
     }
     rows[count] = &row;
-    evd_hints_find(rows, count + 1, &arena);
+    evd_hints_find(rows, count + 1, NULL, &arena);
     for (size_t i = 0; i < count; i++)
         ck_assert_int_eq(others[i].hint, EVD_NO_HINT);
     return row.hint;
