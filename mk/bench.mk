@@ -23,12 +23,13 @@ BESIDE_0.5.0 = complete-mongodb save-mongodb complete-embedded save-embedded
 BENCH_QUESTIONS ?= 200
 
 BENCH_SUITES = bench-commands \
-    $(if $(call bench-selects,checks-scale-memory paper-scale-memory manuscript-scale-memory changes-scale-memory dump-scale-memory report-after-vote report-after-correction crowd-memory project-import analysis correlated-analysis correlated-scale counts),bench-reports) \
+    $(if $(call bench-selects,checks-scale-memory paper-scale-memory manuscript-scale-memory changes-scale-memory dump-scale-memory report-after-vote report-after-correction crowd-memory project-import analysis correlated-analysis correlated-scale fit-again counts),bench-reports) \
     $(if $(call bench-selects,report-again report-after-vote report-after-correction $(addprefix trips-,idle save vote next checks paper)),bench-trips) \
     $(if $(call bench-selects,idle-projects),bench-idle) \
     $(if $(call bench-selects,searchable-shared query verify),bench-search) \
     $(if $(call bench-selects,peer-save-many peer-save-one peer-save-mongodb release-complete $(BESIDE_0.5.0)),bench-peers) \
     $(if $(call bench-selects,vote-requests),bench-screening) \
+    $(if $(call bench-selects,console-start),bench-start) \
     $(call bench-selects,slow-store crowded-project)
 
 ## make bench           throughput, latency and memory; BENCH_ONLY=save-many BENCH_SECONDS=1 BENCH_ROUNDS=7 STORE=mongodb
@@ -182,7 +183,7 @@ bench-search: $(CLIENT)/compiled $(PROGRAMS) $(if $(filter mongodb,$(STORE)),mon
 bench-dump: $(CLIENT)/compiled $(PROGRAMS) $(if $(filter mongodb,$(STORE)),mongodb-tool)
 	@EVIDENCED_BIN=$(abspath $(O)) $(if $(filter mongodb,$(STORE)),$(ON_MONGODB)) $(NODE) $(CLIENT)/dump_bench.js 200 2000
 
-.PHONY: bench-locks bench-form bench-grid bench-screening
+.PHONY: bench-locks bench-form bench-grid bench-screening bench-start
 
 # bench-locks: locks over HTTP beside Redis and etcd, then on three daemons; adds to the results of make bench
 bench-locks: $(CLIENT)/compiled $(PROGRAMS) mongodb-tool
@@ -200,6 +201,8 @@ bench-form: SIZE = $(FORM_QUESTIONS)
 bench-grid: SIZE = $(GRID_RESULTS)
 # Key press to next abstract in Chromium, without and with 100 ms of latency, and each vote's requests and main-thread time.
 bench-screening: SIZE = $(SCREENING_VOTES) $(BUILD)/bench
-bench-form bench-grid bench-screening: bench-%: console $(PROGRAMS)
+# Requests in sequence until the Overview has its data, at this many milliseconds of latency.
+bench-start: SIZE = 100 $(BUILD)/bench
+bench-form bench-grid bench-screening bench-start: bench-%: console $(PROGRAMS)
 	@$(ESBUILD) --platform=node --packages=external --outdir=$(BUILD)/$@ tests/console/$*_bench.ts
 	@EVIDENCED_BIN=$(abspath $(O)) $(NODE) $(BUILD)/$@/$*_bench.js $(SIZE)

@@ -245,6 +245,9 @@ void bench_process_stop(struct bench_process *process);
 /** Suspends the daemon for so long, which must be under a second. */
 void bench_process_pause(const struct bench_process *process, long duration_ms);
 
+/** A copy, to be freed, whose clients have the daemon's tokens but connect to another port. */
+struct bench_process *bench_process_at_port(const struct bench_process *process, uint16_t port);
+
 uint16_t bench_process_port(const struct bench_process *process);
 clockid_t bench_process_processor(const struct bench_process *process);
 
@@ -371,9 +374,12 @@ struct bench_saves {
 struct bench_savers *bench_savers_new(const struct bench_setting *setting, const char *name);
 void bench_savers_free(struct bench_savers *savers);
 
-/** Saves run in windows until `is_done`, or for the configured rounds when that is NULL. */
+/** Saves run in windows until `is_done`, or, when that is NULL, for the configured rounds on a quiet machine. */
 struct bench_saves bench_savers_run(const struct bench_setting *setting, const struct bench_savers *savers,
                                     const atomic_bool *is_done);
+
+/** Measure the row limit-save, on a daemon of its own. */
+void bench_save_limit(const struct bench_setting *setting);
 
 /** Measure the disk rows, on a daemon of their own. */
 void bench_disk(const struct bench_setting *setting);
@@ -390,7 +396,7 @@ void bench_backups(const struct bench_setting *setting);
 /** Measure the retractions rows, on a daemon of their own. */
 void bench_retractions(const struct bench_setting *setting);
 
-/** Measure the import-scale rows, on a daemon of their own. */
+/** Measure the import-scale and import-beside rows, on a daemon of their own. */
 void bench_import_scale(const struct bench_setting *setting);
 
 /** Measure the bulk update rows, on a daemon of their own. */

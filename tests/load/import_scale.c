@@ -1,9 +1,12 @@
 /*
  * The row import-scale: the time per record of a large import divided by that of one a tenth its size, the daemon's
  * peak memory, and the latency of Saves in another project meanwhile. BENCH_IMPORT_SCALE sets the large size.
+ * The row import-beside divides the smaller import's rate beside the Saves by its rate alone.
  * The row import-scale-prisma compares the time per record of the two projects' PRISMA flows.
  */
 #include "bench.h"
+
+#include "evidenced/base/pacer.h"
 
 #include <math.h>
 #include <pthread.h>
@@ -63,6 +66,25 @@ static struct measurement measure_import(const struct bench_setting *setting, co
     return result;
 }
 
+/* Each import has a new daemon, so that neither works beside the indexing or compaction of the other. */
+static void measure_beside(const struct bench_setting *setting, unsigned rows) {
+    struct bench_savers *savers = bench_savers_new(setting, "alone");
+    struct bench_asker http = bench_http_asker(savers->process);
+    char *csv = bench_import_csv(rows);
+    struct import alone = {.process = savers->process, .csv = evd_text_from(csv), .rows = rows};
+    bench_furnish(&http, &alone.project);
+    bench_await_indexing(&http, &alone.project);
+    (void)nanosleep(&(struct timespec){.tv_nsec = 1000L * EVD_PACER_ACTIVE_US}, NULL); /* furnishing is interactive */
+    (void)run_import(&alone);
+    free(csv);
+    bench_savers_free(savers);
+    savers = bench_savers_new(setting, "beside");
+    const struct measurement beside = measure_import(setting, savers, rows);
+    bench_savers_free(savers);
+    bench_row("import-beside", 1e6 / beside.row_us, "1/s", 1e6 / alone.row_us, alone.row_us / beside.row_us, NAN);
+    bench_row("import-beside-save-p99", beside.saves.p99_ms, "ms", NAN, NAN, NAN);
+}
+
 static double flow_us(const struct bench_asker *http, const struct bench_project *project) {
     char path[BENCH_PATH_BYTES], *response;
     int64_t begun_ns = bench_now_ns();
@@ -75,6 +97,7 @@ static double flow_us(const struct bench_asker *http, const struct bench_project
 void bench_import_scale(const struct bench_setting *setting) {
     const char *size = getenv("BENCH_IMPORT_SCALE");
     unsigned rows = size == NULL ? DEFAULT_ROWS : (unsigned)strtoul(size, NULL, 10);
+    if (bench_wants(setting, "import-beside")) measure_beside(setting, rows / 10);
     if (!bench_wants(setting, "import-scale")) return;
     struct bench_savers *savers = bench_savers_new(setting, "scale");
     struct bench_process *process = savers->process;

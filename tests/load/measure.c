@@ -84,6 +84,7 @@ bool bench_measure(const struct bench_setting *setting) {
     bench_row("resident-idle", idle_mib, "MiB", NAN, NAN, NAN);
     bench_row("resident-after", bench_process_figures(bench.process).resident_mib, "MiB", NAN, NAN, NAN);
     bench_process_stop(bench.process);
+    bench_save_limit(setting);
     bench_review(setting);
     bench_bulk(setting);
     bench_duplicates(setting);

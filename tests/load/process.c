@@ -83,6 +83,13 @@ void bench_process_pause(const struct bench_process *process, long duration_ms) 
     if (kill(process->daemon.pid, SIGCONT) != 0) bench_fail("the daemon cannot be resumed");
 }
 
+struct bench_process *bench_process_at_port(const struct bench_process *process, uint16_t port) {
+    struct bench_process *copy = bench_alloc(sizeof *copy);
+    *copy = *process;
+    copy->daemon.api_port = port;
+    return copy;
+}
+
 uint16_t bench_process_port(const struct bench_process *process) {
     return process->daemon.api_port;
 }

@@ -4,8 +4,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
-enum { SAVES_PER_SECOND = 200 };
+enum { SAVES_PER_SECOND = 200, QUIET_NS = 400000000, QUIET_SHARE = 20 };
 
 struct bench_savers *bench_savers_new(const struct bench_setting *setting, const char *name) {
     struct bench_savers *savers = bench_alloc(sizeof *savers);
@@ -32,10 +33,30 @@ void bench_savers_free(struct bench_savers *savers) {
     free(savers);
 }
 
+static int64_t processor_ns(const struct bench_process *process) {
+    struct timespec used;
+    if (clock_gettime(bench_process_processor(process), &used) != 0) bench_fail("the daemon is gone");
+    return used.tv_sec * 1000000000L + used.tv_nsec;
+}
+
+/*
+ * A baseline must not pay for earlier work. The daemon may still be indexing or compacting, and the kernel may still
+ * have gigabytes of an earlier row to write or to free, for which a Save's sync would wait.
+ */
+static void await_quiet(const struct bench_process *process) {
+    int64_t before_ns;
+    do {
+        sync();
+        before_ns = processor_ns(process);
+        (void)nanosleep(&(struct timespec){.tv_nsec = QUIET_NS}, NULL);
+    } while (processor_ns(process) - before_ns > QUIET_NS / QUIET_SHARE);
+}
+
 struct bench_saves bench_savers_run(const struct bench_setting *setting, const struct bench_savers *savers,
                                     const atomic_bool *is_done) {
     struct bench_saves result = {.p99_ms = 0};
     unsigned windows = 0;
+    if (is_done == NULL) await_quiet(savers->process);
     do {
         struct bench_round round;
         bench_fleet_run(savers->fleet,

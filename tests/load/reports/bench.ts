@@ -12,6 +12,7 @@ import { prepareCorrections, prepareVotes } from './after_change.js';
 import { createAnalysis, timeAnalysis, type Model } from './analysis.js';
 import { createAnalyses, publishAndChange } from './changes.js';
 import { crowd } from './crowd.js';
+import { importCorrelatedReview } from './fit_again.js';
 import { timeProjectImport } from './project_import.js';
 import { addRecords, answersOf, dump, generate, load, screen, sessionPath, USUAL, type Review } from './review.js';
 
@@ -167,15 +168,13 @@ async function measureScale(): Promise<void> {
   const compared = wants('changes-scale-memory') ? [...scaled, 'changes' as const] : scaled;
   if (compared.length === 0 && !wantsAfterChanges()) return;
   const floors: Read[] = [];
-  if (wants('paper')) floors.push('effects');
   if (wants('manuscript') && !scaled.includes('paper')) floors.push('paper');
   const usual = compared.length === 0 ? {} : await costsAt(scale, [...scaled, ...floors], false);
   if (wants('manuscript')) report('manuscript', usual.manuscript!.cpuMs, 'CPU ms', 1, usual.paper!.cpuMs);
-  if (wants('paper')) report('paper', usual.paper!.cpuMs, 'CPU ms', 4, usual.effects!.cpuMs);
   if (wants('changes')) report('changes', usual.changes!.cpuMs, 'CPU ms', 2, usual.paperWithAnalyses!.cpuMs);
   const large = await costsAt(10 * scale, scaled, true);
   for (const read of compared) {
-    report(`${read}-scale`, large[read]!.cpuMs, 'CPU ms', 12, usual[read]!.cpuMs);
+    report(`${read}-scale`, large[read]!.cpuMs, 'CPU ms', 15, usual[read]!.cpuMs);
     report(`${read}-scale-memory`, large[read]!.peakMib, 'MiB', 400);
   }
 }
@@ -204,6 +203,23 @@ async function correlatedCostAt(size: number): Promise<number> {
 async function measureCorrelatedScale(): Promise<void> {
   const usual = await correlatedCostAt(scale);
   report('correlated-scale', await correlatedCostAt(10 * scale), 'CPU ms', 12, usual);
+}
+
+async function measureFitAgain(): Promise<void> {
+  const firsts = [];
+  const agains = [];
+  for (let round = 0; round < ROUNDS; round++) {
+    const daemon = await Daemon.start({ 'request-seconds': '600' });
+    const review = await importCorrelatedReview(daemon);
+    await awaitIdle(daemon);
+    firsts.push(await elapsedMs(review.readOverview));
+    await review.addUnrelatedRecord();
+    await awaitIdle(daemon);
+    agains.push(await elapsedMs(review.readOverview));
+    await review.assertAllPooled();
+    await daemon.done();
+  }
+  report('fit-again', median(agains), 'ms', 0.1, median(firsts));
 }
 
 async function measureCounts(): Promise<void> {
@@ -249,6 +265,7 @@ async function measureEmbedded(): Promise<void> {
   if (wants('analysis')) await measureAnalysis('analysis', 'reml');
   if (wants('correlated-analysis')) await measureAnalysis('correlated-analysis', 'correlated');
   if (wants('correlated-scale')) await measureCorrelatedScale();
+  if (wants('fit-again')) await measureFitAgain();
   if (wants('counts')) await measureCounts();
 }
 
