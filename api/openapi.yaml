@@ -34008,6 +34008,107 @@ paths:
         - StoreUnavailable
         - StoreCorrupt
         - OutOfMemory
+  /v1/projects/{project}/exports/values.json:
+    get:
+      operationId: exportValues
+      tags:
+        - Exports
+      summary: List the numbers of the results and the PRISMA flow
+      description: |-
+        Flat lists for a program that checks or writes a paper, such as Quarto. Rights and blinding are those of the manuscript.
+        An id stays the same when something is renamed, except that of a subgroup whose name is free text.
+
+        Needs the role `admin` or `reconciler`.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - name: asOf
+          in: query
+          description: |-
+            Show the data as it was at this point: an RFC 3339 time, a date (the end of that day in UTC) or a stamp. The default
+            includes all acknowledged work. Bibliographic fields and names are always the current ones. See `docs/api/exports.md#as-of-exports`.
+          schema:
+            type: string
+        - name: version
+          in: query
+          description: A saved version, whose stored results to give. Not with `asOf`.
+          schema:
+            type: string
+            format: uuid
+        - $ref: "#/components/parameters/IfNoneMatch"
+        - $ref: "#/components/parameters/PreferEndMark"
+      responses:
+        "200":
+          description: The resource. Streamed; discard a truncated response.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETagOfOnePiece"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+            Preference-Applied:
+              $ref: "#/components/headers/PreferenceApplied"
+            As-Of:
+              $ref: "#/components/headers/AsOf"
+            Withheld:
+              $ref: "#/components/headers/Withheld"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/ReviewValues"
+              example:
+                asOf: 2026-03-01T09:30:00.000Z
+                results:
+                  - id: 0c9d1f6e-52b7-4a38-9e41-7d3a5b8c2f10
+                    name: Cough at 7 days
+                    kind: total
+                    main: true
+                    measure: RR
+                    estimate: "0.6312"
+                    lower: "0.5021"
+                    upper: "0.7935"
+                    studies: 12
+                    participants: "4318"
+                counts:
+                  - id: total_studies
+                    name: Total studies included in review
+                    unit: studies
+                    n: 27
+                conclusions: []
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/GetVersionContentConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ExportValues
+      x-capability: export
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - SizeLimitExceeded
+        - AsOfTooRecent
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
   /v1/projects/{project}/exports/review.html:
     get:
       operationId: exportReaderPage
@@ -37846,6 +37947,42 @@ components:
         pooled:
           $ref: "#/components/schemas/AnalysisFit"
           description: The total.
+    AnalysisOtherModel:
+      type: object
+      description: A fragile total or subtotal under another choice.
+      required:
+        - key
+        - name
+        - estimate
+        - interval
+      properties:
+        key:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: "`otherModel` for the common instead of random effects or the reverse, or `wald` for Wald's instead of
+            Hartung-Knapp's interval."
+        name:
+          type: string
+          maxLength: 200
+          x-max-bytes: 200
+          description: That choice in words.
+        subtotal:
+          type: boolean
+          description: It is a subtotal.
+        subgroup:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The name of that subtotal.
+        estimate:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The effect.
+        interval:
+          $ref: "#/components/schemas/AnalysisInterval"
+          description: Its confidence interval.
     AnalysisProposal:
       type: object
       description: An analysis that the data allow, and that is not stored yet.
@@ -38234,6 +38371,12 @@ components:
           maxLength: 400
           x-max-bytes: 400
           description: Why there is no prediction interval, or why it is too narrow. Only below five studies.
+        otherModels:
+          type: array
+          maxItems: 10002
+          items:
+            $ref: "#/components/schemas/AnalysisOtherModel"
+          description: Those numbers. Versions that were saved before 0.9.0 lack them.
     AnalysisRetractions:
       type: object
       description: An analysis without all its retracted studies.
@@ -41815,6 +41958,27 @@ components:
         - moderate
         - large
         - important
+    ConclusionValue:
+      type: object
+      description: What a row of the summary of findings concludes.
+      required:
+        - id
+        - name
+        - conclusion
+      properties:
+        id:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Those of the table and the row.
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: The outcome.
+        conclusion:
+          $ref: "#/components/schemas/GradeConclusion"
+          description: The conclusion.
     ConfirmDuplicateRequest:
       type: object
       description: The confirmation of a pair.
@@ -46858,6 +47022,35 @@ components:
           maxLength: 2400
           x-max-bytes: 2400
           description: The `cursor` of the next page; null on the last.
+    FlowValue:
+      type: object
+      description: A count of the PRISMA flow.
+      required:
+        - id
+        - name
+        - unit
+        - n
+      properties:
+        id:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: Its key in the flow.
+        name:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Its label.
+        unit:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: "`records`, `duplicates`, `reports` or `studies`."
+        n:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The count.
     FlowView:
       type: object
       description: The current flow or a frozen one.
@@ -58059,6 +58252,108 @@ components:
           type: string
           format: uuid
           description: The analysis that it comes closest to fitting, which gave the reason.
+    ResultValue:
+      type: object
+      description: An estimate, as people read it. Decimals are strings with up to 10 significant digits, and may have an exponent.
+      required:
+        - id
+        - name
+        - kind
+        - main
+        - measure
+        - estimate
+      properties:
+        id:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Identifies it at every time. That of a total is the analysis's id.
+        name:
+          type: string
+          maxLength: 2000
+          x-max-bytes: 2000
+          description: The analysis or outcome, and which part of it this is.
+        kind:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: "`total`, `subgroup`, `study`, `prediction`, `model` (a total under another assumption), `outside`,
+            `absolute` or `numberNeeded`."
+        main:
+          type: boolean
+          description: It is the total of a main analysis, a subtotal of one without a total, or an outside result.
+        measure:
+          type: string
+          maxLength: 100
+          x-max-bytes: 100
+          description: An abbreviation such as `RR`, or else a name such as `proportion`. An absolute effect has `level` or
+            `difference`.
+        per:
+          type: integer
+          format: int64
+          minimum: 0
+          description: An absolute effect is per this many people or person-years.
+        estimate:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The effect. A number needed to treat is below 0 for one more harm.
+        lower:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The lower limit. Of a number needed to treat, the limit that favours the intervention most, unless that is
+            infinite.
+        upper:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The other limit.
+        p:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The two-sided p value.
+        i2:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: I², in percent.
+        tau2:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: The variance between studies.
+        studies:
+          type: integer
+          format: int64
+          minimum: 0
+          description: The studies that have weight.
+        participants:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: Their participants, if the arms' sizes give a whole number.
+        events:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: Their events in all arms.
+        allStudies:
+          type: integer
+          format: int64
+          minimum: 0
+          description: With the studies that have a row but no weight, such as those without events.
+        allParticipants:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: Likewise.
+        allEvents:
+          type: string
+          maxLength: 40
+          x-max-bytes: 40
+          description: Likewise.
     ResultsNotPooled:
       type: object
       description: The results that are in no analysis.
@@ -58822,6 +59117,37 @@ components:
           type: string
           format: uuid
           description: Who started it.
+    ReviewValues:
+      type: object
+      description: The numbers of a review at one time.
+      required:
+        - asOf
+        - results
+        - counts
+        - conclusions
+      properties:
+        asOf:
+          type: string
+          format: date-time
+          description: That time.
+        results:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/ResultValue"
+          description: Every estimate, but not those of leave-one-out or a meta-regression.
+        counts:
+          type: array
+          maxItems: 500
+          items:
+            $ref: "#/components/schemas/FlowValue"
+          description: The counts of the PRISMA flow that are known.
+        conclusions:
+          type: array
+          maxItems: 2147483647
+          items:
+            $ref: "#/components/schemas/ConclusionValue"
+          description: Those of the summary of findings.
     ReviewVersion:
       type: object
       description: A version of the review.

@@ -55,7 +55,8 @@ $(CONSOLE)/index.html: $(CONSOLE)/reference.js $(CONSOLE_SRCS) $(VOCABULARY) web
 	@$(ESBUILD) --minify --target=$(BROWSERS) --splitting --outdir=$(@D)/chunks '--entry-names=[name]-[hash]' \
 	    --metafile=$(BUILD)/chunks/meta.json web/src/app/main.tsx
 	@$(ESBUILD) --minify --target=$(BROWSERS) --outdir=$(@D) --loader:.bcmap=binary --loader:.pfb=binary console=web/src/app/style.css \
-	    pdf-data=web/src/components/viewer/pdf-data.ts word=web/src/components/manuscript/word/word.ts tiff=web/src/components/exports/tiff.ts
+	    pdf-data=web/src/components/viewer/pdf-data.ts word=web/src/components/manuscript/word/word.ts tiff=web/src/components/exports/tiff.ts \
+	    document=web/src/pages/manuscript/word-file/library.ts
 	@cp $(PDFJS)/legacy/build/pdf.worker.min.mjs $(@D)/pdf-worker.js
 	@cp $(PDFJS)/wasm/*_nowasm_fallback.js $(@D)
 	@$(ESBUILD) --platform=node --outfile=$(BUILD)/chunks/list.mjs web/chunks.ts

@@ -52,7 +52,12 @@ function consoleChunks({ outputs }: Metafile): Chunks {
   const pages = { reviewing: later('reviewing'), reporting: later('reporting'), managing: later('managing') };
   const listed = new Set([first, ...Object.values(pages)].flat());
   for (const file of Object.keys(outputs)) assert.ok(listed.has(addressOf(file)), `No bundle lists ${file}.`);
-  const libraries = { pdf: addChunk('pdf.js'), word: addChunk('word.js'), tiff: addChunk('tiff.js') };
+  const libraries = {
+    pdf: addChunk('pdf.js'),
+    word: addChunk('word.js'),
+    tiff: addChunk('tiff.js'),
+    document: addChunk('document.js'),
+  };
   return { entry: first[0]!, style: addChunk('console.css'), first, pages, libraries };
 }
 

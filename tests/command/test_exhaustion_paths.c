@@ -436,6 +436,7 @@ static void analyse(void) {
     view(&evd_command_export_manuscript, ids, house.admin);
     view(&evd_command_export_manuscript_markdown, ids, house.admin);
     view(&evd_command_export_manuscript_parts, ids, house.admin);
+    view(&evd_command_export_values, ids, house.admin);
     view(&evd_command_export_manuscript_references, ids, house.admin);
     view(&evd_command_export_reader_page, ids, house.admin);
     view(&evd_command_export_bias_table, ids, house.admin);

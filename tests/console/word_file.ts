@@ -34,8 +34,8 @@ export const partOf = (word: Uint8Array, part = 'document.xml'): string => strFr
 const ENTITIES: Record<string, string> = { lt: '<', gt: '>', amp: '&', quot: '"', apos: "'" };
 
 /** Each paragraph's text, also that of table cells and the descriptions of images. Raised marks are set off by spaces. */
-export const paragraphsOf = (word: Uint8Array): { style: string; text: string }[] =>
-  partOf(word)
+export const paragraphsOf = (word: Uint8Array, part?: string): { style: string; text: string }[] =>
+  partOf(word, part)
     .split('</w:p>')
     .map((paragraph) => ({
       style: /<w:pStyle w:val="(\w+)"/.exec(paragraph)?.[1] ?? '',

@@ -47,6 +47,7 @@ test('a version is hidden until the reader has voted, and her vote is independen
     assert.match((await get(review.admin, path)).text, AMENDMENT);
     assert.equal((await get(ada, path)).json?.reason, 'blinded');
   }
+  assert.equal((await get(ada, `exports/values.json?version=${version}`)).json?.reason, 'blinded');
   assert.equal((await get(ada, `versions/${version}`)).json.digest, undefined);
   assert.equal((await get(ada, `versions/${earlier}/content`)).status, 200);
 

@@ -5,6 +5,7 @@ queries:
     Lay the figure out for a journal: without its title, in pages of at most 875 by 1,013 pixels, whose text has 8 points
     at 190 mm. Several pages are nested `svg` elements below each other, each with `data-page` and complete in itself.
   part: Give only the paper or only its supplement. By default, one document has both.
+  version: A saved version, whose stored results to give. Not with `asOf`.
 
 enums:
   run_kind: How a piece of text is set. A `footnoteMark` is raised, and a `gap` asks for what the records lack.
@@ -163,6 +164,18 @@ operations:
               runs: [{ kind: gap, text: "[State the support for the review, and the role of its funders.]", place: protocol }]
       references: []
       checklist: [{ number: 25, topic: Who supported the review, status: missing, sectionIds: [funding] }]
+  ExportValues:
+    tag: Exports
+    summary: List the numbers of the results and the PRISMA flow
+    description: |
+      Flat lists for a program that checks or writes a paper, such as Quarto. Rights and blinding are those of the manuscript.
+      An id stays the same when something is renamed, except that of a subgroup whose name is free text.
+    response:
+      asOf: "2026-03-01T09:30:00.000Z"
+      results:
+        - { id: 0c9d1f6e-52b7-4a38-9e41-7d3a5b8c2f10, name: Cough at 7 days, kind: total, main: true, measure: RR, estimate: "0.6312", lower: "0.5021", upper: "0.7935", studies: 12, participants: "4318" }
+      counts: [{ id: total_studies, name: Total studies included in review, unit: studies, n: 27 }]
+      conclusions: []
   ExportManuscriptParts:
     tag: Exports
     summary: Build the paper and its supplement
@@ -260,6 +273,40 @@ operations:
     response: "(binary)"
 
 types:
+  review_values:
+    description: The numbers of a review at one time.
+    members:
+      asOf: That time.
+      results: Every estimate, but not those of leave-one-out or a meta-regression.
+      counts: The counts of the PRISMA flow that are known.
+      conclusions: Those of the summary of findings.
+  result_value:
+    description: An estimate, as people read it. Decimals are strings with up to 10 significant digits, and may have an exponent.
+    members:
+      id: Identifies it at every time. That of a total is the analysis's id.
+      name: The analysis or outcome, and which part of it this is.
+      kind: "`total`, `subgroup`, `study`, `prediction`, `model` (a total under another assumption), `outside`, `absolute` or `numberNeeded`."
+      main: It is the total of a main analysis, a subtotal of one without a total, or an outside result.
+      measure: An abbreviation such as `RR`, or else a name such as `proportion`. An absolute effect has `level` or `difference`.
+      per: An absolute effect is per this many people or person-years.
+      estimate: The effect. A number needed to treat is below 0 for one more harm.
+      lower: The lower limit. Of a number needed to treat, the limit that favours the intervention most, unless that is infinite.
+      upper: The other limit.
+      p: The two-sided p value.
+      i2: I², in percent.
+      tau2: The variance between studies.
+      studies: The studies that have weight.
+      participants: Their participants, if the arms' sizes give a whole number.
+      events: Their events in all arms.
+      allStudies: With the studies that have a row but no weight, such as those without events.
+      allParticipants: Likewise.
+      allEvents: Likewise.
+  flow_value:
+    description: A count of the PRISMA flow.
+    members: {id: Its key in the flow., name: Its label., unit: "`records`, `duplicates`, `reports` or `studies`.", n: The count.}
+  conclusion_value:
+    description: What a row of the summary of findings concludes.
+    members: {id: Those of the table and the row., name: The outcome., conclusion: The conclusion.}
   manuscript:
     description: The methods, results and appendices of a paper. No text in it is markup.
     members:

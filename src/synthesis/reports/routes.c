@@ -7,6 +7,7 @@
 #include "synthesis/reports/counts_themes_outside/syntheses.h"
 #include "synthesis/reports/manuscript/manuscript.h"
 #include "synthesis/reports/manuscript/reader_page.h"
+#include "synthesis/reports/manuscript/values.h"
 #include "synthesis/reports/results/results.h"
 #include "synthesis/reports/versions/retractions.h"
 #include "synthesis/reports/versions/versions.h"
@@ -58,6 +59,8 @@ EXPORT(manuscript_markdown, "ExportManuscriptMarkdown", "exports/manuscript.md",
        .content_type = "text/markdown; charset=utf-8", .query = EVD_QUERY(UPDATE, &evd_parameter_part));
 EXPORT(manuscript_parts, "ExportManuscriptParts", "exports/manuscript-parts.json", manuscript_parts,
        .query = EVD_QUERY(UPDATE), .answer = &evd_type_manuscript_parts);
+EXPORT(values, "ExportValues", "exports/values.json", values,
+       .query = EVD_QUERY(&evd_parameter_as_of, &evd_parameter_saved_version), .answer = &evd_type_review_values);
 
 #define ANALYSIS(file) "analyses/{analysis}/exports/" file
 #define PLAIN_TEXT     "text/plain; charset=utf-8"

@@ -52,6 +52,13 @@ testUpgrade(
     const saved = await files();
     await upgrade(daemon);
 
+    const values = (query = ''): Promise<Schemas['ReviewValues']> => published.get(`exports/values.json${query}`);
+    const totals = ({ results }: Schemas['ReviewValues']) =>
+      results
+        .filter(({ kind }) => kind !== 'model')
+        .map(({ id, estimate, participants }) => [id, estimate, participants]);
+    assert.deepEqual(totals(await values(`?version=${id}`)), totals(await values()));
+    assert.equal((await values(`?version=${id}`)).results.find(({ main }) => main)?.studies, 3);
     const same = await published.changes(id);
     assert.deepEqual([same.conclusions, same.unchangedConclusions], [undefined, 1]);
     if (release === '0.6.0')

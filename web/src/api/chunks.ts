@@ -5,7 +5,7 @@
 // tried again after that, so each chunk is first fetched into the browser's cache, until a daemon has it.
 
 export type PageBundle = 'reviewing' | 'reporting' | 'managing';
-export type Library = 'pdf' | 'word' | 'tiff';
+export type Library = 'pdf' | 'word' | 'tiff' | 'document';
 
 /** The addresses of one build's chunks, relative to index.html. */
 export interface Chunks {

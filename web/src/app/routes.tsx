@@ -235,7 +235,14 @@ export const MENU: MenuEntry[] = [
     label: 'Paper',
     icon: 'paper',
     places: [
-      { name: 'Manuscript', icon: 'paper', path: 'manuscript', page: reporting('ManuscriptPage'), roles: UNBLINDED },
+      {
+        name: 'Manuscript',
+        icon: 'paper',
+        path: 'manuscript',
+        page: reporting('ManuscriptPage'),
+        roles: UNBLINDED,
+        below: [{ path: 'manuscript/check', page: reporting('CheckDocumentPage') }],
+      },
       { name: 'PRISMA', icon: 'flow', path: 'prisma', page: reporting('PrismaPage'), roles: UNBLINDED },
       { name: 'Exports', icon: 'archive', path: 'exports', page: reporting('ExportsPage'), roles: UNBLINDED },
       {

@@ -440,6 +440,15 @@ types:
   analysis_other_correlation:
     description: The total of correlated rows under another assumption.
     members: {correlation: In place of `rowCorrelation`., pooled: The total.}
+  analysis_other_model:
+    description: A fragile total or subtotal under another choice.
+    members:
+      key: "`otherModel` for the common instead of random effects or the reverse, or `wald` for Wald's instead of Hartung-Knapp's interval."
+      name: That choice in words.
+      subtotal: It is a subtotal.
+      subgroup: The name of that subtotal.
+      estimate: The effect.
+      interval: Its confidence interval.
   analysis_arm:
     description: "One side's numbers as they are pooled: combined, converted, and divided by any design effect."
     members:
@@ -596,6 +605,7 @@ types:
       totals: What is drawn. It may be less than the definition asks for.
       overlap: "Why there is no total: `control` (set `sharedControl`), `undeclared` (set `totals` to `all` if the subgroups share nobody) or `participants` (some are in several subgroups)."
       cautions: Why the result is fragile, with the numbers of the other model.
+      otherModels: Those numbers. Versions that were saved before 0.9.0 lack them.
       otherCorrelations: For correlated rows, the total at a correlation of 0.2 and of 0.8.
       predictionNote: Why there is no prediction interval, or why it is too narrow. Only below five studies.
       regression: The meta-regression, if the definition has moderators.

@@ -1,6 +1,7 @@
 /* The numbers of a result, as the API shows them. */
 #include "evidenced/synthesis/domain/analysis/pooling.h"
 
+#include "evidenced/synthesis/domain/manuscript/meta_text.h"
 #include "evidenced/synthesis/domain/wording/numbers.h"
 
 #include <assert.h>
@@ -214,6 +215,36 @@ static void show_other_correlations(const struct evd_meta_result *meta, struct e
             .pooled = fit_of(&meta->other_correlations[i].fit, arena)};
 }
 
+static void show_other_model(struct evd_analysis_result *view, const struct evd_meta_subgroup *subgroup,
+                             const char *key, const char *name, struct evd_meta_shown shown, struct evd_arena *arena) {
+    const struct evd_analysis_other_model other = {.key = evd_text_from(key),
+                                                   .name = evd_text_from(name),
+                                                   .is_subtotal = subgroup != NULL,
+                                                   .subgroup = subgroup != NULL ? subgroup->name : (struct evd_text){0},
+                                                   .estimate = evd_meta_decimal(shown.estimate, arena),
+                                                   .interval = limits_of(shown, arena)};
+    view->other_models.items[view->other_models.count++] = other;
+}
+
+static void show_other_models(const struct evd_meta_result *meta, struct evd_analysis_result *view,
+                              struct evd_arena *arena) {
+    view->other_models.items = EVD_NEW_ARRAY(arena, struct evd_analysis_other_model, 2 * (meta->subgroup_count + 1));
+    view->other_models.count = 0;
+    for (size_t i = 0; i <= meta->subgroup_count; i++) {
+        const struct evd_meta_subgroup *subgroup = i == 0 ? NULL : &meta->subgroups[i - 1];
+        const struct evd_meta_fit *fit = i == 0 ? &meta->overall : &subgroup->fit;
+        const struct evd_meta_fragility *fragility = &fit->fragility;
+        if (!evd_meta_fit_pools(fit)) continue;
+        if (fragility->models_disagree)
+            show_other_model(view, subgroup, "otherModel",
+                             evd_meta_model_name(fragility->other_model, meta->settings.measure), fragility->other,
+                             arena);
+        if (fragility->is_narrower_than_wald)
+            show_other_model(view, subgroup, "wald", "Wald interval", fragility->wald, arena);
+    }
+    if (view->other_models.count == 0) view->other_models.items = NULL;
+}
+
 void evd_pooling_show_numbers(struct evd_pooling *pooling, struct evd_arena *arena) {
     const struct evd_meta_result *meta = &pooling->meta;
     struct evd_analysis_result *view = &pooling->view;
@@ -227,5 +258,6 @@ void evd_pooling_show_numbers(struct evd_pooling *pooling, struct evd_arena *are
     if (meta->regression != NULL) view->regression = regression_of(meta, arena);
     show_asymmetry(&meta->egger, view, arena);
     show_other_correlations(meta, view, arena);
+    show_other_models(meta, view, arena);
     view->suggests_hartung_knapp = meta->suggests_hartung_knapp;
 }

@@ -25,7 +25,7 @@ size_t evd_view_json_bytes(const struct evd_type *type, const void *view, struct
     return out.size_bytes;
 }
 
-static struct evd_arena *scratch_of(struct evd_call *call) {
+struct evd_arena *evd_version_scratch(struct evd_call *call) {
     struct evd_arena *scratch = &call->parts.arenas[EVD_ARENA_OF_SCRATCH];
     evd_arena_reset(scratch);
     scratch->cap_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES;
@@ -44,8 +44,8 @@ struct evd_outcome evd_version_refuse_listings(struct evd_call *call, const stru
     return evd_listings_exceed_version(listings) ? evd_version_too_large(call) : evd_ok();
 }
 
-static struct evd_analysis_result *quick_result(const struct evd_report_analyses *analyses, size_t at,
-                                                struct evd_arena *arena) {
+struct evd_analysis_result *evd_analysis_quick_result(const struct evd_report_analyses *analyses, size_t at,
+                                                      struct evd_arena *arena) {
     return evd_analysis_result_of(
         evd_analysis_pool_totals(&analyses->items[at], analyses->plan, &analyses->data, arena), arena);
 }
@@ -69,11 +69,11 @@ static bool is_worth_measuring(const struct evd_report_analyses *analyses, struc
 
 struct evd_outcome evd_version_refuse_analyses(struct evd_call *call, const struct evd_report_analyses *analyses) {
     const struct evd_outcome outcome = evd_review_data_refuse(&analyses->data, call->arena);
-    struct evd_arena *scratch = scratch_of(call);
+    struct evd_arena *scratch = evd_version_scratch(call);
     if (outcome.code != EVD_OK || !is_worth_measuring(analyses, scratch)) return outcome;
     size_t size_bytes = 0;
     for (size_t i = 0; i < analyses->count && size_bytes <= EVD_LIMIT_VERSION_BYTES; i++) {
-        const struct evd_analysis_result *result = quick_result(analyses, i, scratch);
+        const struct evd_analysis_result *result = evd_analysis_quick_result(analyses, i, scratch);
         size_bytes += evd_view_json_bytes(&evd_type_analysis_result, result, scratch);
         if (result->rows.count > 0) size_bytes += result->forest.size_bytes; /* the manuscript has the plot again */
         evd_arena_reset(scratch);
@@ -137,7 +137,7 @@ static void keep_result(struct evd_version_content *content, const struct evd_an
 
 struct evd_outcome evd_version_analyses_add(struct evd_call *call, const struct evd_report_analyses *analyses,
                                             struct evd_version_content *content) {
-    struct evd_arena *arena = evd_call_arena(call), *scratch = scratch_of(call);
+    struct evd_arena *arena = evd_call_arena(call), *scratch = evd_version_scratch(call);
     size_t plot_bytes = 0;
     content->analyses.items = EVD_NEW_ARRAY(arena, struct evd_analysis_result, analyses->count);
     for (size_t i = 0; i < analyses->count; i++) {
@@ -162,10 +162,10 @@ static void drop_unshown(struct evd_analysis_result *result) {
 void evd_page_analyses_add(struct evd_call *call, const struct evd_report_analyses *analyses,
                            struct evd_version_content *content) {
     assert(content->manuscript != NULL); /* it has the plots */
-    struct evd_arena *arena = evd_call_arena(call), *scratch = scratch_of(call);
+    struct evd_arena *arena = evd_call_arena(call), *scratch = evd_version_scratch(call);
     content->analyses.items = EVD_NEW_ARRAY(arena, struct evd_analysis_result, analyses->count);
     for (size_t i = 0; i < analyses->count; i++) {
-        struct evd_analysis_result *result = quick_result(analyses, i, scratch);
+        struct evd_analysis_result *result = evd_analysis_quick_result(analyses, i, scratch);
         drop_unshown(result);
         keep_result(content, result, arena);
         evd_arena_reset(scratch);

@@ -10,7 +10,14 @@ struct evd_outcome evd_version_too_large(struct evd_call *call);
 /** Before any form is visited: SizeLimitExceeded if the analyses' lists of studies alone exceed a version. */
 struct evd_outcome evd_version_refuse_listings(struct evd_call *call, const struct evd_report *report);
 
+/** The arena for one analysis at a time, emptied. */
+struct evd_arena *evd_version_scratch(struct evd_call *call);
+
 /* The rest need the data of the analysed forms. */
+
+/** One result without its slow part, leave-one-out. */
+struct evd_analysis_result *evd_analysis_quick_result(const struct evd_report_analyses *analyses, size_t at,
+                                                      struct evd_arena *arena);
 
 /** SizeLimitExceeded if the analyses exceed a version even without their slow part, leave-one-out. */
 struct evd_outcome evd_version_refuse_analyses(struct evd_call *call, const struct evd_report_analyses *analyses);

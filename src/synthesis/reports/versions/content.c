@@ -249,21 +249,31 @@ static struct evd_outcome recompute(struct evd_call *call, const struct evd_flow
 }
 
 /* `may_recompute`: the content of a frozen PRISMA report, which has no files. */
+static struct evd_outcome file_of(struct evd_call *call, const struct evd_flow_report *version, const char *name,
+                                  bool may_recompute, struct evd_text *ret_content) {
+    const struct evd_version_file *file = evd_version_file_find(version, name);
+    if (file == NULL && may_recompute) return recompute(call, version, ret_content);
+    if (file == NULL)
+        return (struct evd_outcome){
+            .code = EVD_NOT_FOUND, .detail = EVD_TEXT("This version is a frozen PRISMA report, without a manuscript.")};
+    if (evd_version_is_hidden(call, version)) return evd_version_blinded();
+    return evd_version_file_read(call, version, file, ret_content) ? evd_ok() : evd_outcome_of(EVD_STORE_IS_CORRUPT);
+}
+
+struct evd_outcome evd_version_stored_content_read(struct evd_call *call, const struct evd_flow_report *version,
+                                                   struct evd_version_content *content) {
+    struct evd_text json = {0};
+    const struct evd_outcome outcome = file_of(call, version, EVD_VERSION_CONTENT, true, &json);
+    if (outcome.code != EVD_OK) return outcome;
+    const bool is_read = evd_json_read_stored(&evd_type_version_content, json, evd_call_arena(call), content);
+    return is_read ? evd_ok() : evd_outcome_of(EVD_STORE_IS_CORRUPT);
+}
+
 static void read_file(struct evd_call *call, const char *name, bool may_recompute) {
     struct evd_whole_file *state = EVD_CALL_STATE(call, evd_whole_file);
     const struct evd_flow_report *version = NULL;
     state->outcome = evd_path_version_read(call, &version);
-    if (state->outcome.code != EVD_OK) return;
-    const struct evd_version_file *file = evd_version_file_find(version, name);
-    if (file == NULL && may_recompute)
-        state->outcome = recompute(call, version, &state->content);
-    else if (file == NULL)
-        state->outcome = (struct evd_outcome){
-            .code = EVD_NOT_FOUND, .detail = EVD_TEXT("This version is a frozen PRISMA report, without a manuscript.")};
-    else if (evd_version_is_hidden(call, version))
-        state->outcome = evd_version_blinded();
-    else if (!evd_version_file_read(call, version, file, &state->content))
-        state->outcome = evd_outcome_of(EVD_STORE_IS_CORRUPT);
+    if (state->outcome.code == EVD_OK) state->outcome = file_of(call, version, name, may_recompute, &state->content);
 }
 
 static void content_read(struct evd_call *call, const struct evd_export_stream *stream) {

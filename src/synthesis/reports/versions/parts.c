@@ -167,8 +167,13 @@ struct evd_outcome evd_version_included_read(struct evd_call *call, const struct
 }
 
 struct evd_outcome evd_path_version_read(struct evd_call *call, const struct evd_flow_report **ret_version) {
+    return evd_version_record_read(call, call->ids.version, ret_version);
+}
+
+struct evd_outcome evd_version_record_read(struct evd_call *call, evd_uuid id,
+                                           const struct evd_flow_report **ret_version) {
     const struct evd_flow_report *version;
-    EVD_WANT(call, FLOW_REPORT, call->ids.version, &version);
+    EVD_WANT(call, FLOW_REPORT, id, &version);
     evd_reader_fetch(call);
     if (version == NULL) return evd_version_not_found();
     if (version->flow == NULL) return evd_outcome_of(EVD_STORE_IS_CORRUPT);

@@ -48,7 +48,13 @@ struct evd_outcome evd_version_content_read(struct evd_call *call, const struct 
 struct evd_outcome evd_version_included_read(struct evd_call *call, const struct evd_flow_report *version,
                                              struct evd_arena *arena, struct evd_uuids *ret_included);
 
-/** The version in the path. NotFound; StoreCorrupt. */
+/** What GetVersionContent gives, in the attempt's arena. Refused if blinding hides it; StoreCorrupt. */
+struct evd_outcome evd_version_stored_content_read(struct evd_call *call, const struct evd_flow_report *version,
+                                                   struct evd_version_content *content);
+
+/** The version with this id, or that in the path. NotFound; StoreCorrupt. */
+struct evd_outcome evd_version_record_read(struct evd_call *call, evd_uuid id,
+                                           const struct evd_flow_report **ret_version);
 struct evd_outcome evd_path_version_read(struct evd_call *call, const struct evd_flow_report **ret_version);
 
 /** Fill in the reasons that the records give for the corrections between two stamps. */

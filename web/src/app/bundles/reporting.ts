@@ -9,6 +9,7 @@ export { ChecksPage } from '../../pages/checks/checks-page';
 export { RetractionsPage } from '../../pages/checks/retractions-page';
 export { ExportsPage } from '../../pages/exports/exports';
 export { FindingsPage } from '../../pages/findings/findings-page';
+export { CheckDocumentPage } from '../../pages/manuscript/check-document-page';
 export { ManuscriptPage } from '../../pages/manuscript/manuscript-page';
 export { PrismaStepsPage } from '../../pages/prisma/prisma-steps';
 export { PrismaPage } from '../../pages/prisma/reports';

@@ -4,7 +4,7 @@ import { Note } from '../../ui/layout';
 import { useQueryState } from '../../ui/location';
 
 /** Whether `day`, such as 2026-01-31, is over in UTC. */
-const hasEnded = (day: string): boolean => Date.parse(`${day}T23:59:59.999Z`) < Date.now();
+export const hasEnded = (day: string): boolean => Date.parse(`${day}T23:59:59.999Z`) < Date.now();
 
 /** The chosen day, once it has ended. */
 export function useAsOf(): string | undefined {

@@ -36,6 +36,9 @@ export function ManuscriptPage() {
       <PageTitle title="Manuscript" isHidden />
       <div class="row tight manuscript-tools">
         {day}
+        <a class="button" href={link('manuscript', 'check')}>
+          Check my document
+        </a>
         {hasRole('admin') && !archived && (
           <a class="button" href={link('versions', 'new')}>
             Save a version

@@ -20,7 +20,7 @@ const SMALL =
     ' ',
   );
 const TENS = 'twenty thirty forty fifty sixty seventy eighty ninety'.split(' ');
-const SPELT = String.raw`(?:${TENS.join('|')})(?:[-\s]+(?:${SMALL.slice(1, 10).join('|')}))?|${SMALL.join('|')}|none`;
+export const SPELT = String.raw`(?:${TENS.join('|')})(?:[-\s]+(?:${SMALL.slice(1, 10).join('|')}))?|${SMALL.join('|')}|none`;
 
 const WHOLE = String.raw`[1-9]\d{0,2}(?:[ \u00a0\u2009\u202f'’]\d{3})+(?!\d)|\d+`;
 const DIGITS = String.raw`(?:(?<![\p{L}\d)\]%])[.·]\d+|${WHOLE})(?:(?:[.,]|,\.|\ufffd+| ?· ?| \.(?<![.·]\d+ \.))\d+)*(?:e[-−–+]?\d+)?`;
@@ -71,7 +71,7 @@ function signOf(before: string, dash: string, gap: string): Token['sign'] {
   return gap || /[\p{L})\]]$/u.test(before) ? 'doubtful' : 'minus';
 }
 
-const valueOfWord = (word: string) =>
+export const valueOfWord = (word: string) =>
   TENS.includes(word) ? 20 + 10 * TENS.indexOf(word) : Math.max(SMALL.indexOf(word), 0);
 
 /** The numbers in a run of digits and marks: 0.49,0.77 is two. */

@@ -1,0 +1,37 @@
+/*
+ * The numbers of a review as flat lists, for a program that checks or writes a paper. Pure.
+ *
+ * Everything is taken from views, so that a saved version gives the same lists as the present.
+ */
+#ifndef EVIDENCED_SYNTHESIS_DOMAIN_VERSIONS_VALUES_H
+#define EVIDENCED_SYNTHESIS_DOMAIN_VERSIONS_VALUES_H
+
+#include "evidenced/domain/identity/glossary.h"
+#include "evidenced/synthesis/domain/versions/views.h"
+
+#define EVD_SCHEMA_FILE "synthesis/domain/versions/values.def"
+#include "evidenced/records/schema_declare.h"
+#undef EVD_SCHEMA_FILE
+
+/* Start with only `arena` and `glossary` set. */
+struct evd_value_lists {
+    struct evd_review_values view;
+    size_t result_capacity;
+    const struct evd_glossary *glossary; /* of the results' time, for the ids of subgroups; may be NULL */
+    struct evd_arena *arena;
+};
+
+/** Its total, subtotals, rows, prediction intervals and other models. Copies what it keeps. */
+void evd_value_lists_add_analysis(struct evd_value_lists *lists, const struct evd_analysis_result *result,
+                                  struct evd_arena *scratch);
+
+/** The absolute effects, numbers needed to treat and conclusions of a summary of findings. Borrows the table. */
+void evd_value_lists_add_findings(struct evd_value_lists *lists, const struct evd_grade_table_view *table);
+
+/** The outside results that have an estimate. Borrows the set. */
+void evd_value_lists_add_outside(struct evd_value_lists *lists, const struct evd_synthesis_set *set);
+
+/** The counts that are known. Borrows the flow. */
+void evd_value_lists_set_flow(struct evd_value_lists *lists, const struct evd_flow *flow);
+
+#endif

@@ -1,0 +1,147 @@
+// Which numbers of a document get a comment.
+import assert from 'node:assert/strict';
+import { existsSync, readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { findStaleNumbers, type Mark } from '../../web/src/rules/document/match.js';
+import { mentionsOf, unfoundChanges } from '../../web/src/rules/document/report.js';
+import type { Result, Values } from '../../web/src/rules/document/values.js';
+
+type Row = [name: string, kind: string, measure: string, numbers: number[], more?: Partial<Result>];
+
+const valuesOf = (rows: Row[], [found, included]: number[]): Values => ({
+  results: rows.map(([name, kind, measure, [estimate, lower, upper], more]) => ({
+    ...{ id: name, name, kind, measure, estimate: estimate!, lower, upper, main: kind === 'total' },
+    ...more,
+  })),
+  counts: [
+    { id: 'database_results', name: 'Databases', unit: 'records', n: found! },
+    { id: 'total_studies', name: 'Included', unit: 'studies', n: included! },
+  ],
+});
+
+const BEFORE = valuesOf(
+  [
+    ['Falls', 'total', 'RR', [0.724, 0.581, 0.902], { studies: 9, allStudies: 11, participants: 2480, i2: 33.2 }],
+    ['Lee 2020', 'study', 'RR', [0.724, 0.581, 0.902]],
+    ['Falls, prediction', 'prediction', 'RR', [0.724, 0.412, 1.271]],
+    ['Falls, difference', 'absolute', 'difference', [-55.2, -83.8, -19.6], { per: 1000 }],
+    ['Falls, NNT', 'numberNeeded', 'NNT', [19, 12, 52]],
+    ['Gait', 'total', 'MD', [-3.41, -5.62, -1.2], { studies: 4 }],
+    ['Gait, low risk', 'total', 'MD', [-3.41, -5.62, -1.2]],
+    ['Sleep', 'total', 'SMD', [0.31, 0.12, 0.5]],
+  ],
+  [2210, 14],
+);
+const AFTER = valuesOf(
+  [
+    ['Falls', 'total', 'RR', [0.813, 0.644, 1.026], { studies: 10, allStudies: 12, participants: 2731, i2: 40.1 }],
+    ['Lee 2020', 'study', 'RR', [0.724, 0.581, 0.902]],
+    ['Falls, prediction', 'prediction', 'RR', [0.813, 0.45, 1.47]],
+    ['Falls, difference', 'absolute', 'difference', [-37.4, -71.2, 5.2], { per: 1000 }],
+    ['Falls, NNT', 'numberNeeded', 'NNT', [27, 15, -193]],
+    ['Gait', 'total', 'MD', [-2.9, -4.8, -1], { studies: 5 }],
+    ['Gait, low risk', 'total', 'MD', [-3.41, -5.62, -1.2]],
+  ],
+  [2466, 15],
+);
+
+const nowOf = ({ subjects }: Mark) => [...new Set(subjects.map(({ now }) => now))].join(' or ');
+const marksIn = (...paragraphs: string[]) => findStaleNumbers(paragraphs, BEFORE, AFTER).marks;
+const FALLS = '0.81 (0.64 to 1.03)';
+
+const CASES: [text: string, ...now: string[]][] = [
+  ['RR 0·72 (95% CI 0·58–0·90)', FALLS],
+  ['RR .72, CI95% [.58,.90]', FALLS],
+  ['RR0.72 (0.58‒0.90)', FALLS],
+  ['Falls\t0.72\t0.58 to 0.90', FALLS],
+  ['Falls\t0.72\t0.58\t0.90', FALLS],
+  ['The ratio was 0.72 at 12 months (nine trials; 95% confidence interval [CI] 0.58 to 0.90).', FALLS, '10'],
+  ['Controls fell more (RR 1.38, 95% CI 1.11 to 1.72).', '1.23 (0.97 to 1.55)'],
+  ['Falls were 28% lower (95% CI 10% to 42%).', '19 (-3 to 36)'],
+  ['It cut falls by 28% (RR 0.72, 0.58 to 0.90; 11 RCTs, n = 2 480; I2 = 33%).', '19', FALLS, '12', '2731', '40'],
+  ['RR 0.81, 95% CI 0.64 to 1.03; 2,480 older adults', '2731'],
+  ['The prediction interval ran from 0.41 to 1.27.', '0.45 to 1.47'],
+  ['55 fewer per 1,000\n(84 fewer to 20 fewer)', '37 fewer (71 fewer to 5 more)'],
+  ['NNTB 19 (12 to 52)', '27 NNTB (15 NNTB to 193 NNTH)'],
+  ['MD -3.4 (-5.6 -1.2)', '-2.9 (-4.8 to -1.0) or unchanged'],
+  ['3.4 TUG seconds lower (5.6 lower to 1.2 lower)', '2.9 lower (4.8 lower to 1.0 lower) or unchanged'],
+  ['SMD 0.31 (0.12, 0.50)', 'none'],
+  ['They stayed 28 (95% CI 10 to 42) days.'],
+  ['We found 2,210 records, and included fourteen trials.', '2466', '15'],
+  ['RR 0.81 (95% CI 0.64 to 1.03; 10 trials)'],
+  ['RR 0.72 (95% CI 0.58 to 0.91)'],
+  ['Without Lee 2020, the RR was 0.72 (95% CI 0.58 to 0.97).'],
+  ['They found an OR of 0.72 (95% CI 0.58 to 0.97).'],
+  ['Another review found RR 0.55 (95% CI 0.40 to 0.76). It included 14 trials.'],
+  ['RR 0.81 (95% CI 0.64 to 1.03). Nine trials had a high risk of bias.'],
+  ['Their median age was 19 (12 to 52), and they fell 1 (1 to 1) times.'],
+  ['We excluded 14 studies. Fourteen studies included women. The previous review included 14 trials.'],
+  ['It had 2480 participants, a 28% lower rate and an RR of 0.72.'],
+];
+
+for (const [text, ...now] of CASES)
+  test(`${now.length} marks in ${JSON.stringify(text)}`, () => assert.deepEqual(marksIn(text).map(nowOf), now));
+
+test('a result that is cited anywhere is recognised without an anchor', () => {
+  const marks = marksIn('It had 2480 participants, a 28% lower rate and an RR of 0.72.', 'RR 0.81 (0.64 to 1.03)');
+  assert.deepEqual(marks.map(nowOf), ['2731', '19', '0.81']);
+});
+
+test('a mention has one comment, which says what changed', () => {
+  const marks = marksIn(
+    '(RR 0.72, 95% CI 0.58 to 0.90; 9 trials)',
+    'MD 3.41 (5.62 to 1.20)',
+    'SMD 0.31 (0.12 to 0.50)',
+  );
+  assert.deepEqual(
+    mentionsOf(marks, (paragraph) => paragraph === 2).map(({ lines }) => lines),
+    [
+      [
+        'Falls',
+        '0.72, 95% CI 0.58 to 0.90 is now 0.81 (0.64 to 1.03).',
+        'The interval now includes no effect. Check the words around it.',
+        'Studies: 9 is now 10.',
+      ],
+      [
+        'Gait; or Gait, low risk',
+        '3.41 (5.62 to 1.20) matches no result. Do you mean this one? It is now −2.90 (−4.80 to −1.00), or is now −3.41 (−5.62 to −1.20).',
+      ],
+      ['Replace this figure.', 'Sleep', '0.31 (0.12 to 0.50) is no longer in the review.'],
+    ],
+  );
+});
+
+test('foreign estimates and uncited changes are listed', () => {
+  const text = 'Of 2210 records. RR 0.72 (0.58 to 0.90), but HR 0.55 (0.40 to 0.76).';
+  const { unmatched, cited } = findStaleNumbers([text], BEFORE, AFTER);
+  assert.deepEqual(
+    unmatched.map(({ typed }) => typed),
+    ['0.55 (0.40 to 0.76'],
+  );
+  const main = unfoundChanges(BEFORE, AFTER, cited).filter(({ isMain }) => isMain);
+  assert.deepEqual(
+    main.map(({ name, now }) => `${name}: ${now}`),
+    ['Gait: −2.90 (−4.80 to −1.00)', 'Sleep: None', 'Included: 15'],
+  );
+});
+
+const LABELLED = `${process.env['EVIDENCED_TEST_DATA']}/document`;
+
+test('the model-labelled sentences get their marks, and no others', { skip: !existsSync(LABELLED) }, (t) => {
+  const { before, after } = JSON.parse(readFileSync(`${LABELLED}/values.json`, 'utf8'));
+  const keyOf = (line: number, { paragraph, start, end, state }: Mark, now: string) =>
+    `line ${line + 1}, ${paragraph}:${start}-${end} ${state} ${now}`;
+  const [expected, found] = [new Set<string>(), new Set<string>()];
+  for (const [line, json] of readFileSync(`${LABELLED}/sentences.jsonl`, 'utf8').trim().split('\n').entries()) {
+    const { paragraphs, marks } = JSON.parse(json);
+    for (const mark of marks) expected.add(keyOf(line, mark, mark.now));
+    for (const mark of findStaleNumbers(paragraphs, before, after).marks) found.add(keyOf(line, mark, nowOf(mark)));
+  }
+  const missed = [...expected].filter((key) => !found.has(key));
+  t.diagnostic(`${expected.size - missed.length} of ${expected.size} found; missed: ${missed.join('; ')}`);
+  assert.deepEqual(
+    [...found].filter((key) => !expected.has(key)),
+    [],
+  );
+  assert.ok(expected.size - missed.length >= 55);
+});

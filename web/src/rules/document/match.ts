@@ -1,0 +1,231 @@
+// Finds the numbers of a document that have changed since it was written.
+//
+// Authors retype numbers, so nothing marks them as ours, and a single number can be anything. But an estimate with its
+// two limits hardly ever matches by chance. So those are found first, and serve as anchors for the numbers near them.
+//
+// In "(RR 0.63, 95% CI 0.50 to 0.78; 12 trials)", the three decimals identify the analysis of deaths. "12" has the
+// label "trials" and shares their bracket, so it is marked if that analysis had 12 studies, and now has 13. In
+// "(RR 0.95, 95% CI 0.80 to 1.13; 12 trials)", the anchor is somebody else's, and so is the 12.
+//
+// A miss is better than a false comment.
+import type { Span } from '../printed/tokens';
+import { fixed } from '../rounding';
+import {
+  entriesOf,
+  estimatesAt,
+  isPlausible,
+  matches,
+  nearMisses,
+  presentText,
+  type Candidate,
+  type Entries,
+  type Estimate,
+} from './estimates';
+import { countsMeant, labelOf, type Label } from './labels';
+import { distance, numbersIn, plainText, type Bracket, type TypedNumber } from './typed-numbers';
+import { historiesOf, holdsNoEffect, type Count, type History, type Result, type Values } from './values';
+
+export type Passage = Span & { paragraph: number; typed: string; sentence: Span };
+
+export type Mark = Passage & {
+  state: 'moved' | 'nearMiss';
+  /** What the number is, such as "Studies". Empty for an estimate with its limits, and for a count of the flow. */
+  label: string;
+  /** The results or counts that it can be. `now` is rounded and turned as she typed it, or "none". */
+  subjects: { id: string; name: string; now: string }[];
+  /** Marks of one sentence about one estimate have the same. */
+  mention: string;
+  shift?: 'nowHoldsNoEffect' | 'noLongerHoldsNoEffect';
+};
+
+export type Findings = {
+  marks: Mark[];
+  /** Estimates that match no result. */
+  unmatched: Passage[];
+  /** The ids of the results and counts that the document has, whether old or new. */
+  cited: Set<string>;
+};
+
+/** Without candidates, it is not ours. */
+type Anchor = { estimate: Estimate; candidates: Candidate[]; isNearMiss?: boolean };
+type Paragraph = { index: number; typed: string; text: string; anchors: Anchor[]; others: TypedNumber[] };
+
+/** More anchors than this around one number are a table, in which no label is near. */
+const MOST_ANCHORS = 20;
+const MOST_SENTENCE_LENGTH = 2000;
+/** Such a sentence counts something else than the paragraph's result. */
+const OTHER_TOPIC = /risk of bias|exclu|ongoing|fund|earlier|previous|another|other /i;
+
+function anchorOf(estimates: Estimate[], before: Entries, after: Entries): Anchor | undefined {
+  for (const estimate of estimates) {
+    const [old, current] = [matches(before, estimate), matches(after, estimate)];
+    const isCurrent = old.length === 0 || (current.length > 0 && current[0]!.rank < old[0]!.rank);
+    if (old.length + current.length > 0) return { estimate, candidates: isCurrent ? current : old };
+  }
+  const estimate = estimates.find(isPlausible) ?? estimates[0];
+  if (!estimate) return undefined;
+  const isRoundedOtherwise = [before, after].some((entries) => matches(entries, estimate, 1).length > 0);
+  const near = isRoundedOtherwise ? [] : [before, after].map((entries) => nearMisses(entries, estimate));
+  const candidates = near.find((entries) => entries.length > 0);
+  if (candidates) return { estimate, candidates, isNearMiss: true };
+  return isPlausible(estimate) ? { estimate, candidates: [] } : undefined;
+}
+
+function readParagraph(typed: string, index: number, before: Entries, after: Entries): Paragraph {
+  const text = plainText(typed);
+  const numbers = numbersIn(text);
+  const anchors: Anchor[] = [];
+  const used = new Set<TypedNumber>();
+  for (let at = 0; at < numbers.length; at++) {
+    const free = estimatesAt(numbers, at, text).filter((each) => !each.numbers.some((number) => used.has(number)));
+    const anchor = anchorOf(free, before, after);
+    if (anchor) anchors.push(anchor);
+    for (const number of anchor?.estimate.numbers ?? []) used.add(number);
+  }
+  return { index, typed, text, anchors, others: numbers.filter((number) => !used.has(number)) };
+}
+
+const passageOf = ({ index, typed }: Paragraph, { start, end }: Span, sentence: Span): Passage => ({
+  paragraph: index,
+  start,
+  end,
+  typed: typed.slice(start, end),
+  sentence,
+});
+
+const mentionOf = ({ index }: Paragraph, { start }: Span) => `${index}:${start}`;
+
+function shiftOf({ before, after }: History<Result>): Mark['shift'] {
+  const [was, is] = [before && holdsNoEffect(before), after && holdsNoEffect(after)];
+  if (was === undefined || is === undefined || was === is) return undefined;
+  return is ? 'nowHoldsNoEffect' : 'noLongerHoldsNoEffect';
+}
+
+function estimateMark(paragraph: Paragraph, { estimate, candidates, isNearMiss = false }: Anchor): Mark[] {
+  const texts = candidates.map((candidate) => presentText(candidate, estimate, isNearMiss));
+  if (texts.every((text) => text === undefined)) return [];
+  const shifts = new Set(candidates.map(({ history }) => shiftOf(history)));
+  return [
+    {
+      ...passageOf(paragraph, estimate, {
+        ...estimate.numbers[0]!.sentence,
+        end: estimate.numbers.at(-1)!.sentence.end,
+      }),
+      state: isNearMiss ? 'nearMiss' : 'moved',
+      label: '',
+      subjects: candidates.map(({ history: { latest } }, at) => ({ ...latest, now: texts[at] ?? 'unchanged' })),
+      mention: mentionOf(paragraph, estimate),
+      shift: shifts.size === 1 && !isNearMiss ? [...shifts][0] : undefined,
+    },
+  ];
+}
+
+type Scopes = Map<Bracket | Span | undefined, Anchor[]>;
+
+/** The anchors of each bracket and sentence. A prediction interval anchors nothing. */
+function scopesOf({ anchors }: Paragraph): Scopes {
+  const scopes: Scopes = new Map();
+  for (const anchor of anchors.filter(({ estimate }) => estimate.numbers.length === 3)) {
+    const [first, limit] = anchor.estimate.numbers as [TypedNumber, TypedNumber];
+    for (const scope of new Set([
+      first.bracket ?? first.sentence,
+      limit.bracket ?? first.sentence,
+      first.sentence,
+      undefined,
+    ]))
+      if (scopes.has(scope)) scopes.get(scope)!.push(anchor);
+      else scopes.set(scope, [anchor]);
+  }
+  return scopes;
+}
+
+const isOurs = ({ candidates, isNearMiss }: Anchor) => candidates.length > 0 && !isNearMiss;
+
+/** Undefined if the number belongs to an estimate that is not ours. */
+function anchorsNear({ bracket, sentence }: TypedNumber, scopes: Scopes, words: string): Anchor[] | undefined {
+  const inBracket = bracket && (scopes.get(bracket) ?? (bracket.outer && scopes.get(bracket.outer)));
+  const all = scopes.get(undefined) ?? [];
+  const near = inBracket ?? scopes.get(sentence) ?? (all.length === 1 ? all : []);
+  if (near.length > MOST_ANCHORS || !(inBracket ? near.some(isOurs) : near.every(isOurs))) return undefined;
+  return near === all && OTHER_TOPIC.test(words) ? [] : near.filter(isOurs);
+}
+
+/** The results that had her number, with their new one. Empty if one has it now, and undefined if none ever did. */
+function changedTo(number: TypedNumber, label: Label, histories: History<Result>[]): Mark['subjects'] | undefined {
+  const { size, decimals, dashStart } = number;
+  const typed = { value: label.isSigned && dashStart !== undefined ? -size : size, decimals };
+  const positionIn = (result?: Result) =>
+    result ? label.read(result).findIndex((value) => value !== undefined && distance(value, typed) === 0) : -1;
+  if (histories.some(({ after }) => positionIn(after) >= 0)) return [];
+  const subjects = histories.flatMap(({ before, after, latest }) => {
+    const at = positionIn(before);
+    const value = after && label.read(after)[at];
+    if (at < 0 || (after && value === undefined)) return [];
+    return [{ ...latest, now: value === undefined ? 'none' : fixed(value, decimals) }];
+  });
+  return subjects.length > 0 ? subjects : undefined;
+}
+
+const historiesIn = (anchors: Anchor[]) => [
+  ...new Set(anchors.flatMap(({ candidates }) => candidates.map(({ history }) => history))),
+];
+
+type Known = { counts: History<Count>[]; results: History<Result>[]; cited: Set<string> };
+
+function flowSubjects(number: TypedNumber, words: string, { counts, cited }: Known): Mark['subjects'] | undefined {
+  const same = counts.filter(({ before, after }) => before?.n === number.size || after?.n === number.size);
+  const meant = countsMeant(number, same, words);
+  for (const { latest } of meant) cited.add(latest.id);
+  if (meant.some(({ after }) => after?.n === number.size)) return [];
+  return meant.length > 0
+    ? meant.map(({ latest, after }) => ({ ...latest, now: String(after?.n ?? 'none') }))
+    : undefined;
+}
+
+function numberMark(paragraph: Paragraph, number: TypedNumber, scopes: Scopes, known: Known): Mark[] {
+  const { sentence } = number;
+  if (sentence.end - sentence.start > MOST_SENTENCE_LENGTH) return [];
+  const words = paragraph.text.slice(sentence.start, sentence.end);
+  const anchors = anchorsNear(number, scopes, words);
+  if (!anchors) return [];
+  const label = labelOf(number);
+  const anchored = label && changedTo(number, label, historiesIn(anchors));
+  const counted = anchored ? undefined : flowSubjects(number, words, known);
+  const mayBeCited = label?.needsNoAnchor && !scopes.has(sentence);
+  const subjects = anchored ?? counted ?? (mayBeCited ? changedTo(number, label, known.results) : undefined);
+  if (!subjects?.length) return [];
+  const owner = anchors.find((anchor) => historiesIn([anchor]).some(({ latest }) => latest.id === subjects[0]!.id));
+  const span = { start: (label?.isSigned ? number.dashStart : undefined) ?? number.start, end: number.end };
+  return [
+    {
+      ...passageOf(paragraph, span, sentence),
+      state: 'moved',
+      label: counted ? '' : label!.name,
+      subjects,
+      mention: mentionOf(paragraph, owner?.estimate.numbers[0]!.sentence === sentence ? owner.estimate : number),
+    },
+  ];
+}
+
+/** The marks are in reading order. */
+export function findStaleNumbers(paragraphs: string[], before: Values, after: Values): Findings {
+  const histories = historiesOf(before.results, after.results);
+  const [old, current] = [entriesOf(histories, 'before'), entriesOf(histories, 'after')];
+  const read = paragraphs.map((typed, index) => readParagraph(typed, index, old, current));
+  const results = historiesIn(read.flatMap(({ anchors }) => anchors.filter(isOurs)));
+  const cited = new Set(results.map(({ latest }) => latest.id));
+  const known = { counts: historiesOf(before.counts, after.counts), results, cited };
+  const marks = read.flatMap((paragraph) => {
+    const scopes = scopesOf(paragraph);
+    return [
+      ...paragraph.anchors.flatMap((anchor) => estimateMark(paragraph, anchor)),
+      ...paragraph.others.flatMap((number) => numberMark(paragraph, number, scopes, known)),
+    ].sort((a, b) => a.start - b.start);
+  });
+  const unmatched = read.flatMap((paragraph) =>
+    paragraph.anchors
+      .filter(({ candidates }) => candidates.length === 0)
+      .map(({ estimate }) => passageOf(paragraph, estimate, estimate.numbers[0]!.sentence)),
+  );
+  return { marks, unmatched, cited };
+}

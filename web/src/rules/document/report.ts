@@ -1,0 +1,90 @@
+// What she is told about the marks, and about the changes that her document does not have.
+import { fixed, significant } from '../rounding';
+import { isSought } from './labels';
+import type { Mark } from './match';
+import { historiesOf, numbersOf, type Result, type Values } from './values';
+
+/** One comment: the marks of one mention of a result. */
+export type Mention = { marks: Mark[]; lines: string[] };
+
+const MOST_NAMES = 8;
+const SHIFTS = {
+  nowHoldsNoEffect: 'The interval now includes no effect. Check the words around it.',
+  noLongerHoldsNoEffect: 'The interval no longer includes no effect. Check the words around it.',
+};
+
+const withMinus = (numbers: string) => numbers.replace(/-(?=\d)/g, '−');
+
+/** A mark ends at its last digit. */
+function closed(typed: string): string {
+  const open = /[([](?=[^)\]]*$)/.exec(typed)?.[0];
+  return typed.replace(/\s+/g, ' ') + (open === '(' ? ')' : open ? ']' : '');
+}
+
+function namesOf(subjects: Mark['subjects']): string {
+  const names = [...new Set(subjects.map(({ name }) => name))];
+  return names.slice(0, MOST_NAMES).join('; or ') + (names.length > MOST_NAMES ? '; or others' : '');
+}
+
+function presentOf(now: string): string {
+  if (now === 'none') return 'is no longer in the review';
+  return now === 'unchanged' ? 'has not changed' : `is now ${withMinus(now)}`;
+}
+
+function linesOf({ state, label, typed, subjects, shift }: Mark): string[] {
+  const presents = [...new Set(subjects.map(({ now }) => now))];
+  const old = `${label && `${label}: `}${closed(typed)}`;
+  if (state === 'nearMiss')
+    return [`${old} matches no result. Do you mean this one? It ${presents.map(presentOf).join(', or ')}.`];
+  const each = (now: string) => `For ${namesOf(subjects.filter((one) => one.now === now))}, ${old} ${presentOf(now)}.`;
+  const changes =
+    presents.length === 1 ? [`${old} ${presentOf(presents[0]!)}.`] : presents.slice(0, MOST_NAMES).map(each);
+  return shift ? [...changes, SHIFTS[shift]] : changes;
+}
+
+/** In reading order. All marks of a picture are one mention. */
+export function mentionsOf(marks: Mark[], isPicture: (paragraph: number) => boolean): Mention[] {
+  const groups = new Map<string | number, Mark[]>();
+  for (const mark of marks) {
+    const key = isPicture(mark.paragraph) ? mark.paragraph : mark.mention;
+    if (groups.has(key)) groups.get(key)!.push(mark);
+    else groups.set(key, [mark]);
+  }
+  return [...groups.values()].map((group) => ({
+    marks: group,
+    lines: [
+      ...(isPicture(group[0]!.paragraph) ? ['Replace this figure.'] : []),
+      ...group.flatMap((mark, at) => {
+        const names = namesOf(mark.subjects);
+        return [...(at > 0 && names === namesOf(group[at - 1]!.subjects) ? [] : [names]), ...linesOf(mark)];
+      }),
+    ],
+  }));
+}
+
+export type Unfound = { name: string; was: string; now: string; isMain: boolean };
+
+function resultText(result?: Result): string {
+  if (!result) return 'None';
+  const shown = (number: number) => (Math.abs(number) < 0.1 ? String(significant(number, 2)) : fixed(number, 2));
+  const [estimate, ...limits] = numbersOf(result).filter(Number.isFinite).map(shown);
+  const interval = limits.length === 2 ? ` (${limits.join(' to ')})` : '';
+  return withMinus(`${estimate}${result.per ? ` per ${result.per}` : ''}${interval}`);
+}
+
+/** The results and counts that have changed, and that the document does not cite. */
+export function unfoundChanges(before: Values, after: Values, cited: Set<string>): Unfound[] {
+  const results = historiesOf(before.results, after.results).map(({ latest, ...times }) => ({
+    ...latest,
+    was: resultText(times.before),
+    now: resultText(times.after),
+    isMain: latest.main ?? false,
+  }));
+  const counts = historiesOf(before.counts, after.counts).map(({ latest, ...times }) => ({
+    ...latest,
+    was: String(times.before?.n ?? 'None'),
+    now: String(times.after?.n ?? 'None'),
+    isMain: isSought(latest),
+  }));
+  return [...results, ...counts].filter(({ id, was, now }) => was !== now && !cited.has(id));
+}
