@@ -174,7 +174,7 @@ type Known = { counts: History<Count>[]; results: History<Result>[]; cited: Set<
 
 function flowSubjects(number: TypedNumber, words: string, { counts, cited }: Known): Mark['subjects'] | undefined {
   const same = counts.filter(({ before, after }) => before?.n === number.size || after?.n === number.size);
-  const meant = countsMeant(number, same, words);
+  const meant = same.length > 0 ? countsMeant(number, same, words) : [];
   for (const { latest } of meant) cited.add(latest.id);
   if (meant.some(({ after }) => after?.n === number.size)) return [];
   return meant.length > 0

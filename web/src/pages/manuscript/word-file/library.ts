@@ -19,6 +19,7 @@ export type Checked = {
 /** Of a sentence, on each side. */
 const MOST_EXCERPT_CHARACTERS = 200;
 const MOST_PASSAGES = 10_000;
+const MOST_NUMBERS = 150_000;
 
 async function open(file: Blob): Promise<Parts> {
   if (file.size > MOST_FILE_BYTES) throw tooLarge();
@@ -47,6 +48,7 @@ export async function checkDocument(file: Blob, before: Values, after: Values): 
   const parts = await open(file);
   const blocks = blocksOf(parts);
   const texts = blocks.map(({ text }) => text);
+  if (texts.join(' ').split(/\d+(?:\.\d+)?/, MOST_NUMBERS).length === MOST_NUMBERS) throw tooLarge();
   const { marks, unmatched, cited } = findStaleNumbers(texts, before, after);
   if (marks.length + unmatched.length > MOST_PASSAGES) throw tooLarge();
   const mentions = mentionsOf(marks, (paragraph) => blocks[paragraph]!.isPicture ?? false).map((mention) => ({

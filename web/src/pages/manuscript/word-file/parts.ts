@@ -3,9 +3,9 @@ import { contentOf, damaged, isEncrypted, readZip, setContent, UnreadableFile, w
 
 const MB = 1_000_000;
 export const MOST_FILE_BYTES = 100 * MB;
-/** A parsed part takes many times its size. A manuscript of 100 pages has about a tenth of each. */
+/** A parsed part takes many times its size. These allow for several hundred pages. */
 const MOST_XML_BYTES = 50 * MB;
-const MOST_TAGS = 2_000_000;
+const MOST_TAGS = 1_000_000;
 const MOST_UNPACKED_BYTES = 1000 * MB;
 
 const WORD_TYPE = 'application/vnd.openxmlformats-officedocument.wordprocessingml';
@@ -22,8 +22,13 @@ const { trustedTypes } = globalThis as { trustedTypes?: { createPolicy: (name: s
 // The parsed documents are inert, and none of their nodes enters the page.
 const policy = trustedTypes?.createPolicy('word-file', { createHTML: (text) => text });
 
-export const childrenOf = (parent: Element, name: string): Element[] =>
-  [...parent.children].filter(({ localName }) => localName === name);
+/** Walking the siblings is several times faster than copying `children`. */
+export function childrenOf(parent: Element, name: string): Element[] {
+  const found: Element[] = [];
+  for (let child = parent.firstElementChild; child; child = child.nextElementSibling)
+    if (child.localName === name) found.push(child);
+  return found;
+}
 
 function append(parent: Element, name: string, attributes: Record<string, string>): void {
   const element = parent.appendChild(parent.ownerDocument.createElementNS(parent.namespaceURI, name));
