@@ -12175,6 +12175,149 @@ paths:
         - LockNotHeld
         - LockUnavailable
         - OutOfMemory
+  /v1/projects/{project}/files/{file}/check:
+    post:
+      operationId: checkFile
+      tags:
+        - Files
+      summary: Confirm a file, or flag it as another paper
+      description: |-
+        Needs the role `reviewer` or `admin`. A flag notifies the uploader. The file stays attached, and nobody is shown who checked it.
+
+        The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/File"
+        - $ref: "#/components/parameters/IdempotencyKey"
+        - $ref: "#/components/parameters/LockToken"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/FileCheckRequest"
+            example:
+              check: flagged
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                id: 3f6c1d52-7be4-8a90-b1d3-6e8f0a2c4d57
+                version: 2
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/CheckFileConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWriteWithLocks"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: CheckFile
+      x-capability: nothing
+      x-max-bytes: 1048576
+      x-outcomes:
+        - StaleBase
+        - RetryableConflict
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - LockNotHeld
+        - LockUnavailable
+        - OutOfMemory
+  /v1/projects/{project}/files/{file}/quotes:
+    get:
+      operationId: countFileQuotes
+      tags:
+        - Files
+      summary: Count the quotes from a file
+      description: |-
+        The distinct passages that current votes, saved answers and final answers quote, on the file's study and on its main report.
+        Drafts are not counted, nor is work that the caller may not see.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/File"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/FileQuotes"
+              example:
+                count: 12
+                blinded: false
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/ListProjectsConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: CountFileQuotes
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
   /v1/projects/{project}/file-storage:
     get:
       operationId: getFileStorage
@@ -22356,6 +22499,69 @@ paths:
         - StoreUnavailable
         - StoreCorrupt
         - OutOfMemory
+  /v1/projects/{project}/link-offers:
+    get:
+      operationId: listLinkOffers
+      tags:
+        - Studies
+      summary: Suggest reports to link before extraction
+      description: |-
+        As ListLinkSuggestions, but only among the reports that have reached a stage with a form, and for every member.
+        It reads at most the newest 2,000 records that any screening included; of all records, if a form requires no inclusion.
+
+        Any role in the project may do this.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IfNoneMatch"
+      responses:
+        "200":
+          description: The resource.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            ETag:
+              $ref: "#/components/headers/ETag"
+            Read-Consistency:
+              $ref: "#/components/headers/ReadConsistency"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/LinkSuggestionList"
+              example:
+                items: []
+                total: 0
+        "304":
+          $ref: "#/components/responses/NotModified"
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/ListProjectsConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToRead"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: ListLinkOffers
+      x-capability: read
+      x-outcomes:
+        - RetryableConflict
+        - Refused
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreCorrupt
+        - OutOfMemory
   /v1/projects/{project}/link-suggestions/dismissal:
     post:
       operationId: dismissLinkSuggestion
@@ -28339,6 +28545,82 @@ paths:
         - OutcomeUnknown
         - Refused
         - SizeLimitExceeded
+        - Malformed
+        - NotFound
+        - StoreUnavailable
+        - StoreFull
+        - StoreCorrupt
+        - ClockDrift
+        - OutOfMemory
+  /v1/projects/{project}/reminders:
+    post:
+      operationId: remindMember
+      tags:
+        - Progress and notices
+      summary: Remind a colleague of open work
+      description: |-
+        Sends the member a notice, which is also mailed if they get mail. It names no study and no count. Their work is not read,
+        so the response says nothing about it. A member is reminded at most once in 24 hours, by all administrators together.
+
+        Needs the role `admin`. The body has at most 1 MiB.
+      parameters:
+        - $ref: "#/components/parameters/Project"
+        - $ref: "#/components/parameters/IdempotencyKey"
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ReminderRequest"
+            example:
+              investigatorId: 5d0c9b7e-3a41-4f68-9c2d-8e1f0a6b7c35
+      responses:
+        "200":
+          description: The receipt of the committed command.
+          headers:
+            X-Request-Id:
+              $ref: "#/components/headers/RequestId"
+            Cache-Control:
+              $ref: "#/components/headers/CacheControl"
+            Idempotency-Replayed:
+              $ref: "#/components/headers/IdempotencyReplayed"
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/RecordReceipt"
+              example:
+                commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001
+                stamp: "117203451199488004"
+                id: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c
+                version: 1
+        "400":
+          $ref: "#/components/responses/Malformed"
+        "401":
+          $ref: "#/components/responses/Unauthenticated"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "409":
+          $ref: "#/components/responses/SetEnrolmentConflict"
+        "413":
+          $ref: "#/components/responses/BodyTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "429":
+          $ref: "#/components/responses/Busy"
+        "503":
+          $ref: "#/components/responses/UnavailableToWrite"
+        default:
+          $ref: "#/components/responses/Transport"
+      x-command: RemindMember
+      x-capability: administer
+      x-max-bytes: 1048576
+      x-outcomes:
+        - RetryableConflict
+        - Locked
+        - OutcomeUnknown
+        - Refused
+        - SizeLimitExceeded
+        - CommandDigestMismatch
         - Malformed
         - NotFound
         - StoreUnavailable
@@ -45916,6 +46198,35 @@ components:
           minimum: 0
           maximum: 9999
           description: Of publication.
+    FileCheck:
+      type: string
+      description: "`confirmed`: it is this study's paper. `flagged`: it is another paper."
+      enum:
+        - confirmed
+        - flagged
+    FileCheckOrNull:
+      type:
+        - string
+        - "null"
+      description: "`confirmed`: it is this study's paper. `flagged`: it is another paper."
+      enum:
+        - confirmed
+        - flagged
+        - null
+    FileCheckRequest:
+      type: object
+      description: A person's judgement of a file.
+      required:
+        - check
+      properties:
+        check:
+          $ref: "#/components/schemas/FileCheck"
+          description: Whether it is the study's paper.
+        baseCheck:
+          $ref: "#/components/schemas/FileCheckOrNull"
+          description: The file's `check` as the caller saw it. `StaleBase` if a colleague has since recorded the opposite of
+            `check`.
+      additionalProperties: false
     FileClues:
       type: object
       description: What is known about a file.
@@ -46357,6 +46668,21 @@ components:
           maxLength: 2000
           x-max-bytes: 2000
           description: The only outcome that a doubt concerns. Absent if it may concern any.
+    FileQuotes:
+      type: object
+      description: The quotes from a file.
+      required:
+        - count
+        - blinded
+      properties:
+        count:
+          type: integer
+          format: int64
+          minimum: 0
+          description: A passage that is quoted several times counts once.
+        blinded:
+          type: boolean
+          description: The caller's roles can hide colleagues' work, so there may be more. It does not depend on that work.
     FileReading:
       type: object
       description: A question about an imported file, and the answer by which the file was read.
@@ -46634,6 +46960,9 @@ components:
         canDelete:
           type: boolean
           description: The caller's roles allow deleting it.
+        check:
+          $ref: "#/components/schemas/FileCheck"
+          description: What a person last recorded about it. Absent if nobody has.
     FindDuplicatesRequest:
       type: object
       description: A duplicate search.
@@ -50102,6 +50431,9 @@ components:
           items:
             $ref: "#/components/schemas/LinkSuggestion"
           description: The first 200 dismissed ones. They are not in the total.
+        partial:
+          type: boolean
+          description: ListLinkOffers reached its limit of records.
     ListedOutcome:
       type: object
       description: One of the review's outcomes. Its name is the label of its option.
@@ -52269,6 +52601,13 @@ components:
         departure:
           type: boolean
           description: With `workloadChanged`, for administrators. A study with finished work has left a completed stage.
+        reminder:
+          type: boolean
+          description: With `workloadChanged`. An administrator reminds the caller of open work.
+        flaggedFile:
+          type: boolean
+          description: With `workloadChanged`. A colleague flagged the file `subjectId`, which the caller attached, as another
+            paper.
         namesake:
           type: boolean
           description: With `workloadChanged`, for administrators. The person in `subjectId` joined under the name of another
@@ -57630,6 +57969,17 @@ components:
           minimum: 0
           description: The generation of the editor claim.
       additionalProperties: false
+    ReminderRequest:
+      type: object
+      description: Whom to remind.
+      required:
+        - investigatorId
+      properties:
+        investigatorId:
+          type: string
+          format: uuid
+          description: Another member who has a role.
+      additionalProperties: false
     RemovalView:
       type: object
       description: Why a study is not part of the review.
@@ -61585,6 +61935,7 @@ components:
             - rating
             - result
             - name
+            - check
           description: Which base changed.
         reason:
           type: string
@@ -65885,6 +66236,41 @@ components:
         application/problem+json:
           schema:
             $ref: "#/components/schemas/Busy"
+    CheckFileConflict:
+      description: |-
+        - `StaleBase`: The base version has changed.
+        - `RetryableConflict`: Busy.
+        - `OutcomeUnknown`: The result is not known yet.
+        - `Refused`: Not allowed.
+        - `SizeLimitExceeded`: Too large.
+        - `CommandDigestMismatch`: The Idempotency-Key was used before.
+        - `LockNotHeld`: The lock is not held.
+      headers:
+        X-Request-Id:
+          $ref: "#/components/headers/RequestId"
+        Retry-After:
+          $ref: "#/components/headers/RetryAfter"
+      content:
+        application/problem+json:
+          schema:
+            oneOf:
+              - $ref: "#/components/schemas/StaleBase"
+              - $ref: "#/components/schemas/RetryableConflict"
+              - $ref: "#/components/schemas/OutcomeUnknown"
+              - $ref: "#/components/schemas/Refused"
+              - $ref: "#/components/schemas/SizeLimitExceeded"
+              - $ref: "#/components/schemas/CommandDigestMismatch"
+              - $ref: "#/components/schemas/LockNotHeld"
+            discriminator:
+              propertyName: outcome
+              mapping:
+                StaleBase: "#/components/schemas/StaleBase"
+                RetryableConflict: "#/components/schemas/RetryableConflict"
+                OutcomeUnknown: "#/components/schemas/OutcomeUnknown"
+                Refused: "#/components/schemas/Refused"
+                SizeLimitExceeded: "#/components/schemas/SizeLimitExceeded"
+                CommandDigestMismatch: "#/components/schemas/CommandDigestMismatch"
+                LockNotHeld: "#/components/schemas/LockNotHeld"
     ClaimQueryConflict:
       description: |-
         - `RetryableConflict`: Busy.

@@ -466,7 +466,7 @@ outcomes:
       Keep the user's input. Load the current state, show both and let the user choose. Then send the new base with a new
       `Idempotency-Key`. Never substitute the base automatically: that overwrites unseen work.
     members:
-      base: {type: string, enum: [session, decision, importSource, retrieval, externalStep, votes, profile, profileVersion, batchPlan, membership, gold, inputs, task, queryTarget, answers, formVersion, draft, draftSequence, draftLease, form, policy, settings, metadata, highlights, protocol, search, reason, analysis, sorting, methods, synthesis, table, rating, result, name], description: Which base changed.}
+      base: {type: string, enum: [session, decision, importSource, retrieval, externalStep, votes, profile, profileVersion, batchPlan, membership, gold, inputs, task, queryTarget, answers, formVersion, draft, draftSequence, draftLease, form, policy, settings, metadata, highlights, protocol, search, reason, analysis, sorting, methods, synthesis, table, rating, result, name, check], description: Which base changed.}
       reason: {type: string, enum: [goldChanged, inputsChanged], description: With the bases `gold` and `inputs`.}
       declared: {type: [string, integer, "null"], description: "The base the request declared: an id, for `form`, `formVersion` and `metadata` a number. Null: none."}
       current: {type: [string, integer, "null"], description: "The current base, or null."}

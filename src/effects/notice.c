@@ -164,6 +164,30 @@ void evd_notify_namesake(struct evd_call *call) {
     notify_roles(call, intent, EVD_CAN_ADMINISTER);
 }
 
+void evd_notify_flagged_file(struct evd_call *call, const struct evd_study_file *file) {
+    struct evd_intent intent = intent_of(
+        call, (struct evd_notice){.kind = EVD_NOTICE_WORKLOAD_CHANGED, .subject = file->base.id, .study = file->study});
+    evd_uuid uploader = file->uploaded_by;
+    intent.content->is_flagged_file = true;
+    notify_people(call, intent, (struct evd_uuids){&uploader, 1});
+}
+
+static evd_uuid reminder_occurrence(evd_uuid project, evd_uuid person, int64_t at_ms) {
+    return evd_made_id("reminder", project, person, (uint64_t)(at_ms / DAY_MS));
+}
+
+evd_uuid evd_reminder_id(evd_uuid project, evd_uuid person, int64_t at_ms) {
+    const struct evd_notice_content content = {.occurrence = reminder_occurrence(project, person, at_ms)};
+    return evd_inbox_item_id(&content, person);
+}
+
+void evd_notify_reminder(struct evd_call *call, evd_uuid person) {
+    struct evd_intent intent = intent_of(call, (struct evd_notice){.kind = EVD_NOTICE_WORKLOAD_CHANGED});
+    intent.content->is_reminder = true;
+    intent.content->occurrence = reminder_occurrence(call->ids.project, person, call->now_ms);
+    notify_people(call, intent, (struct evd_uuids){&person, 1});
+}
+
 void evd_notify_retraction(struct evd_call *call, evd_uuid study) {
     struct evd_intent intent =
         intent_of(call, (struct evd_notice){.kind = EVD_NOTICE_WORKLOAD_CHANGED, .study = study});

@@ -709,9 +709,16 @@ static void pin_files(void) {
     struct reply matched =
         pin(&evd_command_match_files, ids, person(1), "{\"files\":[]}", "get membership 1\nscan study 2\n");
     reply_done(&matched);
+    pin_view(&evd_command_count_file_quotes, ids, person(1),
+             "get membership 1\nget studyFile 1\n" TWO_STAGES "get form 1\nget study 1\n");
+    struct reply checked = pin(&evd_command_check_file, ids, person(2), "{\"check\":\"flagged\"}",
+                               "get membership 1\nget commandLedger 1\nget studyFile 1\n"
+                               "insert commandLedger 1\ninsert inboxItem 1\ninsert intent 1\nreplace studyFile 1\n");
+    reply_done(&checked);
     pin_view(&evd_command_delete_file, ids, person(1),
              "get membership 1\nget commandLedger 1\nget studyFile 1\nget study 1\nget fileContent 1\n"
-             "insert commandLedger 1\nreplace study 1\nreplace fileContent 1\ndelete studyFile 1\n");
+             "insert commandLedger 1\ninsert noticeResolution 1\nreplace study 1\nreplace fileContent 1\n"
+             "delete studyFile 1\n");
 }
 
 /* Pinned in test_import_budget.c. */

@@ -511,6 +511,34 @@ START_TEST(a_fold_of_more_stages_than_one_read_holds_is_refused) {
 }
 END_TEST
 
+static enum evd_outcome_code remind(unsigned who) {
+    char id[EVD_UUID_TEXT_BYTES + 1], body[100];
+    evd_uuid_format(person(who), id);
+    (void)snprintf(body, sizeof body, "{\"investigatorId\":\"%s\"}", id);
+    const struct evd_ids ids = {.project = house.project};
+    struct reply reply = ask(&house, &evd_command_remind_member, ids, person(0), command_id(key++), body);
+    const enum evd_outcome_code code = reply.code;
+    reply_done(&reply);
+    return code;
+}
+
+START_TEST(a_member_is_reminded_once_in_24_hours_wherever_midnight_falls) {
+    begin();
+    const size_t before = inbox_total();
+    ck_assert_int_eq(remind(0), EVD_REFUSED);
+    ck_assert_int_eq(remind(77), EVD_NOT_FOUND);
+    ck_assert_int_eq(remind(1), EVD_OK);
+    ck_assert_int_eq(remind(2), EVD_OK);
+    for (unsigned hours = 0; hours < 24; hours++) {
+        ck_assert_int_eq(remind(1), EVD_REFUSED);
+        evd_test_clock_advance(&house.clock, DAY_MS / 24);
+    }
+    ck_assert_int_eq(remind(1), EVD_OK);
+    ck_assert_uint_eq(inbox_total(), before + 3);
+    end();
+}
+END_TEST
+
 EVD_TEST_MAIN("commands: effects", with_the_fold_off_nothing_is_pending_and_progress_stays_exact_through_both_switches,
               a_corrupt_intent_does_not_hold_up_later_ones, a_ticket_lasts_a_minute_and_its_stream_ends_with_the_token,
               stages_are_limited_and_a_project_above_the_limit_keeps_working,
@@ -522,5 +550,6 @@ EVD_TEST_MAIN("commands: effects", with_the_fold_off_nothing_is_pending_and_prog
               failing_mail_backs_off_is_abandoned_and_then_expires, rejected_mail_is_not_retried,
               queued_mail_is_dropped_after_opting_out_or_leaving_the_project,
               progress_is_exact_through_racing_folds_and_a_recount_repairs_damage,
-              an_import_notifies_its_requester_once, the_fold_skips_an_idle_project_and_returns_after_a_commit,
+              a_member_is_reminded_once_in_24_hours_wherever_midnight_falls, an_import_notifies_its_requester_once,
+              the_fold_skips_an_idle_project_and_returns_after_a_commit,
               a_fold_of_more_stages_than_one_read_holds_is_refused)

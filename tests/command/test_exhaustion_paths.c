@@ -341,6 +341,8 @@ static void attach(void) {
     view(&evd_command_list_missing_full_texts, ids, house.admin);
     view(&evd_command_export_missing_full_texts, ids, house.admin);
     ask_for(&evd_command_match_files, ids, house.admin, 910003, "{\"files\":[{\"path\":\"a.pdf\"}]}");
+    view(&evd_command_count_file_quotes, ids, house.admin);
+    ask_for(&evd_command_check_file, ids, person(1), 910005, "{\"check\":\"flagged\"}");
     ask_for(&evd_command_delete_file, ids, house.admin, 910004, NULL);
 }
 

@@ -103,21 +103,20 @@ async function agreeIfAsked(page: Page): Promise<void> {
   if (await agree.count().catch(() => 0)) await agree.click();
 }
 
+/** An item of the first ⋯ menu in `scope`. */
+export async function clickMore(scope: Scope, name: string): Promise<void> {
+  await scope
+    .getByRole('button', { name: /^More for / })
+    .first()
+    .click();
+  await click(scope, name);
+}
+
 /** The pages in the side list of each menu entry. */
 export const PLACES: Record<string, string[]> = {
   Overview: [],
   Protocol: ['Forms and criteria'],
-  Studies: [
-    'Import',
-    'Duplicates',
-    'Full texts',
-    'Included',
-    'Retrieval',
-    'Reports of one study',
-    'Retractions',
-    'Move in',
-    'Bulk update',
-  ],
+  Studies: ['Import', 'Duplicates', 'Full texts', 'Retractions', 'Move in', 'Bulk update'],
   Screening: ['My votes', 'Conflicts'],
   Extraction: ['My forms', 'Comparisons', 'Queries'],
   Results: ['Analyses', 'Summary of findings', 'Checks', 'Agreement'],

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
-import { cluesOf, weigh } from '../../web/src/components/full-texts/clues.js';
+import { cluesOf, doubtOf, needsWeighing, weigh } from '../../web/src/components/full-texts/clues.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
 import { audit, boxOf, card, click, download, sees } from './browser.js';
@@ -63,6 +63,30 @@ test('the first pages establish a study only when no other fits as well', () => 
     [[own, twin], [own, twin], undefined],
   ] as const)
     assert.equal(weigh(clues, [...byDoi], [...byTitle]).match, expected, JSON.stringify([byDoi, byTitle]));
+});
+
+test('a PDF is doubted unless it fits its study, or there is nothing to compare', () => {
+  const study = { id: 'own', title: `<i>${TITLE}</i>` };
+  const other = { id: 'other', title: 'Stable dust and asthma in riders' };
+  const paper = (heading: string, text = 'Text. '.repeat(200)) =>
+    cluesOf({
+      pages: [
+        [
+          { text: `${heading}\n`, size: 18 },
+          { text, size: 9 },
+        ],
+      ],
+    });
+  assert.equal(needsWeighing(paper(TITLE.toUpperCase()), study), false);
+  assert.equal(needsWeighing(paper('Supplied by the library', ''), study), false, 'a scan');
+  assert.equal(needsWeighing(paper(other.title), { id: 'label', title: 'Lund 2020' }), false);
+  assert.equal(needsWeighing(paper(other.title), study), true);
+  const [wrong, citing] = [paper(other.title), paper(other.title, 'Text. '.repeat(200) + TITLE)];
+  const doubt = (clues: typeof wrong, byDoi: (typeof study)[], byTitle: (typeof study)[]) =>
+    doubtOf(clues, study, weigh(clues, byDoi, byTitle));
+  assert.deepEqual(doubt(wrong, [], []), { isMentioned: false, other: undefined });
+  assert.deepEqual(doubt(citing, [], [other]), { isMentioned: true, other });
+  assert.equal(doubt(wrong, [study], []), undefined, 'a translated title, with the right DOI');
 });
 
 const folder = mkdtempSync(join(tmpdir(), 'evidenced-pdfs-'));
@@ -154,8 +178,9 @@ story('full texts are attached and read', async () => {
   await retrieval('Not retrieved', true).waitFor();
   await choose(page, 'Attach a PDF', 'wrong.pdf', pdf('fax'));
   await retrieval('Retrieved', true).waitFor();
+  await click(card(page, 'Files'), 'More for wrong.pdf');
   await card(page, 'Files').getByRole('button', { name: 'Delete' }).click();
-  await sees(page.getByRole('alertdialog'), 'choose “Not retrieved” under Retrieval');
+  await sees(page.getByRole('alertdialog'), 'choose “Not retrieved”');
   await page.getByRole('alertdialog').getByRole('button', { name: 'Delete' }).click();
   await sees(page, 'No file is attached');
   await retrieval('Not retrieved', false).click();
@@ -166,7 +191,10 @@ story('full texts are attached and read', async () => {
   await studyTab(page, 'Full text');
   assert.equal(await download(page, card(page, 'Files'), 'Download'), pdf('text').toString());
   await audit(page, 'files');
-  await click(card(page, 'Files'), 'Delete');
+  await click(card(page, 'Files'), 'More for text.pdf');
+  await card(page, 'Files').getByRole('button', { name: 'Delete' }).click();
+  await sees(page.getByRole('alertdialog'), 'It holds no saved quotes');
+  await click(page.getByRole('alertdialog'), 'Delete');
   await page.getByText('text.pdf', { exact: true }).first().waitFor({ state: 'detached' });
 
   mkdirSync(join(folder, 'old'));

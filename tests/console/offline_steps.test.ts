@@ -6,7 +6,7 @@ import { newKey } from '../http/support/caller.js';
 import { Extraction } from '../http/support/extraction.js';
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
-import { asksBeforeClosing, audit, card, click, failRequests, sees, textbox, visit } from './browser.js';
+import { asksBeforeClosing, audit, card, click, clickMore, failRequests, sees, textbox, visit } from './browser.js';
 import { daemon, open, setUpStories, story } from './stories.js';
 import { giveReason } from './reasons.js';
 
@@ -175,7 +175,7 @@ story('a role that was given up is not granted with the next, and a refresh hide
   const row = (name: string) => page.getByRole('listitem').filter({ has: page.getByText(name, { exact: true }) });
   const rolesOfAda = async () => (await body(ada.get(review.path))).roles;
   for (const name of ['Ada', 'Bo']) {
-    await click(row(name), 'Change roles');
+    await clickMore(row(name), 'Change roles');
     await row(name).getByLabel('Reconciler').check();
   }
   const reconnect = await failRequests(page, '/members');
@@ -183,12 +183,12 @@ story('a role that was given up is not granted with the next, and a refresh hide
   await click(page, 'Do not send');
   await reconnect();
   await click(row('Bo'), 'Save roles');
-  await click(row('Bo'), 'Change roles');
+  await clickMore(row('Bo'), 'Change roles');
   assert.deepEqual(await rolesOfAda(), ['reviewer']);
 
   await body(review.admin.post(`${review.path}/members`, { investigatorId: ada.id, roles: ['observer'] }));
   await click(row('Bo'), 'Save roles');
-  await sees(row('Bo'), 'Change roles');
+  await row('Bo').getByRole('button', { name: 'More for Bo' }).waitFor();
   await click(row('Ada'), 'Save roles');
   await sees(row('Ada'), 'changed after you opened it');
   assert.deepEqual([await row('Ada').getByLabel('Reconciler').isChecked(), await rolesOfAda()], [true, ['observer']]);

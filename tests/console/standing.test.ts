@@ -10,7 +10,7 @@ import { complete, outcomeTables, type OutcomeTable } from '../http/support/resu
 import { Review } from '../http/support/review.js';
 import { body, Screening } from '../http/support/screening.js';
 import { pooled } from './analyses.js';
-import { audit, card, click, question, sees } from './browser.js';
+import { audit, card, click, clickMore, question, sees } from './browser.js';
 import { daemon, open, setUpStories, story } from './stories.js';
 import { studyTab } from './study_page.js';
 import { cell, LAPTOP, listing } from './tables.js';
@@ -210,7 +210,7 @@ story('a pair adds an outcome, one of them leaves, and a successor finishes it w
   await addBleeding(adas);
   await nothingMoved();
   await go(adas, 'team');
-  await click(adas.getByRole('listitem').filter({ hasText: 'Ben' }), 'Leaves the review');
+  await clickMore(adas.getByRole('listitem').filter({ hasText: 'Ben' }), 'Leaves the review');
   await sees(adas.getByRole('dialog'), 'A successor is asked only for what was added');
   await adas.getByLabel('Successor').selectOption({ label: 'Dee' });
   await audit(adas, 'successor-dialog');

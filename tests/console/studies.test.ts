@@ -50,7 +50,8 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await page.goBack();
   await last.waitFor();
 
-  await visit(page, 'Included');
+  await visit(page, 'Studies');
+  await page.getByLabel('Stage').selectOption('Included studies');
   await sees(page, /^1 study$/);
   await audit(page, 'studies-included');
   await click(page, rows[0]!.title);
@@ -101,7 +102,8 @@ test('the list keeps its filters and place for Back, and a study is managed from
   await sees(card(page, 'Reports of this study'), 'Main report');
   await seesInHistory('A report was linked to it');
   await chain.include(second);
-  await visit(page, 'Included');
+  await visit(page, 'Studies');
+  await page.getByLabel('Stage').selectOption('Included studies');
   await sees(page, 'PRISMA counts 1 study with 2 reports.');
   await sees(page, /^2 reports$/);
   await sees(page.getByRole('row', { name: 'trial 200' }), 'Part of another study');

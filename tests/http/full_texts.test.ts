@@ -7,7 +7,7 @@ import { request, type IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { after, before, test } from 'node:test';
 import { until } from './locks/cluster.js';
-import { Caller, newKey } from './support/caller.js';
+import { Caller, newKey, type Schemas } from './support/caller.js';
 import { Chain } from './support/chain.js';
 import { parseRecords } from './support/csv.js';
 import { Daemon } from './support/daemon.js';
@@ -479,4 +479,26 @@ test('kill -9 during an upload leaves the whole file or none', async (context) =
     await assertHolds(review, study, bytes);
     await stop(own);
   }
+});
+
+test('a colleague flags a file, which notifies its uploader, and a person confirms it', async () => {
+  const review = await Review.ready(daemon),
+    [study] = review.studies as [string];
+  const [ada, ben] = [await review.member('reviewer'), await review.member('reviewer')];
+  const { id } = await body(upload(review, ada, study, pdf()));
+  const url = `${review.path}/files/${id}/check`;
+  const notices = async () =>
+    (await body(ada.get(`${review.path}/inbox`))).items.filter((item: Schemas['NoticeView']) => item.flaggedFile);
+  for (const person of [ben, review.admin]) await body(person.post(url, { check: 'flagged' }));
+  assert.equal((await filesOf(review, study, ada))[0]!.check, 'flagged');
+  assert.deepEqual(
+    (await notices()).map(({ subjectId, studyId }: Schemas['NoticeView']) => [subjectId, studyId]),
+    [[id, study]],
+  );
+  await ada.refused('StaleBase', 'POST', url, { body: { check: 'confirmed' } });
+  await body(ada.post(url, { check: 'confirmed', baseCheck: 'flagged' }));
+  assert.equal((await filesOf(review, study, ben))[0]!.check, 'confirmed');
+  await body(ada.ask('DELETE', `${review.path}/files/${id}`));
+  assert.equal((await notices())[0].resolved, true);
+  await ben.refused('NotFound', 'POST', url, { body: { check: 'flagged' } });
 });

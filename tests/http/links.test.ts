@@ -52,6 +52,40 @@ test('a dismissed suggestion returns on request, or when another record names th
   assert.deepEqual(await counts(), [1, 0]);
 });
 
+test('reports of one trial are offered to every member once they reach a form, until linked or dismissed', async () => {
+  const chain = await Chain.ready(daemon, 1),
+    { review, ada } = chain;
+  await review.addStudies(
+    ['Protocol', 'Trial', 'Letter'].map((title, at) => ({ title, abstract: 'NCT01234567', year: 2018 + at })),
+  );
+  const [, protocol, trial, letter] = review.studies as [string, string, string, string];
+  const offers = async (): Promise<Schemas['LinkSuggestion'][]> =>
+    (await body(ada.get(`${review.path}/link-offers`))).items;
+  const offered = async () => (await offers()).map(({ reports }) => reports.map(({ id }) => id));
+  await chain.include(protocol);
+  await chain.screen(trial, 'include');
+  await chain.screen(letter, 'include');
+  assert.deepEqual(await offered(), []);
+  await body(chain.fullText.decide(ada, trial, 'include'));
+  assert.deepEqual(await offered(), [[protocol, trial]]);
+  const suggestionId = (await offers())[0]!.id;
+  for (const dismissed of [true, false]) {
+    await body(review.admin.post(`${review.path}/link-suggestions/dismissal`, { suggestionId, dismissed }));
+    assert.equal((await offers()).length, dismissed ? 0 : 1);
+  }
+  await body(review.admin.post(`${review.path}/studies/${protocol}/link`, { mainReportId: trial }));
+  assert.deepEqual(await offered(), []);
+});
+
+test('offers read a bounded number of records, and say so', async () => {
+  const review = await Review.ready(daemon, 1);
+  const partial = async () => (await body(review.admin.get(`${review.path}/link-offers`))).partial;
+  assert.equal(await partial(), undefined);
+  for (let at = 0; at < 2000; at += 400)
+    await review.addStudies(Array.from({ length: 400 }, (_, i) => ({ customId: `C-${at + i}` })));
+  assert.equal(await partial(), true);
+});
+
 test('linked reports are screened separately, and extracted and counted as one study', async () => {
   const chain = await Chain.ready(daemon, 1),
     { review, ada, ben } = chain,

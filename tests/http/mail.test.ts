@@ -76,6 +76,7 @@ async function setUp(context: TestContext, options: Record<string, string>, name
   await review.addStudies([{ title: 'A study' }]);
   return {
     daemon,
+    review,
     ada,
     prefer: (claims: object, enabled = true) =>
       ada.ask('PUT', '/v1/me/mail', { body: { enabled }, token: withClaims(daemon, ada.token, claims) }),
@@ -119,6 +120,18 @@ test('mail goes to the address in the token, and user text stays in the body', a
   assert.equal((await body(ada.get('/v1/me/mail'))).address, null);
   daemon.signal('SIGTERM');
   assert.equal(await daemon.ended(), 0);
+});
+
+test('a reminder reaches the inbox and the mail once', async (context) => {
+  const { review, ada, prefer } = await setUp(context, { ...smtp, 'smtp-ca-file': cert });
+  await body(prefer({ email: 'ada@example.org' }));
+  const remind = () => review.admin.post(`${review.path}/reminders`, { investigatorId: ada.id });
+  const [mail, ...replies] = await Promise.all([received(), remind(), remind()]);
+  assert.equal(mail.headers.Subject, 'A lead of this review reminds you of your open work');
+  assert.ok(replies.some(({ status }) => status === 200));
+  assert.match((await remind()).problem.detail, /last 24 hours/);
+  const { items } = await body(ada.get(`${review.path}/inbox`));
+  assert.equal(items.filter(({ reminder }: { reminder?: boolean }) => reminder).length, 1);
 });
 
 test('the operator can set the link and the name in EHLO', async (context) => {

@@ -51,6 +51,23 @@ async function prepared() {
   return { review, complete, ada: await review.member('reviewer'), ben: await review.member('reviewer') };
 }
 
+test('a file’s quotes are counted once each, and only in the work that the caller may see', async () => {
+  const { review, complete, ada, ben } = await prepared(),
+    [study] = review.studies as [string];
+  const { id, sha256 } = await body(upload(review, ada, study, pdf()));
+  const counted = (person: Caller) => body(person.get(`${review.path}/files/${id}/quotes`));
+  const [first, second] = [quote(3, 'By turns', sha256), quote(4, 'By birth date', sha256)];
+  await body(complete(ben, answer('quasi', [first, second, quote(5, 'In another file')])));
+  assert.deepEqual(await counted(ada), { count: 0, blinded: true });
+  await body(complete(ada, answer('quasi', [first])));
+  await approve(review);
+  assert.deepEqual(await counted(ada), { count: 1, blinded: true });
+  assert.deepEqual(await counted(review.admin), { count: 2, blinded: false });
+  const screening = await Screening.add(review, { agreement: { mode: 'single' } });
+  await body(screening.decide(ada, study, 'exclude', { quotes: [quote(1, 'In mice', sha256)] }));
+  assert.deepEqual([(await counted(ada)).count, (await counted(ben)).count], [2, 2]);
+});
+
 test('a quote is drafted and versioned with its answer, and bulk approval takes both reviewers’ quotes', async () => {
   const { review, complete, ada, ben } = await prepared(),
     [study, other] = review.studies as [string, string];

@@ -238,6 +238,7 @@ static void run_ranking(struct house *house, void (*budgeted)(const struct evd_c
     step(&run, &evd_command_link_report, 0, 10, json_of("{'mainReportId':%s}", quote(best).text));
     step(&run, &evd_command_list_study_reports, 0, 7, NULL);
     step(&run, &evd_command_list_link_suggestions, 0, 12, NULL);
+    step(&run, &evd_command_list_link_offers, 0, 5, NULL);
     step(&run, &evd_command_unlink_report, 0, 10, json_of("{'mainReportId':%s}", quote(best).text));
     run.ids.study = evd_uuid_nil();
     step(&run, &evd_command_dismiss_link_suggestion, 0, 5,
@@ -287,7 +288,7 @@ struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const str
     step(&run, &evd_command_set_highlights, 0, 5, json_of("{'baseVersion':0,'include':['trial']}"));
     step(&run, &evd_command_get_highlights, 1, 2, NULL);
     step(&run, &evd_command_accept_finding, 0, 6, screening_body(&evd_command_accept_finding));
-    step(&run, &evd_command_reopen_finding, 0, 7, screening_body(&evd_command_reopen_finding));
+    step(&run, &evd_command_reopen_finding, 0, 8, screening_body(&evd_command_reopen_finding));
     step(&run, &evd_command_withdraw_vote, 2, 17, json_of("{'baseDecision':%s}", first.text));
     run_reports(&run);
     run_analyses(&run);
@@ -295,6 +296,7 @@ struct evd_ids screening_run_all(struct house *house, void (*budgeted)(const str
     step(&run, &evd_command_rebuild_progress, 0, 5, NULL);
     json_t *notice = json_array_get(json_object_get(step(&run, &evd_command_list_inbox, 2, 4, NULL)->body, "items"), 0);
     step(&run, &evd_command_mark_read, 2, 3, json_of("{'ids':['%s']}", text_of(&(struct reply){.body = notice}, "id")));
+    step(&run, &evd_command_remind_member, 0, 6, json_of("{'investigatorId':%s}", quote(person(1)).text));
     step(&run, &evd_command_set_mail_preference, 2, 1, json_of("{'enabled':false}"));
     step(&run, &evd_command_get_mail_preference, 2, 1, NULL);
     step(&run, &evd_command_find_receipt, 2, 1, NULL);

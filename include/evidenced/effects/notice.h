@@ -34,6 +34,17 @@ void evd_notify_departure(struct evd_call *call, const struct evd_stage *stage, 
 /** Notify the other administrators that the caller has joined under the name of another member. */
 void evd_notify_namesake(struct evd_call *call);
 
+/** Notify its uploader that the caller has flagged this file as another paper. */
+void evd_notify_flagged_file(struct evd_call *call, const struct evd_study_file *file);
+
+enum { EVD_REMINDER_PAUSE_MS = 86400000 };
+
+/** The id of the inbox item that a reminder at `at_ms` has. A person has one such id for each UTC day. */
+evd_uuid evd_reminder_id(evd_uuid project, evd_uuid person, int64_t at_ms);
+
+/** Remind the person of open work. Reminders of one day are one occurrence, so two at once are delivered once. */
+void evd_notify_reminder(struct evd_call *call, evd_uuid person);
+
 /** Notify the administrators that a study which the review uses has been retracted. */
 void evd_notify_retraction(struct evd_call *call, evd_uuid study);
 

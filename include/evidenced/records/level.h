@@ -34,6 +34,7 @@ enum {
     EVD_LEVEL_PARTIAL_LOADS = 8,    /* level 7 asks nobody for the additions that a load left open */
     EVD_LEVEL_FRACTIONAL_SIZES = 8, /* level 7 refuses a form whose n is a decimal, and does not read its answers */
     EVD_LEVEL_DUTIES = 9,           /* level 8 compares every blank, also a successor's, and finds such gold damaged */
+    EVD_LEVEL_REMINDERS = 9,        /* level 8 words a reminder, or the notice of a flagged file, as changed work */
     EVD_LEVEL_SECOND_VOTES = 9,     /* level 8 does not update the first voter of a pool entry */
     EVD_LEVEL_NUMBERED_EFFECTS = 9, /* level 8 takes an arm's several effects at one time for repeats */
     EVD_LEVEL_FINDING_KEYS = 9,     /* level 8 finds a dismissal only by the digest of the finding's sentence */

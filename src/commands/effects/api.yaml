@@ -50,6 +50,15 @@ operations:
       Ids that are not the caller's unread notices are ignored, so the request is safe to repeat.
     request: {ids: [7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c]}
     response: {marked: 1}
+  RemindMember:
+    tag: Progress and notices
+    summary: Remind a colleague of open work
+    audit: Reminded a colleague of open work
+    description: |
+      Sends the member a notice, which is also mailed if they get mail. It names no study and no count. Their work is not read,
+      so the response says nothing about it. A member is reminded at most once in 24 hours, by all administrators together.
+    request: {investigatorId: 5d0c9b7e-3a41-4f68-9c2d-8e1f0a6b7c35}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", id: 7e1a9c30-4b2d-8f6e-a1c3-5d7f9b0e2a4c, version: 1}
   GetMailPreference:
     tag: Progress and notices
     summary: Get your mail preference
@@ -132,6 +141,8 @@ types:
       kind: What happened.
       arrivals: With `workloadChanged`, for administrators. Studies have entered a completed stage.
       departure: With `workloadChanged`, for administrators. A study with finished work has left a completed stage.
+      reminder: With `workloadChanged`. An administrator reminds the caller of open work.
+      flaggedFile: With `workloadChanged`. A colleague flagged the file `subjectId`, which the caller attached, as another paper.
       namesake: With `workloadChanged`, for administrators. The person in `subjectId` joined under the name of another member.
       retraction: With `workloadChanged`, for administrators. The server's list of retractions names the study in `studyId`, which the review has included.
       consensus: With `workloadChanged`. A colleague recorded or reopened a consensus on the caller's vote or extraction, in the stage `subjectId`.
@@ -140,6 +151,9 @@ types:
       at: When it reached the inbox.
       read: The caller marked it as read.
       resolved: Somebody has dealt with its subject.
+  reminder_request:
+    description: Whom to remind.
+    members: {investigatorId: Another member who has a role.}
   recorded_consensus:
     description: A consensus on votes, or on final answers. Its notice is resolved once it no longer applies, or, with `reopened`, once the difference is settled again.
     members:

@@ -67,6 +67,8 @@ static void inbox_derive(struct evd_call *call) {
                                                        .message = message_at(state, i, evd_call_arena(call)),
                                                        .is_arrival = item->content->is_arrival,
                                                        .is_departure = item->content->is_departure,
+                                                       .is_reminder = item->content->is_reminder,
+                                                       .is_flagged_file = item->content->is_flagged_file,
                                                        .is_namesake = item->content->is_namesake,
                                                        .is_retraction = item->content->is_retraction,
                                                        .consensus = item->content->consensus,

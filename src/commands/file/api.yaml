@@ -43,6 +43,20 @@ operations:
       For its uploader and administrators. The study's retrieval status stays. The bytes are erased in the background, unless
       another study has the same file.
     response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", id: 3f6c1d52-7be4-8a90-b1d3-6e8f0a2c4d57, version: 1}
+  CheckFile:
+    tag: Files
+    summary: Confirm a file, or flag it as another paper
+    description: |
+      Needs the role `reviewer` or `admin`. A flag notifies the uploader. The file stays attached, and nobody is shown who checked it.
+    request: {check: flagged}
+    response: {commandId: 2c3d4e5f-6071-4283-94a5-b6c7d8e9f001, stamp: "117203451199488004", id: 3f6c1d52-7be4-8a90-b1d3-6e8f0a2c4d57, version: 2}
+  CountFileQuotes:
+    tag: Files
+    summary: Count the quotes from a file
+    description: |
+      The distinct passages that current votes, saved answers and final answers quote, on the file's study and on its main report.
+      Drafts are not counted, nor is work that the caller may not see.
+    response: {count: 12, blinded: false}
   GetFileStorage:
     tag: Files
     summary: Read the limits on files
@@ -77,6 +91,7 @@ operations:
 
 enums:
   file_kind: A `report` is the study's full text. A `supplement` is any other file.
+  file_check: "`confirmed`: it is this study's paper. `flagged`: it is another paper."
   file_match_result: "`matched`: one study. `attached`: that study already has these bytes. `ambiguous`: several studies. `unmatched`: none."
   file_match_basis: The evidence that decided.
 
@@ -104,6 +119,13 @@ types:
       uploadedBy: Shown to the uploader, and to administrators and reconcilers from whom no vote on the study is hidden.
       uploadedAt: Shown with `uploadedBy`.
       canDelete: The caller's roles allow deleting it.
+      check: What a person last recorded about it. Absent if nobody has.
+  file_check_request:
+    description: A person's judgement of a file.
+    members: {check: Whether it is the study's paper., baseCheck: "The file's `check` as the caller saw it. `StaleBase` if a colleague has since recorded the opposite of `check`."}
+  file_quotes:
+    description: The quotes from a file.
+    members: {count: A passage that is quoted several times counts once., blinded: "The caller's roles can hide colleagues' work, so there may be more. It does not depend on that work."}
   file_storage_view:
     description: The space for a project's files.
     members: {usedBytes: Identical files count once., maxProjectBytes: The limit of `usedBytes`., maxFileBytes: The limit for one file.}

@@ -57,6 +57,7 @@ static struct evd_file_view view_of(const struct evd_call *call, const struct ev
                                   .sha256 = file->sha256,
                                   .uploaded_by = shows_uploader ? file->uploaded_by : evd_uuid_nil(),
                                   .uploaded_at = shows_uploader ? file->uploaded_at : 0,
+                                  .check = file->check,
                                   .can_delete = evd_file_may_delete(call->membership, call->caller, file)};
 }
 

@@ -29,6 +29,13 @@ operations:
     summary: Suggest reports to link
     description: Records that name the same trial registration number, unless all are linked or all are excluded. One that names more than four is taken for a review. It reads the whole project.
     response: {items: [], total: 0}
+  ListLinkOffers:
+    tag: Studies
+    summary: Suggest reports to link before extraction
+    description: |
+      As ListLinkSuggestions, but only among the reports that have reached a stage with a form, and for every member.
+      It reads at most the newest 2,000 records that any screening included; of all records, if a form requires no inclusion.
+    response: {items: [], total: 0}
   DismissLinkSuggestion:
     tag: Studies
     summary: Dismiss a suggested link, or undo that
@@ -62,4 +69,4 @@ types:
     members: {id: It changes with the reports., registration: The number that they share., reports: Oldest first; at most 31.}
   link_suggestion_list:
     description: Suggested links.
-    members: {items: The first 200 by registration number., total: How many there are., dismissed: The first 200 dismissed ones. They are not in the total.}
+    members: {items: The first 200 by registration number., total: How many there are., dismissed: The first 200 dismissed ones. They are not in the total., partial: ListLinkOffers reached its limit of records.}

@@ -1,14 +1,15 @@
-/* Records that share a trial registration number. The project is read from one snapshot, a page at a time. */
+/* Records that share a trial registration number. They are read from one snapshot, a page at a time. */
 #include "commands/support.h"
 #include "evidenced/base/buffer.h"
 #include "evidenced/domain/stages/position.h"
 #include "evidenced/records/keys.h"
 #include "evidenced/records/list.h"
+#include "evidenced/runtime/walk.h"
 #include "evidenced/workflow/definition.h"
 #include "evidenced/workflow/link.h"
 #include "evidenced/workflow/study_update.h"
 
-enum { PAGE_RECORDS = 250, MOST_SUGGESTIONS = 200 };
+enum { PAGE_RECORDS = 250, MOST_SUGGESTIONS = 200, MOST_OFFER_RECORDS = 2000 };
 
 struct mention {
     struct evd_text number;
@@ -17,14 +18,13 @@ struct mention {
     bool is_excluded;
 };
 
-static void add_mentions(const struct evd_workflow *workflow, const struct evd_study *study,
-                         struct evd_buffer *mentions, struct evd_arena *scratch) {
+static void add_mentions(const struct evd_study *study, bool is_excluded, struct evd_buffer *mentions) {
     struct evd_text numbers[EVD_MOST_REGISTRATIONS];
     size_t count = evd_registrations_of(study, mentions->arena, numbers);
     if (count == 0) return;
     struct mention mention = {.report = {.id = study->base.id, .year = study->year, .main = evd_link_main(study)},
                               .group = evd_link_group(study),
-                              .is_excluded = evd_position_facts_of(workflow, study, scratch).excluded_by.count > 0};
+                              .is_excluded = is_excluded};
     if (study->title.size_bytes > 0) mention.report.title = evd_text_copy(mentions->arena, study->title);
     for (size_t i = 0; i < count; i++) {
         mention.number = numbers[i];
@@ -73,33 +73,12 @@ static void add_suggestions(struct evd_call *call, const struct evd_link_suggest
     evd_reader_scope_end(call, &scope);
 }
 
-static void suggestions_read(struct evd_call *call) {
-    const struct evd_workflow *workflow = evd_workflow_read(call);
-    struct evd_link_suggestion_list *list = EVD_CALL_STATE(call, evd_link_suggestion_list);
-    /* The runtime checks the role only after this hook. */
-    if (!evd_authority_has(call->membership, call->command->needs)) return;
-    evd_reader_begin_long(call);
-    struct evd_arena *arena = &call->parts.arenas[0];
-    evd_arena_reset(arena);
-    arena->cap_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES;
-    struct evd_buffer found;
-    evd_buffer_init(&found, arena, EVD_KIB);
-    struct evd_value after = {.kind = EVD_VALUE_I64};
-    struct evd_scan scan = {.index = EVD_INDEX_studies, .limit = PAGE_RECORDS};
-    for (size_t count = PAGE_RECORDS; count == PAGE_RECORDS; scan.after = &after) {
-        struct evd_reader_scope scope = evd_reader_scope_begin(call);
-        const struct evd_study *const *studies;
-        evd_reader_scan(call, &scan, &studies, &count);
-        for (size_t i = 0; i < count; i++) {
-            add_mentions(workflow, studies[i], &found, evd_call_arena(call));
-            after.i64 = studies[i]->random_key;
-            scan.after_id = studies[i]->base.id;
-        }
-        evd_reader_scope_end(call, &scope);
-    }
-    size_t count = found.size_bytes / sizeof(struct mention);
+static void group_mentions(struct evd_call *call, const struct evd_buffer *found) {
+    struct evd_link_suggestion_list *list = call->state;
+    struct evd_arena *arena = found->arena;
+    size_t count = found->size_bytes / sizeof(struct mention);
     if (count == 0) return;
-    struct mention *mentions = evd_arena_copy(arena, found.bytes, found.size_bytes);
+    struct mention *mentions = evd_arena_copy(arena, found->bytes, found->size_bytes);
     qsort(mentions, count, sizeof *mentions, by_number);
     list->items.items = EVD_NEW_ARRAY(arena, struct evd_link_suggestion, MOST_SUGGESTIONS);
     list->dismissed.items = EVD_NEW_ARRAY(arena, struct evd_link_suggestion, MOST_SUGGESTIONS);
@@ -114,6 +93,72 @@ static void suggestions_read(struct evd_call *call) {
     }
 }
 
+struct search {
+    struct evd_scan scan;
+    size_t most_records;
+    bool is_for_extraction; /* only records that have reached a form count */
+};
+
+static void search_records(struct evd_call *call, const struct evd_workflow *workflow, struct search search) {
+    struct evd_link_suggestion_list *list = call->state;
+    struct evd_arena *arena = &call->parts.arenas[0];
+    evd_arena_reset(arena);
+    arena->cap_bytes = EVD_LIMIT_IMPORT_ARENA_BYTES;
+    struct evd_buffer found;
+    evd_buffer_init(&found, arena, EVD_KIB);
+    struct evd_walk walk = {0};
+    size_t read = 0, count;
+    search.scan.limit = PAGE_RECORDS;
+    do {
+        struct evd_reader_scope scope = evd_reader_scope_begin(call);
+        const struct evd_study *const *studies;
+        count = evd_walk_read(call, &walk, search.scan, &studies);
+        for (size_t i = 0; i < count; i++) {
+            struct evd_arena *scratch = evd_call_arena(call);
+            if (!search.is_for_extraction)
+                add_mentions(studies[i], evd_position_facts_of(workflow, studies[i], scratch).excluded_by.count > 0,
+                             &found);
+            else if (evd_link_is_offered(call->membership, workflow, studies[i], scratch))
+                add_mentions(studies[i], false, &found);
+        }
+        if (count > 0) evd_walk_pass(&walk, &search.scan, studies[count - 1]);
+        evd_reader_scope_end(call, &scope);
+        read += count;
+    } while (count == PAGE_RECORDS && read < search.most_records);
+    list->is_partial = count == PAGE_RECORDS;
+    group_mentions(call, &found);
+}
+
+static void suggestions_read(struct evd_call *call) {
+    const struct evd_workflow *workflow = evd_workflow_read(call);
+    (void)EVD_CALL_STATE(call, evd_link_suggestion_list);
+    /* The runtime checks the role only after this hook. */
+    if (!evd_authority_has(call->membership, call->command->needs)) return;
+    evd_reader_begin_long(call);
+    search_records(call, workflow, (struct search){.scan.index = EVD_INDEX_studies, .most_records = SIZE_MAX});
+}
+
+static void offers_read(struct evd_call *call) {
+    const struct evd_workflow *workflow = evd_workflow_read(call);
+    (void)EVD_CALL_STATE(call, evd_link_suggestion_list);
+    bool has_form = false, needs_inclusion = true;
+    for (const struct evd_stage_rules *rules = workflow->stages; rules < workflow->stages + workflow->count; rules++) {
+        if (evd_uuid_is_nil(rules->settings->form)) continue;
+        has_form = true;
+        needs_inclusion &= rules->required != NULL;
+    }
+    if (!has_form || !evd_authority_has(call->membership, call->command->needs)) return;
+    const struct evd_value included = {
+        .kind = EVD_VALUE_TEXT,
+        .text = evd_name_text(&evd_names_screening_result, evd_name_of(EVD_SCREENING_INCLUDED))};
+    struct evd_scan scan = {.index = EVD_INDEX_all_studies};
+    if (needs_inclusion)
+        scan = (struct evd_scan){.index = EVD_INDEX_screened_studies, .equal = &included, .equal_count = 1};
+    scan.descending = true;
+    search_records(call, workflow,
+                   (struct search){.scan = scan, .most_records = MOST_OFFER_RECORDS, .is_for_extraction = true});
+}
+
 static void suggestions_derive(struct evd_call *call) {
     evd_call_receipt(call, &evd_type_link_suggestion_list, call->state);
 }
@@ -122,6 +167,13 @@ const struct evd_command evd_command_list_link_suggestions = {
     EVD_VIEW("ListLinkSuggestions", "/v1/projects/{project}/link-suggestions", EVD_CAN_ADMINISTER),
     .answer = &evd_type_link_suggestion_list,
     .read = suggestions_read,
+    .derive = suggestions_derive,
+};
+
+const struct evd_command evd_command_list_link_offers = {
+    EVD_VIEW("ListLinkOffers", "/v1/projects/{project}/link-offers", EVD_CAN_READ),
+    .answer = &evd_type_link_suggestion_list,
+    .read = offers_read,
     .derive = suggestions_derive,
 };
 

@@ -11,6 +11,7 @@
 #include "evidenced/records/json.h"
 
 #include <assert.h>
+#include <string.h>
 
 enum { MAX_PARTS = 200, MAX_REPEAT_WARNINGS = 8, EXPECTED_SOURCES = 64 };
 
@@ -201,6 +202,9 @@ void evd_tally_warn(struct evd_flow_tally *tally, struct evd_flow_concern concer
         (struct evd_flow_warning_key){.kind = concern.kind,
                                       .cause = concern.cause,
                                       .subjects = evd_uuid_derive("flowWarning", parts, EVD_COUNT_OF(parts))};
+    struct evd_flow_warning_key *key = &tally->warning_keys[tally->warning_count];
+    const struct evd_text old = evd_text_cut(concern.old_sentence, sizeof key->old_sentence - 1);
+    if (old.size_bytes > 0) memcpy(key->old_sentence, old.bytes, old.size_bytes);
     tally->warnings[tally->warning_count++] = sentence;
 }
 
@@ -209,15 +213,18 @@ static void add_file(struct evd_flow_tally *tally, struct source *source, const 
     if (evd_uuid_map_get(&tally->files, import->report->file_digest) == NULL) {
         evd_uuid_map_put(&tally->files, import->report->file_digest, source);
     } else if (tally->warning_count < MAX_REPEAT_WARNINGS) {
+        struct evd_text name = source->name.size_bytes == 0 ? no_label : source->name;
+        const char *const advice = "repeats an earlier file, so its records are counted twice. Undo it, or give it the "
+                                   "source type \"update\".";
         char id[EVD_UUID_TEXT_BYTES + 1];
         evd_uuid_format(import->base.id, id);
-        struct evd_text name = source->name.size_bytes == 0 ? no_label : source->name;
-        evd_tally_warn(tally, (struct evd_flow_concern){.cause = "repeatedFile", .subject = import->base.id},
-                       evd_text_print(tally->arena,
-                                      "Import %s (" EVD_TEXT_FMT
-                                      ") repeats an earlier file, so its records are counted "
-                                      "twice. Undo it, or give it the source type \"update\".",
-                                      id, EVD_TEXT_ARG(name)));
+        const struct evd_flow_concern concern = {
+            .cause = "repeatedFile",
+            .subject = import->base.id,
+            .old_sentence =
+                evd_text_print(tally->arena, "Import %s (" EVD_TEXT_FMT ") %s", id, EVD_TEXT_ARG(name), advice)};
+        evd_tally_warn(tally, concern,
+                       evd_text_print(tally->arena, "The import “" EVD_TEXT_FMT "” %s", EVD_TEXT_ARG(name), advice));
     }
 }
 

@@ -119,6 +119,7 @@ struct evd_flow_concern {
     const char *cause;
     evd_uuid subject;
     int64_t numbers[4];
+    struct evd_text old_sentence;
 };
 
 void evd_tally_warn(struct evd_flow_tally *tally, struct evd_flow_concern concern, struct evd_text sentence);

@@ -35,6 +35,20 @@ bool evd_link_reaches_form(const struct evd_workflow *workflow, const struct evd
     return false;
 }
 
+bool evd_link_is_offered(const struct evd_membership *viewer, const struct evd_workflow *workflow,
+                         const struct evd_study *study, struct evd_arena *arena) {
+    const struct evd_position_facts facts = evd_position_facts_of(workflow, study, arena);
+    for (const struct evd_stage_rules *rules = workflow->stages; rules < workflow->stages + workflow->count; rules++) {
+        if (evd_uuid_is_nil(rules->settings->form)) continue;
+        const bool is_excluded_here =
+            evd_outcomes_are_visible(viewer) &&
+            evd_position_in_stage_form(workflow, rules, &facts, arena) == EVD_POSITION_EXCLUDED;
+        if (!is_excluded_here && evd_position_counts(evd_position_in_stage(workflow, rules, &facts, arena)))
+            return true;
+    }
+    return false;
+}
+
 static bool has_gold_as_main(const struct evd_membership *viewer, const struct evd_workflow *workflow,
                              struct evd_link_end end, evd_uuid form, struct evd_arena *arena) {
     if (!evd_uuids_contain(end.finalised, form) || !evd_form_work_is_visible(viewer, workflow, end.study, form))

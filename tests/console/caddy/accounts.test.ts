@@ -6,7 +6,7 @@ import type { Page } from 'playwright-core';
 import { Daemon } from '../../http/support/daemon.js';
 import { ctl, dataOf } from '../../http/support/integrity.js';
 import { stop } from '../../http/support/upgrade.js';
-import { audit, click, faults, launch, sees, skip as noBrowser, visit } from '../browser.js';
+import { audit, click, clickMore, faults, launch, sees, skip as noBrowser, visit } from '../browser.js';
 import { fillCredentials } from '../joining.js';
 import { startProxy } from './proxy.js';
 
@@ -53,7 +53,7 @@ async function invite(lead: Page): Promise<string> {
 
 async function idOfBen(page: Page): Promise<string> {
   await click(page, 'Ben');
-  return page.getByText('may ask for that id').locator('code').innerText();
+  return (await page.locator('details', { hasText: 'may ask for that id' }).locator('code').textContent())!;
 }
 
 async function signIn(page: Page, password?: string): Promise<void> {
@@ -105,7 +105,7 @@ test(
     await sees(phone, 'the password is wrong');
 
     await click(ada, 'Server');
-    await click(ada.getByRole('listitem').filter({ hasText: 'Ben' }), 'Recovery link');
+    await clickMore(ada.getByRole('listitem').filter({ hasText: 'Ben' }), 'Recovery link');
     await phone.goto(await ada.getByLabel('Recovery link for Ben').inputValue());
     await click(phone, 'Sign in as Ben');
     await click(phone, 'Choose a new password');

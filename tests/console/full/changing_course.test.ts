@@ -8,7 +8,7 @@ import { approve } from '../../http/support/gold.js';
 import { Review } from '../../http/support/review.js';
 import { body, Screening } from '../../http/support/screening.js';
 import { verified } from '../../http/support/upgrade.js';
-import { audit, click, sees, textbox, visit } from '../browser.js';
+import { audit, click, clickMore, sees, textbox, visit } from '../browser.js';
 import { voteByKeys } from '../keyboard.js';
 import { daemon, open, setUpStories, story } from '../stories.js';
 import { followTodo, todoKinds, type Remedies } from '../todo.js';
@@ -143,7 +143,7 @@ story('criteria change twice and a colleague leaves, and the numbers are those o
   await visit(lead, 'Team');
   const members: { investigatorId: string }[] = (await body(review.admin.get(`${review.path}/members`))).items;
   const name = `Unnamed member ${members.findIndex(({ investigatorId }) => investigatorId === ada.id) + 1}`;
-  await click(lead.getByRole('listitem').filter({ hasText: name }), 'Leaves the review');
+  await clickMore(lead.getByRole('listitem').filter({ hasText: name }), 'Leaves the review');
   await sees(lead, '4 votes, 2 completed forms');
   await sees(lead, '1 unfinished form');
   await audit(lead, 'leaving');

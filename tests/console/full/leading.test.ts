@@ -3,7 +3,19 @@ import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
 import { Review } from '../../http/support/review.js';
 import { body, Screening } from '../../http/support/screening.js';
-import { attach, audit, card, click, download, MARKUP, sees, visit, saveStage, visitStage } from '../browser.js';
+import {
+  attach,
+  audit,
+  card,
+  click,
+  clickMore,
+  download,
+  MARKUP,
+  sees,
+  visit,
+  saveStage,
+  visitStage,
+} from '../browser.js';
 import { daemon, open, setUpStories, story } from '../stories.js';
 
 setUpStories();
@@ -132,10 +144,10 @@ story('a lead runs a screening stage: a merge conflict, retrieval, a batch and a
   await page.getByLabel('Name of the stage').fill('Full text');
   await click(page, 'Add the stage');
   await page.getByRole('heading', { name: 'Full text', level: 1 }).waitFor();
-  await visit(page, 'Retrieval');
+  await visit(page, 'Full texts');
   await Promise.all([
     page.waitForResponse('**/retrieval'),
-    page.getByRole('group', { name: 'Full text of Shifts' }).getByText('Not retrieved').click(),
+    clickMore(page.getByRole('listitem').filter({ hasText: 'Shifts' }), 'Mark as not retrieved'),
   ]);
   assert.equal((await body(admin.get(`${review.path}/studies/${shifts}`))).retrieval, 'notRetrieved');
   await audit(page, 'leading-retrieval');

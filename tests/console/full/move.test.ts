@@ -8,7 +8,7 @@ import { ctl } from '../../http/support/integrity.js';
 import { Review } from '../../http/support/review.js';
 import { body, Screening } from '../../http/support/screening.js';
 import { Tab } from '../../http/support/tab.js';
-import { audit, card, click, faults, launch, MARKUP, newProfile, sees, skip, textbox } from '../browser.js';
+import { audit, card, click, clickMore, faults, launch, MARKUP, newProfile, sees, skip, textbox } from '../browser.js';
 import { fillCredentials } from '../joining.js';
 
 async function named(person: Caller, name: string): Promise<Caller> {
@@ -47,7 +47,7 @@ test('after a move, everybody continues their own work and nobody votes twice', 
   await sees(ada, 'Who is the link for?');
   assert.equal(await ada.getByRole('button', { name: 'Create a link' }).count(), 0);
   assert.deepEqual(
-    await row('linked by the operator').getByRole('button').allInnerTexts(),
+    await row('linked by the operator').locator('.popup button').allTextContents(),
     ['Change roles'],
     'her own row',
   );
@@ -63,7 +63,7 @@ test('after a move, everybody continues their own work and nobody votes twice', 
   const dee = await named(new Caller(server), 'Dee');
   ctl(['member', 'set', dee.id, 'observer', ...inProject]);
   await ada.reload();
-  await click(row('Dee'), 'Change roles');
+  await clickMore(row('Dee'), 'Change roles');
   await row('Dee').getByLabel('Reviewer', { exact: true }).check();
   await ada.getByRole('button', { name: 'Save roles' }).click();
   await sees(ada.getByRole('alertdialog'), 'votes would count twice');

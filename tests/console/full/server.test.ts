@@ -10,7 +10,7 @@ import { ctl, dataOf } from '../../http/support/integrity.js';
 import { Review } from '../../http/support/review.js';
 import { body } from '../../http/support/screening.js';
 import { onMongoDB } from '../../http/support/upgrade.js';
-import { audit, click, faults, launch, MARKUP, newProfile, sees, skip } from '../browser.js';
+import { audit, click, clickMore, faults, launch, MARKUP, newProfile, sees, skip } from '../browser.js';
 
 test('a colleague uses a token, is signed out, returns by a recovery link and is disabled', { skip }, async (t) => {
   const daemon = await Daemon.start({ 'console-directory': 'web/dist', 'sign-in-url': 'loopback' }),
@@ -58,11 +58,11 @@ test('a colleague uses a token, is signed out, returns by a recovery link and is
 
   await click(ada, 'Server');
   const row = ada.getByRole('listitem').filter({ hasText: 'Ben' });
-  await click(row, 'Disallow new projects');
-  await sees(row, /^Allow new projects/);
-  await click(row, 'Sign out');
+  await clickMore(row, 'Disallow new projects');
+  await row.getByText(/^Allow new projects/).waitFor({ state: 'attached' });
+  await clickMore(row, 'Sign out');
   await sees(row, 'Signed out');
-  await click(row, 'Recovery link');
+  await clickMore(row, 'Recovery link');
   const laptop = await newProfile(browser);
   await laptop.goto(await ada.getByLabel('Recovery link for Ben').inputValue());
   await audit(ada, 'server');
@@ -70,7 +70,7 @@ test('a colleague uses a token, is signed out, returns by a recovery link and is
   await sees(laptop, 'made a recovery link for your account');
   await sees(laptop, 'Asthma');
 
-  await click(row, 'Disable');
+  await clickMore(row, 'Disable');
   await sees(row, 'No access since');
   await click(laptop, 'Asthma');
   await sees(laptop, 'You were signed out');
@@ -78,11 +78,11 @@ test('a colleague uses a token, is signed out, returns by a recovery link and is
     external = ada.getByRole('listitem').filter({ hasText: 'Cy' });
   await cy.ask('PUT', '/v1/me', { body: { name: 'Cy' } });
   await ada.reload();
-  await click(external, 'Disable');
+  await clickMore(external, 'Disable');
   await sees(external, 'No access since');
   await laptop.goto(`${daemon.api}/app/#/?token=${cy.token}`);
   await sees(laptop, 'This account is disabled');
-  await click(external, 'Enable');
+  await clickMore(external, 'Enable');
   await sees(external, 'From an identity provider');
   await audit(ada, 'server-disabled');
   assert.deepEqual(faults, []);

@@ -8,6 +8,7 @@ import {
   audit,
   card,
   click,
+  clickMore,
   leadTeam,
   download,
   faults,
@@ -91,7 +92,7 @@ async function inviteReviewers() {
     await click(page, 'Join the project');
     await sees(page, 'Nothing waits for you');
   }
-  await click(ada.getByRole('listitem').filter({ hasText: 'Administrator' }), 'Change roles');
+  await clickMore(ada.getByRole('listitem').filter({ hasText: 'Administrator' }), 'Change roles');
   await question(ada, 'Roles of ada').getByLabel('Reconciler').check();
   await audit(ada, 'team');
   await click(ada, 'Save roles');

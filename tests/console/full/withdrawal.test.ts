@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { Review } from '../../http/support/review.js';
 import { body, Screening } from '../../http/support/screening.js';
-import { audit, click, sees } from '../browser.js';
+import { audit, click, clickMore, sees } from '../browser.js';
 import { daemon, open, setUpStories, story } from '../stories.js';
 
 setUpStories();
@@ -18,7 +18,7 @@ story('the checks lead to a second account, whose work the lead withdraws', asyn
   await click(page, 'Open the team');
   await sees(page, 'More than one member is named');
   await audit(page, 'team-namesakes');
-  await click(page.getByRole('listitem').filter({ hasText: /ada ross/ }), 'Withdraw work');
+  await clickMore(page.getByRole('listitem').filter({ hasText: /ada ross/ }), 'Withdraw work');
   await sees(page, '3 votes will be withdrawn.');
   await audit(page, 'withdraw-work');
   await page.getByLabel('Reason').fill('Second account');

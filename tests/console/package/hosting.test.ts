@@ -7,6 +7,7 @@ import {
   attach,
   card,
   click,
+  clickMore,
   leadTeam,
   faults,
   launch,
@@ -134,7 +135,7 @@ test('three people join and vote', { skip }, async () => {
   // The lead decides to review after all.
   await visit(ada, 'Overview');
   await click(ada, 'add the Reviewer role');
-  await click(ada, 'Change roles');
+  await clickMore(ada, 'Change roles');
   await question(ada, 'Roles of Ada').getByLabel('Reviewer', { exact: true }).check();
   await click(ada, 'Save roles');
   await question(ada, 'Roles of Ada').waitFor({ state: 'detached' });

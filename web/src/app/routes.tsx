@@ -8,6 +8,7 @@ import { ScreenListPage } from '../pages/screening/list-page';
 import { FirstVotesPage, MyVotesPage } from '../pages/screening/my-votes';
 import { managing, reporting, reviewing } from './bundles/lazy';
 import type { MenuEntry, Need, Roles } from './menu-model';
+import { movedTo } from './moved-to';
 import { StageLinks } from './stage-links';
 
 const AnalysesPage = reporting('AnalysesPage');
@@ -64,36 +65,25 @@ export const MENU: MenuEntry[] = [
         page: reviewing('StudiesPage'),
         below: [
           { path: 'studies/:study', page: reviewing('StudyPage') },
+          { path: 'included', page: reviewing('IncludedRedirect') },
           { path: 'screen-list/:stage', page: ScreenListPage },
         ],
       },
       { name: 'Import', icon: 'upload', path: 'import', page: managing('ImportPage'), roles: ADMIN },
-      { name: 'Duplicates', icon: 'duplicates', path: 'duplicates', page: managing('DuplicatesPage'), roles: ADMIN },
-      { name: 'Full texts', icon: 'paper', path: 'full-texts', page: managing('FullTextsPage') },
       {
-        name: 'Included',
-        icon: 'check',
-        path: 'included',
-        page: reviewing('IncludedPage'),
-        roles: UNBLINDED,
-        isRare: true,
-      },
-      {
-        name: 'Retrieval',
-        icon: 'search',
-        path: 'retrieval',
-        page: reporting('RetrievalPage'),
-        roles: UNBLINDED,
-        isRare: true,
-        isNeeded: ({ hasRole }) => hasRole('admin', 'reviewer'),
-      },
-      {
-        name: 'Reports of one study',
-        icon: 'link',
-        path: 'links',
-        page: reporting('LinkSuggestionsPage'),
+        name: 'Duplicates',
+        icon: 'duplicates',
+        path: 'duplicates',
+        page: managing('DuplicatesPage'),
         roles: ADMIN,
-        isRare: true,
+        below: [{ path: 'links', page: movedTo('duplicates?show=reports') }],
+      },
+      {
+        name: 'Full texts',
+        icon: 'paper',
+        path: 'full-texts',
+        page: managing('FullTextsPage'),
+        below: [{ path: 'retrieval', page: movedTo('full-texts') }],
       },
       {
         name: 'Retractions',

@@ -104,4 +104,5 @@ export const AUDIT_LABELS: Record<string, string | null> = {
   LoadProject: 'Loaded the project from a complete copy',
   ReportMissingFiles: 'Could not import a file',
   DismissMissingFiles: 'Dismissed a file that was not imported',
+  RemindMember: 'Reminded a colleague of open work',
 };

@@ -15,6 +15,13 @@ struct evd_outcome evd_link_admit(const struct evd_study *report, const struct e
 /** Would the record be extracted in some stage if it were not linked? */
 bool evd_link_reaches_form(const struct evd_workflow *workflow, const struct evd_study *study, struct evd_arena *arena);
 
+/**
+ * Has the record, linked or not, reached a stage with a form? One that this stage's own screening excluded has not,
+ * unless that outcome is hidden from the viewer.
+ */
+bool evd_link_is_offered(const struct evd_membership *viewer, const struct evd_workflow *workflow,
+                         const struct evd_study *study, struct evd_arena *arena);
+
 struct evd_link_end {
     const struct evd_study *study;
     struct evd_uuids finalised; /* the forms whose final answers it has */

@@ -21,6 +21,7 @@ void evd_check_flow(struct evd_checks *checks, const struct evd_flow *flow) {
         struct evd_checklist_case observed = {.kind = EVD_CHECKLIST_FLOW_WARNING,
                                               .cause = key->cause,
                                               .subjects = key->subjects,
+                                              .old_detail = evd_text_from(key->old_sentence),
                                               .detail = flow->warnings.items[i]};
         if (key->kind == EVD_WARNS_OF_UPDATE) observed.kind = EVD_CHECKLIST_PREVIOUS_CHANGED;
         evd_checklist_add(checks->checklist, observed);

@@ -13,8 +13,6 @@ export { CheckDocumentPage } from '../../pages/manuscript/check-document-page';
 export { ManuscriptPage } from '../../pages/manuscript/manuscript-page';
 export { PrismaStepsPage } from '../../pages/prisma/prisma-steps';
 export { PrismaPage } from '../../pages/prisma/reports';
-export { RetrievalPage } from '../../pages/prisma/retrieval';
-export { LinkSuggestionsPage } from '../../pages/prisma/suggestions-page';
 export { ChangesPage } from '../../pages/versions/changes/changes-page';
 export { CorrectionPage } from '../../pages/versions/changes/correction-page';
 export { SaveVersionPage } from '../../pages/versions/save-page';

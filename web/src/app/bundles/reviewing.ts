@@ -14,5 +14,6 @@ export { RequestChangePage } from '../../pages/inbox/request-change';
 export { ProtocolPage } from '../../pages/protocol/protocol-page';
 export { ConflictPage } from '../../pages/screening/conflict-page';
 export { ConflictsPage } from '../../pages/screening/conflicts-page';
-export { IncludedPage, StudiesPage } from '../../pages/studies/studies-page';
+export { IncludedRedirect } from '../../pages/studies/included-redirect';
+export { StudiesPage } from '../../pages/studies/studies-page';
 export { StudyPage } from '../../pages/studies/study-page';

@@ -1,10 +1,11 @@
 // What a PDF's first pages say about its study, and which study they establish. Pure.
 import type { Schemas } from '@evidenced/client';
+import { withoutMarkup } from '../../rules/markup';
 
 /** `title` is from the metadata. `size` is the height of the letters. */
 export type FirstPages = { title?: string; pages: { text: string; size: number }[][] };
 /** `opening` is the top of the first page, where a paper has its own title and not yet those that it cites. */
-export type Clues = { dois: string[]; titles: string[]; opening: string };
+export type Clues = { dois: string[]; titles: string[]; opening: string; texts: string[] };
 
 const MAX_DOIS = 8;
 const MAX_DOI_LENGTH = 100;
@@ -12,6 +13,8 @@ const HEADINGS_PER_PAGE = 2;
 const TITLE_LENGTH = { min: 8, max: 400 };
 const OPENING_LENGTH = 600;
 const MIN_CONFIRMING_LENGTH = 20;
+/** A scan may carry a library's stamp, which is shorter. */
+const MIN_PAGE_LETTERS = 300;
 
 /** A DOI at the end of a line may continue on the next, so it gives two candidates. */
 function doisIn(text: string): string[] {
@@ -45,6 +48,7 @@ export function cluesOf({ title = '', pages }: FirstPages): Clues {
     dois: [...new Set(texts.flatMap(doisIn))].filter((doi) => /^[ -~]+$/.test(doi)).slice(0, MAX_DOIS),
     titles: [...new Set(titles)],
     opening: texts[0]?.slice(0, OPENING_LENGTH) ?? '',
+    texts,
   };
 }
 
@@ -55,6 +59,14 @@ const keyOf = (text: string) =>
     .replace(/[^\p{L}\p{N}]/gu, '');
 
 export type Candidate = Schemas['FileCandidate'];
+type Reference = Pick<Candidate, 'id' | 'title'> & { doi?: string | null };
+
+const titleKeyOf = ({ title }: Reference) => keyOf(withoutMarkup(title ?? ''));
+
+function hasTitle(text: string, study: Reference): boolean {
+  const key = titleKeyOf(study);
+  return key.length >= MIN_CONFIRMING_LENGTH && keyOf(text).includes(key);
+}
 
 /**
  * `byDoi` and `byTitle` are the studies that have one of the clues. There is a `match` only if one study has both, or
@@ -63,15 +75,30 @@ export type Candidate = Schemas['FileCandidate'];
 export function weigh(clues: Clues, byDoi: Candidate[], byTitle: Candidate[]) {
   const candidates = [...new Map([...byTitle, ...byDoi].map((study) => [study.id, study])).values()];
   const isIn = (studies: Candidate[], study: Candidate) => studies.some(({ id }) => id === study.id);
-  const opensWithTitle = (study: Candidate) => {
-    const key = keyOf(study.title ?? '');
-    return key.length >= MIN_CONFIRMING_LENGTH && keyOf(clues.opening).includes(key);
-  };
   const both = candidates.filter(
-    (study) => isIn(byDoi, study) && (byTitle.length > 0 ? isIn(byTitle, study) : opensWithTitle(study)),
+    (study) => isIn(byDoi, study) && (byTitle.length > 0 ? isIn(byTitle, study) : hasTitle(clues.opening, study)),
   );
   if (both.length === 1) return { candidates, match: both[0], matchedBy: 'doi' as const };
   if (candidates.length === 1 && byTitle.length > 0)
     return { candidates, match: candidates[0], matchedBy: 'title' as const };
   return { candidates };
+}
+
+export type Weighed = ReturnType<typeof weigh>;
+
+/** False if the paper opens with the study's title, and if there is nothing to compare: a scan, or a bare label. */
+export function needsWeighing(clues: Clues, study: Reference): boolean {
+  const isScan = clues.texts.every((text) => keyOf(text).length < MIN_PAGE_LETTERS);
+  const isLabel = !study.doi && titleKeyOf(study).length < MIN_CONFIRMING_LENGTH;
+  return !isScan && !isLabel && ![clues.opening, ...clues.titles].some((text) => hasTitle(text, study));
+}
+
+/** `isMentioned`: the first pages have the study's title or DOI, perhaps as a citation. `other` is the study that they establish. */
+export type Doubt = { isMentioned: boolean; other?: Candidate };
+
+/** Why the paper may not be this study's, if it `needsWeighing`. */
+export function doubtOf(clues: Clues, study: Reference, { candidates, match }: Weighed): Doubt | undefined {
+  const isMentioned = candidates.some(({ id }) => id === study.id) || clues.texts.some((text) => hasTitle(text, study));
+  const other = match?.id === study.id ? undefined : match;
+  return other || !isMentioned ? { isMentioned, other } : undefined;
 }

@@ -1,23 +1,12 @@
-import type { Schemas } from '@evidenced/client';
-import { useProject } from '../../api/context';
-import { Button } from '../../ui/controls';
 import { Card, Loaded } from '../../ui/layout';
 import { AttachButton } from './attach-button';
-import { DownloadFile } from './download-file';
-import { sizeText, useCanAttach, useFiles } from './transfer';
-
-function deletionQuestion(file: Schemas['FileView'], files: Schemas['FileView'][]): string {
-  const isLastReport = file.kind === 'report' && files.filter(({ kind }) => kind === 'report').length === 1;
-  const question = `Delete “${file.name}” for everyone? This cannot be undone.`;
-  return isLastReport
-    ? `${question} If the right full text cannot be found, choose “Not retrieved” under Retrieval, so that PRISMA counts it.`
-    : question;
-}
+import { FileRow } from './file-row';
+import { useCanAttach, useFiles } from './transfer';
 
 export function FilesCard({ study }: { study: string }) {
-  const { api, archived } = useProject();
   const files = useFiles(study);
   const canAttach = useCanAttach();
+  const reports = files.value?.items.filter(({ kind }) => kind === 'report') ?? [];
   return (
     <Card title="Files">
       <Loaded from={files}>
@@ -27,24 +16,12 @@ export function FilesCard({ study }: { study: string }) {
           ) : (
             <ul class="list">
               {items.map((file) => (
-                <li key={file.id} class="row tight">
-                  <div class="grow">
-                    <p>{file.name}</p>
-                    <small>
-                      {file.kind === 'report' ? 'Full text' : 'Supplement'} · {sizeText(file.sizeBytes)}
-                    </small>
-                  </div>
-                  <DownloadFile file={file} />
-                  {file.canDelete && !archived && (
-                    <Button
-                      kind="quiet"
-                      confirm={deletionQuestion(file, items)}
-                      onClick={() => api.delete('/files/{file}', { file: file.id })}
-                    >
-                      Delete
-                    </Button>
-                  )}
-                </li>
+                <FileRow
+                  key={file.id}
+                  study={study}
+                  file={file}
+                  isLastReport={file.kind === 'report' && reports.length === 1}
+                />
               ))}
             </ul>
           )

@@ -13,6 +13,8 @@ export function useCanAttach(): boolean {
   return !archived && hasRole('reviewer', 'admin');
 }
 
+export const isPdf = (file: Schemas['FileView']): boolean => file.mediaType === 'application/pdf';
+
 export function sizeText(bytes: number): string {
   const power = Math.min(Math.max(Math.floor(Math.log2(bytes || 1) / 10), 1), 3);
   return `${Math.ceil((10 * bytes) / 1024 ** power) / 10} ${['KiB', 'MiB', 'GiB'][power - 1]}`;

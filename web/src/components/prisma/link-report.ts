@@ -1,3 +1,4 @@
+import type { Schemas } from '@evidenced/client';
 import { problemOf, type ProjectApi } from '../../api/project-api';
 import { isUpgradePending, RELEASE_LEVEL } from '../../api/upgrade';
 import { askToConfirm } from '../../ui/dialog';
@@ -30,4 +31,17 @@ export async function linkReport(api: ProjectApi, link: Link): Promise<Link | un
   const reversed = { study: link.mainReportId, mainReportId: link.study };
   await send(api, reversed);
   return reversed;
+}
+
+/** Links every report to `main`, unless the user declines a question on the way. */
+export async function linkAll(api: ProjectApi, reports: Schemas['StudyReport'][], main: Schemas['StudyReport']) {
+  // The chosen report leads its own group first, so that the other groups can join it.
+  const groups = new Set([main, ...reports].map((report) => report.mainReportId ?? report.id));
+  groups.delete(main.id);
+  let mainReportId = main.id;
+  for (const study of groups) {
+    const made = await linkReport(api, { study, mainReportId });
+    if (!made) return;
+    mainReportId = made.mainReportId;
+  }
 }

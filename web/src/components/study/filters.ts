@@ -43,6 +43,15 @@ export const queryOf = (filters: Filters): Query => ({
 /** The stage whose inclusions are the review's included studies. `stages` are in workflow order. */
 export const lastScreening = (stages: Stage[]): Stage | undefined => stages.filter((stage) => stage.profileId).at(-1);
 
+/** The review's included studies. Without screening, those are all. */
+export function includedFilters(stages: Stage[]): Filters {
+  const stage = lastScreening(stages);
+  return stage ? { stage: stage.id, outcome: 'Included' } : {};
+}
+
+export const showsIncluded = (filters: Filters, stages: Stage[]): boolean =>
+  filters['outcome'] === 'Included' && filters['stage'] === lastScreening(stages)?.id;
+
 export const RESULTS: Record<Schemas['ScreeningResult'], string> = {
   Included: 'Included',
   Excluded: 'Excluded',

@@ -1,6 +1,8 @@
-import type { Schemas } from '@evidenced/client';
 import { useLayoutEffect, useState } from 'preact/hooks';
+import { cluesOf } from '../full-texts/clues';
+import { DoubtNote } from '../full-texts/doubt-note';
 import { DownloadFile } from '../full-texts/download-file';
+import { isPdf } from '../full-texts/transfer';
 import type { Matcher } from '../../ui/highlighted';
 import { Icon } from '../../ui/icon';
 import { Loaded, Note } from '../../ui/layout';
@@ -17,8 +19,6 @@ type Props = {
   /** Called when the user has recorded that the full text cannot be retrieved. */
   onNotRetrieved?: () => void;
 };
-
-const isPdf = (file: Schemas['FileView']) => file.mediaType === 'application/pdf';
 
 function labelOf({ name, kind, linkedTitle }: ReadableFile): string {
   const label = kind === 'report' ? name : `${name} (supplement)`;
@@ -41,7 +41,7 @@ export function FullText({ study, matcher, withLinked = false, onNotRetrieved }:
   const items = files.value ?? [];
   const reports = items.filter(({ kind, linkedTitle }) => kind === 'report' && linkedTitle === undefined);
   const wanted = items.find(({ sha256 }) => sha256 === chosen?.sha256);
-  const file = wanted ?? items.find(isPdf) ?? items[0];
+  const file = wanted ?? items.find((item) => isPdf(item) && item.check !== 'flagged') ?? items.find(isPdf) ?? items[0];
   const subject = items.some(({ linkedTitle }) => linkedTitle !== undefined) ? 'report' : 'study';
   const remedies = (reason: string) => (
     <NoFullText
@@ -91,6 +91,14 @@ export function FullText({ study, matcher, withLinked = false, onNotRetrieved }:
               toolsSlot={toolsSlot}
               matcher={matcher}
               passage={wanted && chosen?.passage}
+              footer={(readPages) => (
+                <DoubtNote
+                  study={file.linkedTitle === undefined ? study : file.studyId}
+                  file={file}
+                  read={() => readPages().then(cluesOf)}
+                  onReplaced={(sha256) => setChosen({ sha256 })}
+                />
+              )}
               whenUnreadable={
                 reports.length === 1 && reports[0] === file && remedies(`The ${subject} has no other full text.`)
               }

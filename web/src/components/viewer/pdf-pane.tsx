@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { createPortal } from 'preact/compat';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { useProject } from '../../api/context';
+import type { FirstPages } from '../full-texts/clues';
 import { readFile } from '../full-texts/transfer';
 import type { Matcher } from '../../ui/highlighted';
 import { useLoad, useRedraw } from '../../ui/hooks';
@@ -23,20 +24,27 @@ type Props = {
   matcher?: Matcher;
   passage?: ShownPassage;
   whenUnreadable?: ComponentChildren;
+  /** Shown below the open PDF, where it moves no text that the user is selecting. */
+  footer?: (readPages: () => Promise<FirstPages>) => ComponentChildren;
 };
 
 /** Shows one PDF for as long as it is mounted, and scrolls to `passage` whenever that changes. */
-export function PdfPane({ file, toolsSlot, matcher, passage, whenUnreadable }: Props) {
+export function PdfPane({ file, toolsSlot, matcher, passage, whenUnreadable, footer }: Props) {
   const { api } = useProject();
   const container = useRef<HTMLDivElement>(null);
   const tableSlot = useRef<HTMLDivElement>(null);
   const figureSlot = useRef<HTMLDivElement>(null);
   const panelSlot = useRef<HTMLDivElement>(null);
+  const readPages = useRef<() => Promise<FirstPages>>();
   const onChange = useRedraw();
   const loading = useLoad(async (signal) => {
-    const [{ openPdf, PdfView }, bytes] = await Promise.all([loadPdfBundle(), readFile(api, file, signal)]);
+    const [{ firstPagesOf, openPdf, PdfView }, bytes] = await Promise.all([
+      loadPdfBundle(),
+      readFile(api, file, signal),
+    ]);
     const pdf = await openPdf(bytes, signal);
     signal.throwIfAborted();
+    readPages.current = () => firstPagesOf(pdf);
     const { sha256 } = file;
     return PdfView.open({
       container: container.current!,
@@ -89,6 +97,7 @@ export function PdfPane({ file, toolsSlot, matcher, passage, whenUnreadable }: P
           <div class="pdfViewer" />
         </div>
       </div>
+      {view && footer?.(readPages.current!)}
     </>
   );
 }

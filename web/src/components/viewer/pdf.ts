@@ -3,5 +3,5 @@
 // The viewer's components expect the library to be loaded before them.
 export { openPdf } from './pdf-document';
 export { PdfView } from './pdf-view';
-export { readFirstPages } from './first-pages';
+export { firstPagesOf, readFirstPages } from './first-pages';
 export { stripOf } from './strip';

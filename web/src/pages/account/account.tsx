@@ -66,9 +66,10 @@ export function AccountPage(user: User) {
           change text that somebody typed: if a note, a reason or a saved version of a review names you, your name stays
           there.
         </p>
-        <small>
-          The person who runs this server may ask for that id: <code>{user.me.id}</code>
-        </small>
+        <details>
+          <summary>The person who runs this server may ask for that id</summary>
+          <code>{user.me.id}</code>
+        </details>
         <div class="row">
           <Button
             confirm={`Erase your name and email address?${isSignedInByLink() ? ` This signs you out everywhere. ${LOCK_OUT}` : ''}`}

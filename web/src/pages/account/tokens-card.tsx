@@ -55,9 +55,11 @@ export function TokensCard({ client }: { client: Client }) {
               <p>{token.name}</p>
               <small>
                 {projects.get(token.projectId) ?? 'A former project'}, until {dateTime(token.expiresAt)}
-                <br />
-                Project id: {token.projectId}
               </small>
+              <details>
+                <summary>For scripts</summary>
+                <small>Project id: {token.projectId}</small>
+              </details>
             </div>
             <Badge tone={token.readOnly ? undefined : 'warn'}>{token.readOnly ? 'Read-only' : 'Can write'}</Badge>
             <Button confirm={`Revoke “${token.name}”? Scripts that use it will stop.`} onClick={() => revoke(token.id)}>

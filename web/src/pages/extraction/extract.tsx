@@ -15,6 +15,7 @@ import { SaveStatus } from '../../components/answers/save-status';
 import { CellTools } from '../../components/answers/table/cell-tools';
 import { useAdditions } from '../../components/answers/use-additions';
 import { useForm } from '../../components/answers/use-form';
+import { LinkOfferNote } from '../../components/prisma/link-offer-note';
 import { StudyLink } from '../../components/study/study-link';
 import { Button } from '../../ui/controls';
 import { useAction, useLoad, useNavigate, useRedraw } from '../../ui/hooks';
@@ -158,6 +159,7 @@ function Editor({ stage, study, opened }: Props & { opened: Awaited<ReturnType<t
             </p>
           </Note>
         )}
+        {!mainReport && !archived && <LinkOfferNote study={study} />}
         {!versionId && !archived && !mainReport && <ErrorNote error={opened.claimError} />}
         {isOlder && !opened.additions && (
           <Note>

@@ -1,5 +1,7 @@
 import { useProject } from '../../api/context';
 import { citation } from '../../components/study/study';
+import { RetrievalStatus } from '../../components/prisma/retrieval-status';
+import { StudyFinder } from '../../components/study/study-finder';
 import { StudyLinks } from '../../components/study/study-links';
 import { Download } from '../../ui/controls';
 import { titleOf } from '../../rules/format';
@@ -7,6 +9,7 @@ import { Badge, Card, Page, PagedList } from '../../ui/layout';
 import { useGet } from '../../api/query';
 import { AttachButton } from '../../components/full-texts/attach-button';
 import { FolderCard } from './folder-card';
+import { RetrievalMenu } from './retrieval-menu';
 import { sizeText, useCanAttach } from '../../components/full-texts/transfer';
 
 export function FullTextsPage() {
@@ -56,15 +59,25 @@ export function FullTextsPage() {
               </div>
               {study.retrieval === 'notRetrieved' && <Badge tone="warn">Not retrieved</Badge>}
               {study.retrieval === 'sought' && <Badge>Requested</Badge>}
+              {study.retrieval === 'retrieved' && <Badge tone="good">Retrieved, without a PDF</Badge>}
               {canAttach && (
                 <AttachButton study={study.id} kind="report">
                   Attach a PDF
                 </AttachButton>
               )}
+              {canAttach && <RetrievalMenu study={study} />}
             </>
           )}
         </PagedList>
       </Card>
+      {canAttach && (
+        <details>
+          <summary>Record the retrieval of another study</summary>
+          <Card>
+            <StudyFinder>{({ id }) => <RetrievalStatus study={id} />}</StudyFinder>
+          </Card>
+        </details>
+      )}
     </Page>
   );
 }

@@ -5,6 +5,7 @@ import { titleOf } from '../../rules/format';
 import { Badge, ErrorNote } from '../../ui/layout';
 import { isUnreadablePdf } from '../../components/viewer/unreadable';
 import type { Candidate } from '../../components/full-texts/clues';
+import { doubtText } from '../../components/full-texts/compare';
 import type { Row } from './matching';
 
 type Props = { row: Row; disabled: boolean; onChange: (changes: Partial<Row>) => void };
@@ -14,7 +15,8 @@ const BASES = { path: 'its path', name: 'its name', doi: 'DOI and title', title:
 const labelOf = (study: Candidate) =>
   [titleOf(study), study.authors?.split(';')[0]?.slice(0, 40), study.year].filter(Boolean).join(' · ');
 
-function statusOf({ study, matchedBy, candidates, error }: Row): string {
+function statusOf({ study, matchedBy, candidates, error, doubt }: Row): string {
+  if (study && doubt) return 'May be another paper';
   if (study) return matchedBy ? `Matched by ${BASES[matchedBy]}` : 'Your choice';
   if (isUnreadablePdf(error)) return 'Cannot be read';
   return candidates.length === 0 ? 'No study found' : 'Choose the study';
@@ -26,7 +28,7 @@ export function MatchRow({ row, disabled, onChange }: Props) {
   const { path, study, candidates, isAttached } = row;
   function pick(picked: Candidate) {
     const others = candidates.filter(({ id }) => id !== picked.id);
-    onChange({ study: picked, matchedBy: undefined, candidates: [picked, ...others] });
+    onChange({ study: picked, matchedBy: undefined, doubt: undefined, candidates: [picked, ...others] });
     setFinding(false);
   }
   return (
@@ -36,7 +38,7 @@ export function MatchRow({ row, disabled, onChange }: Props) {
         {isAttached ? (
           <Badge tone="good">Attached</Badge>
         ) : (
-          <Badge tone={study ? 'info' : 'warn'}>{statusOf(row)}</Badge>
+          <Badge tone={study && !row.doubt ? 'info' : 'warn'}>{statusOf(row)}</Badge>
         )}
       </div>
       {isAttached ? (
@@ -47,7 +49,7 @@ export function MatchRow({ row, disabled, onChange }: Props) {
             aria-label={`Study of ${path}`}
             value={study?.id ?? ''}
             onChange={({ currentTarget: { value } }) =>
-              onChange({ study: candidates.find(({ id }) => id === value), matchedBy: undefined })
+              onChange({ study: candidates.find(({ id }) => id === value), matchedBy: undefined, doubt: undefined })
             }
           >
             <option value="">Leave this file out</option>
@@ -68,6 +70,7 @@ export function MatchRow({ row, disabled, onChange }: Props) {
           </button>
         </fieldset>
       )}
+      {study && row.doubt && <small>{doubtText(row.doubt)}</small>}
       <ErrorNote error={row.error} />
       {isFinding && (
         <Dialog title={`The study of ${path}`} onClose={() => setFinding(false)}>

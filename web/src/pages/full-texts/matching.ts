@@ -1,9 +1,9 @@
 // Finds the study of each file in a folder, before anything is uploaded.
 import type { Schemas } from '@evidenced/client';
 import { ok, type ProjectApi } from '../../api/project-api';
-import { loadPdfBundle } from '../../components/viewer/load';
 import { isUnreadablePdf } from '../../components/viewer/unreadable';
-import { cluesOf, weigh, type Candidate, type Clues } from '../../components/full-texts/clues';
+import { doubtOf, needsWeighing, type Candidate, type Clues, type Doubt } from '../../components/full-texts/clues';
+import { readClues, weighAll } from '../../components/full-texts/compare';
 import type { FolderFile } from './folder';
 import { sha256Of } from '../../components/full-texts/transfer';
 
@@ -15,6 +15,8 @@ export type Row = FolderFile & {
   study?: Candidate;
   /** Missing if the user chose the study. */
   matchedBy?: Schemas['FileMatchBasis'];
+  /** Its content does not fit the study that its name matched. */
+  doubt?: Doubt;
   isAttached: boolean;
   /** Why it could not be read or uploaded. */
   error?: unknown;
@@ -41,32 +43,22 @@ async function readEach(job: Job, label: string, rows: Row[], read: (row: Row) =
 const findStudies = async ({ api, signal }: Job, files: Schemas['FileClues'][]) =>
   ok(await api.client.files.match(api.project, files, { signal })).matches;
 
-/** Opens matched files too, so that a damaged one is not attached unnoticed. */
-async function readClues(job: Job, rows: Row[]): Promise<Map<Row, Clues>> {
-  const clues = new Map<Row, Clues>();
+/** Opens matched files too, so that neither a damaged one nor another paper is attached unnoticed. */
+async function matchByContent(job: Job, rows: Row[]) {
+  const papers: { row: Row; clues: Clues; sha256?: string }[] = [];
   await readEach(job, 'Reading the first pages', rows, async (row) => {
-    const { readFirstPages } = await loadPdfBundle();
-    const found = cluesOf(await readFirstPages(new Uint8Array(await row.file.arrayBuffer())));
-    if (row.candidates.length === 0) clues.set(row, found);
+    const clues = await readClues(new Uint8Array(await row.file.arrayBuffer()));
+    const isInDoubt = row.study && row.kind === 'report' && needsWeighing(clues, row.study);
+    if (row.candidates.length === 0 || isInDoubt) papers.push({ row, clues, sha256: row.sha256 });
   });
   for (const row of rows) if (isUnreadablePdf(row.error)) row.study = undefined;
-  return clues;
-}
-
-async function matchByContent(job: Job, clues: Map<Row, Clues>) {
-  const requests = [...clues].map(([{ path, sha256 }, { dois, titles }]) => [
-    ...dois.map((doi) => ({ path, sha256, doi })),
-    ...titles.map((title) => ({ path, sha256, title })),
-  ]);
-  const results = await findStudies(job, requests.flat());
-  for (const [index, [row, found]] of [...clues].entries()) {
-    const own = results.splice(0, requests[index]!.length);
-    const by = (basis: Row['matchedBy']) =>
-      own.flatMap(({ matchedBy, studies }) => (matchedBy === basis ? studies : []));
-    const { candidates, match, matchedBy } = weigh(found, by('doi'), by('title'));
+  const results = await weighAll(job.api, papers, job.signal);
+  for (const [index, { row, clues }] of papers.entries()) {
+    const weighed = results[index]!;
     // A study that has these very bytes was chosen for them earlier.
-    const holder = own.find(({ result }) => result === 'attached')?.studies[0];
-    Object.assign(row, { candidates, study: holder ?? match, matchedBy, isAttached: holder !== undefined });
+    const { candidates, match, matchedBy, holder } = weighed;
+    if (row.study) row.doubt = doubtOf(clues, row.study, weighed);
+    else Object.assign(row, { candidates, study: holder ?? match, matchedBy, isAttached: holder !== undefined });
   }
 }
 
@@ -85,8 +77,7 @@ export async function matchFolder(files: FolderFile[], job: Job): Promise<Row[]>
     Object.assign(rows[index]!, { kind, candidates: studies, study, matchedBy, isAttached: result === 'attached' });
   }
   const pdfs = readable.filter(({ path, isAttached }) => !isAttached && /\.pdf$/i.test(path));
-  const clues = await readClues(job, pdfs);
-  if (clues.size > 0) await matchByContent(job, clues);
-  const rank = (row: Row) => Number(row.study !== undefined) + Number(row.isAttached);
+  await matchByContent(job, pdfs);
+  const rank = (row: Row) => Number(row.study !== undefined && !row.doubt) + Number(row.isAttached);
   return rows.sort((a, b) => rank(a) - rank(b) || a.path.localeCompare(b.path, undefined, { numeric: true }));
 }

@@ -21,6 +21,7 @@ import { FilesInput } from './files-input';
 import { SearchFields, useSearchDetails } from './search-fields';
 import { RepeatQuestion, type Repeat } from './repeat-question';
 import { SearchedSources } from './searched-sources';
+import { UpdateOffer } from './update-offer';
 import { UploadResult, type ReportProps } from './upload-result';
 
 export type UploadProps = {
@@ -324,6 +325,7 @@ export function ImportPage() {
       title="Import"
       lead="Add the results of a search. Records that are already in the project are matched, not added again."
     >
+      <UpdateOffer />
       <Upload
         kind="import"
         send={send}

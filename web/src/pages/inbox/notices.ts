@@ -45,6 +45,8 @@ export function noticeText(notice: Notice, stages: Schemas['StageView'][], resul
   const name = stages.find(({ id, formId, profileId }) => [id, formId, profileId].includes(notice.subjectId))?.name;
   const stage = name && notice.subjectId ? `“${name}”` : 'A stage';
   if (notice.retraction) return { sentence: 'A study of this review has been retracted', path: 'retractions' };
+  if (notice.reminder) return { sentence: notice.message, path: 'overview' };
+  if (notice.flaggedFile) return { sentence: notice.message, path: `studies/${notice.studyId}` };
   if (notice.namesake) return { sentence: notice.message, path: 'team' };
   if (notice.consensus) {
     const subject = notice.consensus.decisionId ? 'the votes' : 'the final answers';

@@ -14,6 +14,7 @@ import { Funnel } from './funnel';
 import { InvitePartner } from './invite-partner';
 import { MainResultCard } from './main-result';
 import { MissingFilesNote } from './missing-files-note';
+import { Reminders } from './reminders';
 import { RestoreNote } from './restore-note';
 import { StuckWork } from './stuck-work';
 import { TeamNotes } from './team-notes';
@@ -92,6 +93,7 @@ function Progress({ overview }: Props) {
       <MissingFilesNote steps={steps} />
       {mayEdit && <StuckWork steps={steps} todo={todo} />}
       {isEmpty ? <Beginning overview={overview} /> : <ResultAndTodo overview={overview} />}
+      {mayEdit && <Reminders steps={steps} />}
       {mayEdit && <TeamNotes steps={steps} />}
       {mayEdit && <BlindingNote steps={steps} />}
     </>

@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import { Button } from '../../ui/controls';
 import { count, dateTime } from '../../rules/format';
 import { Badge } from '../../ui/layout';
+import { MoreMenu } from '../../ui/more-menu';
 import { SecretNote } from '../../components/account/secret-note';
 import { trackedCall } from '../../api/commands';
 
@@ -40,56 +41,56 @@ export function PersonRow({ client, person, isSelf }: Props) {
   const signsInHere = !person.isExternal && !person.disabledAt;
   return (
     <li class="stack">
-      <div>
-        <div class="row">
-          <strong>{name}</strong>
-          {person.disabledAt && <Badge tone="warn">Disabled</Badge>}
-          {person.serverAdministrator && <Badge tone="info">Server administrator</Badge>}
-          {person.canCreateProjects && <Badge tone="good">Can create projects</Badge>}
-        </div>
-        <small>
-          {activityOf(person)} · {person.id}
-        </small>
-      </div>
       <div class="row">
-        {signsInHere && !isSelf && (
-          <>
+        <div class="grow">
+          <div class="row">
+            <strong>{name}</strong>
+            {person.disabledAt && <Badge tone="warn">Disabled</Badge>}
+            {person.serverAdministrator && <Badge tone="info">Server administrator</Badge>}
+            {person.canCreateProjects && <Badge tone="good">Can create projects</Badge>}
+          </div>
+          <small>{activityOf(person)}</small>
+        </div>
+        <MoreMenu of={name}>
+          <Button onClick={() => navigator.clipboard.writeText(person.id)}>Copy the account’s id</Button>
+          {signsInHere && !isSelf && (
+            <>
+              <Button
+                confirm={person.tokens > 0 ? `This revokes the personal tokens of ${name}. Continue?` : undefined}
+                onClick={recover}
+              >
+                Recovery link
+              </Button>
+              <Button confirm={`Sign ${name} out everywhere, and revoke their links and tokens?`} onClick={signOut}>
+                Sign out
+              </Button>
+            </>
+          )}
+          {signsInHere && (
             <Button
-              confirm={person.tokens > 0 ? `This revokes the personal tokens of ${name}. Continue?` : undefined}
-              onClick={recover}
+              onClick={() =>
+                trackedCall(`Change what ${name} may do`, () =>
+                  client.server.setCreator(person.id, !person.canCreateProjects),
+                )
+              }
             >
-              Recovery link
+              {person.canCreateProjects ? 'Disallow new projects' : 'Allow new projects'}
             </Button>
-            <Button confirm={`Sign ${name} out everywhere, and revoke their links and tokens?`} onClick={signOut}>
-              Sign out
+          )}
+          {person.disabledAt && (
+            <Button confirm={`Let ${name} sign in again, with their former roles?`} onClick={() => setDisabled(false)}>
+              Enable
             </Button>
-          </>
-        )}
-        {signsInHere && (
-          <Button
-            onClick={() =>
-              trackedCall(`Change what ${name} may do`, () =>
-                client.server.setCreator(person.id, !person.canCreateProjects),
-              )
-            }
-          >
-            {person.canCreateProjects ? 'Disallow new projects' : 'Allow new projects'}
-          </Button>
-        )}
-        {person.disabledAt && (
-          <Button confirm={`Let ${name} sign in again, with their former roles?`} onClick={() => setDisabled(false)}>
-            Enable
-          </Button>
-        )}
-        {!person.disabledAt && !isSelf && (
-          <Button
-            kind="danger"
-            confirm={`Stop all access of ${name} to this server now? Their name and work remain.`}
-            onClick={() => setDisabled(true)}
-          >
-            Disable
-          </Button>
-        )}
+          )}
+          {!person.disabledAt && !isSelf && (
+            <Button
+              confirm={`Stop all access of ${name} to this server now? Their name and work remain.`}
+              onClick={() => setDisabled(true)}
+            >
+              Disable
+            </Button>
+          )}
+        </MoreMenu>
       </div>
       {link && (
         <SecretNote

@@ -2,7 +2,13 @@ import { useProject } from '../../api/context';
 import { dateTime } from '../../rules/format';
 import { useGet, useAll } from '../../api/query';
 import { FilterSelect } from './filter-select';
-import type { Filters, Stage } from '../../components/study/filters';
+import {
+  includedFilters,
+  lastScreening,
+  showsIncluded,
+  type Filters,
+  type Stage,
+} from '../../components/study/filters';
 
 const VOTES = {
   include: 'Include',
@@ -52,14 +58,19 @@ export function FilterBar({ filters, stage, onChange }: Props) {
       outcome: '',
       vote: '',
       gold: '',
+      ...(choice === 'included' && includedFilters(stages)),
     });
+  const offersIncluded = hasRole('admin', 'reconciler') && lastScreening(stages) !== undefined;
+  const shown = offersIncluded && showsIncluded(filters, stages) ? 'included' : stage?.id;
+  const choices = stages.map(({ id, name }): [string, string] => [id, name]);
+  if (offersIncluded) choices.push(['included', 'Included studies']);
   return (
     <div class="study-filters">
       <FilterSelect
         label="Stage"
         any="All studies"
-        value={filters['removed'] ? 'removed' : stage?.id}
-        options={[...stages.map(({ id, name }): [string, string] => [id, name]), ['removed', 'Removed studies']]}
+        value={filters['removed'] ? 'removed' : shown}
+        options={[...choices, ['removed', 'Removed studies']]}
         onChange={show}
       />
       {stage?.profileId && hasRole('reviewer') && (

@@ -7,37 +7,33 @@ import { Empty, Loaded, Note, Page } from '../../ui/layout';
 import { useQueryState } from '../../ui/location';
 import { useRead, useGet } from '../../api/query';
 import { FilterBar } from './filter-bar';
-import { addressOf, isFiltered, lastScreening, NO_FILTERS, type Filters } from '../../components/study/filters';
+import { isFiltered, NO_FILTERS, showsIncluded } from '../../components/study/filters';
 import { OutcomeButtons } from './outcome-buttons';
 import { ResultActions } from './result-actions';
 import { SearchBox, syntaxErrorOf } from './search-box';
 import { StudyTable } from './study-table';
 import { useStudies } from './use-studies';
 
-type Props = {
-  title: string;
-  lead?: string;
-  /** Filters that apply until the user chooses others. */
-  preset?: Filters;
-  /** Some studies have several rows, so the rows are counted as reports. */
-  listsReports?: boolean;
-};
+/** What PRISMA counts, if some included studies have several rows. */
+function usePrismaCounts(isIncluded: boolean): string | undefined {
+  const counts = useGet('/prisma', {}, undefined, { enabled: isIncluded }).value?.flow.counts;
+  const [studies = 0, reports = 0] = ['new_studies', 'new_reports'].map(
+    (wanted) => counts?.find(({ key }) => key === wanted)?.n,
+  );
+  if (!isIncluded || reports <= studies) return undefined;
+  return `PRISMA counts ${count(studies, 'study', 'studies')} with ${count(reports, 'report')}.`;
+}
 
-function StudiesList({ title, lead, preset, listsReports }: Props) {
+export function StudiesPage() {
   const { api, stages, link, hasRole } = useProject();
-  const [chosen, choose] = useQueryState();
-  const filters: Filters = { ...preset, ...chosen };
+  const [filters, change] = useQueryState();
+  const inPrisma = usePrismaCounts(hasRole('admin', 'reconciler') && showsIncluded(filters, stages));
   const stage = stages.find(({ id }) => id === filters['stage']);
   const list = useStudies(filters);
   // Bookmarks from release 0.3.0 have `q`.
   useEffect(() => {
-    if (chosen['q']) choose({ q: '', query: chosen['q'] });
+    if (filters['q']) change({ q: '', query: filters['q'] });
   });
-
-  function change(changes: Filters) {
-    if (!preset || !Object.keys(preset).some((name) => name in changes)) return choose(changes);
-    location.assign(link('studies') + addressOf({ ...filters, ...changes }));
-  }
 
   const read = useRead(
     ['stage totals', stage?.id],
@@ -46,12 +42,12 @@ function StudiesList({ title, lead, preset, listsReports }: Props) {
   );
   const progress = read.value?.id === stage?.id ? read.value : undefined;
   const syntaxError = syntaxErrorOf(list.error);
-  const studiesIn = (n: number) => (listsReports ? count(n, 'report') : count(n, 'study', 'studies'));
+  const studiesIn = (n: number) => (inPrisma ? count(n, 'report') : count(n, 'study', 'studies'));
   const actions = (
     <div class="row list-actions">
       <strong role="status">{list.total !== undefined && studiesIn(list.total)}</strong>
-      {isFiltered(chosen) && (
-        <Button kind="quiet" onClick={() => choose(NO_FILTERS)}>
+      {isFiltered(filters) && (
+        <Button kind="quiet" onClick={() => change(NO_FILTERS)}>
           Clear the filters
         </Button>
       )}
@@ -60,7 +56,7 @@ function StudiesList({ title, lead, preset, listsReports }: Props) {
   );
 
   return (
-    <Page title={title} lead={lead} actions={!syntaxError && actions}>
+    <Page title="Studies" lead={inPrisma} actions={!syntaxError && actions}>
       <section class="card stack study-list">
         <SearchBox query={filters['query']} error={syntaxError} onSearch={(query) => change({ query })} />
         <FilterBar filters={filters} stage={stage} onChange={change} />
@@ -96,26 +92,5 @@ function StudiesList({ title, lead, preset, listsReports }: Props) {
         )}
       </section>
     </Page>
-  );
-}
-
-export const StudiesPage = () => <StudiesList title="Studies" />;
-
-export function IncludedPage() {
-  const { stages } = useProject();
-  const stage = lastScreening(stages);
-  const counts = useGet('/prisma', {}).value?.flow.counts;
-  const [studies = 0, reports = 0] = ['new_studies', 'new_reports'].map(
-    (wanted) => counts?.find(({ key }) => key === wanted)?.n,
-  );
-  const listsReports = reports > studies;
-  const inPrisma = `PRISMA counts ${count(studies, 'study', 'studies')} with ${count(reports, 'report')}.`;
-  return (
-    <StudiesList
-      title="Included"
-      lead={stage && `Included at ${stage.name}. ${listsReports ? inPrisma : ''}`}
-      preset={stage && { stage: stage.id, outcome: 'Included' }}
-      listsReports={listsReports}
-    />
   );
 }

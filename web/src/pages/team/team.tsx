@@ -5,12 +5,15 @@ import { useProject } from '../../api/context';
 import { DisclosuresCard } from '../../components/blinding/disclosures-card';
 import { nameOf, useMembers } from '../../components/members/members';
 import { PartnerNote } from '../../components/members/partner-note';
+import { RemindButton } from '../../components/members/remind-button';
 import { unlinkedNames } from '../../components/members/unlinked';
 import { isWaiting, useWaitingMembers } from '../../components/members/waiting';
 import { Button } from '../../ui/controls';
 import { count, dateTime, words } from '../../rules/format';
 import { Badge, Card, Note, Page, PagedList } from '../../ui/layout';
 import { useQueryState } from '../../ui/location';
+import { MoreMenu } from '../../ui/more-menu';
+import { isReachable } from '../../rules/reminders';
 import { LeavingDialog } from './leaving-dialog';
 import { hasNamesake, sharedNames } from './namesakes';
 import { InviteCard } from './invite-card';
@@ -32,7 +35,7 @@ function questionBefore(roles: Role[], member: Schemas['MemberView'], members: S
 }
 
 function Member({ member, waits, onLeave, onWithdraw }: MemberProps) {
-  const { api, me } = useProject(),
+  const { api, me, archived } = useProject(),
     [roles, setRoles] = useState<Role[]>();
   const [base, setBase] = useState(member.version);
   const { investigatorId, version } = member,
@@ -67,10 +70,14 @@ function Member({ member, waits, onLeave, onWithdraw }: MemberProps) {
           </p>
         )}
         {!member.unlinked && hasNamesake(member, members) && (
-          <small>
-            Shares this name. {version === 1 ? 'Joined' : 'Last changed'} {dateTime(member.changedAt)}. Their Account
-            page shows the id <code>{member.accountId ?? investigatorId}</code>
-          </small>
+          <details>
+            <summary>
+              Shares this name. {version === 1 ? 'Joined' : 'Last changed'} {dateTime(member.changedAt)}.
+            </summary>
+            <small>
+              Their Account page shows the id <code>{member.accountId ?? investigatorId}</code>
+            </small>
+          </details>
         )}
       </div>
       {roles ? (
@@ -96,19 +103,20 @@ function Member({ member, waits, onLeave, onWithdraw }: MemberProps) {
           ) : (
             member.roles.map((role) => <Badge>{ROLES[role]}</Badge>)
           )}
-          <Button kind="quiet" onClick={edit}>
-            Change roles
-          </Button>
-          {investigatorId !== me && (
-            <Button kind="quiet" onClick={onLeave}>
-              {member.roles.length > 0 ? 'Leaves the review' : 'Pass on their work'}
-            </Button>
+          {investigatorId !== me && isReachable(member) && !archived && (
+            <RemindButton member={investigatorId} name={name} />
           )}
-          {investigatorId !== me && (
-            <Button kind="quiet" onClick={onWithdraw}>
-              Withdraw work
-            </Button>
-          )}
+          <MoreMenu of={name}>
+            <Button onClick={edit}>Change roles</Button>
+            {investigatorId !== me && (
+              <>
+                <Button onClick={onLeave}>
+                  {member.roles.length > 0 ? 'Leaves the review' : 'Pass on their work'}
+                </Button>
+                <Button onClick={onWithdraw}>Withdraw work</Button>
+              </>
+            )}
+          </MoreMenu>
         </>
       )}
     </>
@@ -142,7 +150,7 @@ export function TeamPage() {
       {sharedNames(members).map((name) => (
         <Note key={name} tone="warn">
           More than one member is named “{name}”. One person with two accounts counts as two independent reviewers. If
-          that is the case, choose Withdraw work beside one of the accounts. You see a preview first.
+          that is the case, choose Withdraw work under ⋯ beside one of the accounts. You see a preview first.
         </Note>
       ))}
       {unlinked && (

@@ -1,6 +1,6 @@
 import { useProject } from '../../api/context';
+import { StartUpdateButton } from '../../components/versions/start-update-button';
 import type { Update } from '../../components/versions/use-update';
-import { Button } from '../../ui/controls';
 import { Badge } from '../../ui/layout';
 import { versionFacts, type Version } from './wording';
 
@@ -23,18 +23,7 @@ export function VersionRow({ version, update, onStart }: Props) {
         </p>
       </div>
       <a href={link('versions', version.id, 'changes')}>Changes since</a>
-      {onStart && !isUpdated && (
-        <Button
-          confirm={`Start an update of “${version.name}”?`}
-          consequences={[
-            'Every completed stage is reopened. The PRISMA diagram, the checks and the manuscript count later searches as new.',
-            ...(update && !update.savedAs ? [`This replaces the update of “${update.version.name}”.`] : []),
-          ]}
-          onClick={onStart}
-        >
-          Start an update
-        </Button>
-      )}
+      {onStart && !isUpdated && <StartUpdateButton name={version.name} update={update} onStart={onStart} />}
     </li>
   );
 }
