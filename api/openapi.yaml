@@ -48144,6 +48144,12 @@ components:
             x-max-bytes: 8
           description: Digests of some of its results. Under another time or subgroup, a conclusion that shares one has only been
             relabelled.
+        estimate:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The estimate as the sentence rounds it, which the changes compare. Only for a row with an analysis and
+            without a `size`.
     GradeDefinition:
       type: object
       description: What a summary-of-findings table shows.
@@ -48443,6 +48449,28 @@ components:
           maxLength: 200
           x-max-bytes: 200
           description: As it is printed, such as "NNTB 98 (77 to 165)".
+    GradePhrases:
+      type: object
+      description: How the names read in a row's conclusion. Each is the stored phrase, or else a proposal from the name,
+        which may be empty.
+      required:
+        - outcome
+      properties:
+        outcome:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: For the row's `outcomePhrase`.
+        intervention:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: For the table's `interventionPhrase`. Absent if nothing is compared.
+        comparator:
+          type: string
+          maxLength: 400
+          x-max-bytes: 400
+          description: Likewise, for its `comparatorPhrase`.
     GradeProposal:
       type: object
       description: A table for a comparison that has none.
@@ -48820,7 +48848,7 @@ components:
           type: string
           maxLength: 20000
           x-max-bytes: 20000
-          description: The sentence of a current rating.
+          description: The sentence of a current rating. It has `[outcome]` where it needs an `outcomePhrase`.
         conclusion:
           $ref: "#/components/schemas/GradeConclusion"
           description: Absent without a rating or a result.
@@ -48863,6 +48891,12 @@ components:
           maxLength: 20000
           x-max-bytes: 20000
           description: Where the current rating's size or design contradicts the records. The checks list it.
+        phrases:
+          $ref: "#/components/schemas/GradePhrases"
+          description: Only for a row with a result of an analysis.
+        lacksPhrases:
+          type: boolean
+          description: The sentence of its current rating needs a phrase that is not stored. It is a gap in the manuscript.
     GradeState:
       type: string
       description: A rating is outdated while its row has another result than the one that its author saw.
@@ -48935,6 +48969,12 @@ components:
         size:
           $ref: "#/components/schemas/EffectSize"
           description: The rating's size.
+        template:
+          type: string
+          maxLength: 20000
+          x-max-bytes: 20000
+          description: The sentence with `{intervention}`, `{comparator}` and `{outcome}` in place of the phrases, for a preview.
+            Only for a row with an analysis.
     GradeSummary:
       type: object
       description: The summary of findings.
@@ -49092,6 +49132,9 @@ components:
           maxLength: 8000
           x-max-bytes: 8000
           description: That of the definition, or else that of the protocol.
+        unnamedArm:
+          type: boolean
+          description: A side has the placeholder of an estimate that was entered without arms.
     HeadersTooLarge:
       type: object
       description: The headers are too large. The client has a bug.
@@ -51490,6 +51533,11 @@ components:
           type: string
           format: uuid
           description: The analysis, form or study that a gap is about.
+        leftOut:
+          type: string
+          maxLength: 33554432
+          x-max-bytes: 33554432
+          description: Only for a gap that stands for a part which the manuscript leaves out. What that is, and why.
     ManuscriptSection:
       type: object
       description: A heading and what stands under it.

@@ -47,7 +47,12 @@ story('a table takes one click, typed reasons outlast a changed result, and the 
   const size = question(page, 'Size of the effect');
   await sees(size, 'The smallest important effect is 10 per 1,000, so this one is at least small.');
   await size.getByRole('radio', { name: 'Small' }).check();
-  await sees(page, 'Moderate certainty. Death at 12 weeks (Drug versus Placebo): the intervention probably reduces');
+  await sees(
+    page,
+    'Moderate certainty. Death at 12 weeks: compared with placebo, drug probably reduces the risk of death',
+  );
+  await page.getByLabel('Intervention in a sentence').fill('the drug');
+  await sees(page, 'compared with placebo, the drug probably reduces');
   await audit(page, 'findings-rating');
   await add(review, [deaths(15, 30)]);
   await click(page, 'Save the rating');
@@ -67,7 +72,7 @@ story('a table takes one click, typed reasons outlast a changed result, and the 
   await click(page, 'Review Death at 12 weeks');
   await sees(page, 'Joined the analysis:');
   await click(page, 'Confirm it for this result');
-  await sees(row(page, 'Death'), 'probably reduces the risk of the event slightly');
+  await sees(row(page, 'Death'), 'Compared with placebo, the drug probably reduces the risk of death slightly');
 
   await click(page, 'Add an outcome');
   await page.getByRole('textbox', { name: /^Outcome/ }).fill('Quality of life');

@@ -319,10 +319,10 @@ const funderWas = (how: string) => [
   `After extraction had begun, we added one data item (Funder). For 1 study, it was ${how}.`,
 ];
 
-test('the methods say that an addition is not collected yet, until both reviewers have answered it', async () => {
+test('the methods say that an addition is not final yet, until both reviewers have answered it', async () => {
   const { review, ada, ben } = await finished();
   await ask(review);
-  assert.deepEqual(await lateItems(review), funderWas('not collected'));
+  assert.deepEqual(await lateItems(review), funderWas('not final yet'));
   for (const person of [ada, ben]) await answer(review, person, { funder: 'None' });
   await approve(review);
   assert.deepEqual(await lateItems(review), []);

@@ -258,7 +258,7 @@ test('a late question that a load lacks stays owed, until a load answers it or t
   assert.deepEqual(cellsOf(await made.count(by('masked'))), ['No: A0', 'Not reported: A1', 'Not sought: A2']);
   assert.match(
     textOf(await manuscriptOf(review), 'collection'),
-    /\(funded; masked\)\. For 1 study, they were not collected\./,
+    /\(funded; masked\)\. For 1 study, they were not final yet\./,
   );
   await verified(review);
 });

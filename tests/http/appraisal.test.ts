@@ -146,12 +146,6 @@ test('a checklist without cut-offs, and applicability, give analyses no risk of 
   }
 });
 
-test('the manuscript does not call a completed checklist unfinished', async () => {
-  const review = await mixedReview({});
-  await confirm(review);
-  assert.match(textOf(await manuscriptOf(review), 'analysis-'), /high for 1, and was not determined for 2\./);
-});
-
 test('a form with only a checklist does not claim to judge the risk of bias', async () => {
   const review = await reviewOf(daemon, [() => ({ a: 'yes', b: 'no', c: 'yes' })], checklist({}, {}));
   const methods = textOf(await manuscriptOf(review), 'bias-methods');
@@ -185,7 +179,6 @@ test('the manuscript names each tool with its designs and cut-offs', async () =>
   );
   assert.match(methods, /cut-offs: “Good” \(3 points or more\), “Fair” \(2 points\) and “Poor” \(0 to 1 points\)\./);
   assert.match(methods, /\nGood: low\nFair: of some concern\nPoor: high\n/);
-  assert.match(textOf(manuscript, 'bias'), /scores ranged from 1 to 3 \(median 2\) out of at most 3 points\./);
   assert.match(textOf(manuscript, 'judgements'), /S3 n\.d\. \[\d+\] \| Yes \| No \| Does not apply \| 1 of 2 \| Poor/);
   assert.doesNotMatch(textOf(manuscript, 'characteristics'), /Does not apply/);
   assert.match(

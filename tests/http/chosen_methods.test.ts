@@ -142,7 +142,7 @@ test('a further analysis belongs to the main one of its own time', async () => {
     const late = { ...definition, name: role, role, times: [], window: { from: '8 weeks' } };
     await body(review.admin.post(`${review.path}/analyses`, { definition: late }));
   }
-  assert.match(textOf(await manuscriptOf(review)), /Analysis 4\. .* main analysis \(analysis 3\)/);
+  assert.match(textOf(await manuscriptOf(review)), /\n4: sensitivity \| .* \| Analysis 3: /);
 });
 
 test('an analysis keeps its own model when the methods pass through it', async () => {

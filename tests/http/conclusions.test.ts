@@ -32,7 +32,7 @@ test('a version stores its conclusions, and the same ones are unchanged', async 
     direction: 'benefit',
     size: 'important',
     certainty: 'high',
-    statement: 'Pain at 8 weeks (Drug versus Placebo): the intervention reduces (improves) measures of this outcome.',
+    statement: 'Pain at 8 weeks (Drug versus Placebo): the intervention reduces (improves) measures of [outcome].',
     intervention: 'Drug',
     comparator: 'Placebo',
     outcome: 'Pain at 8 weeks',
@@ -63,7 +63,7 @@ test('a changed direction comes first, before and after the rating is confirmed'
   assert.match(text, /^One conclusion differs from the previous version\./);
   assert.match(
     text,
-    /changed in direction\. Before: .* reduces \(improves\) measures of this outcome\. High certainty\. Now: .* reduces \(worsens\) measures of this outcome/,
+    /changed in direction\. Before: .* reduces \(improves\) measures of \[outcome\]\. High certainty\. Now: .* reduces \(worsens\) measures of \[outcome\]/,
   );
   assert.doesNotMatch(text, /unchanged/);
   const second = await published.save('Update');
@@ -112,7 +112,7 @@ test('a conclusion without a size or a direction is compared by its sentence', a
 test('a conclusion whose row is removed is no longer drawn', async () => {
   const { published, rated, section } = await updating();
   await published.post(`grade-tables/${rated.table}/delete`, { baseVersion: 1 });
-  assert.match(await section(), /: no longer drawn\. Before: The intervention reduces/);
+  assert.match(await section(), /: no longer drawn\. Before: Pain .*: the intervention reduces/);
 });
 
 test('undone settings are one note, and a version makes a plan of its analyses', async () => {

@@ -396,7 +396,7 @@ test('counts reach the manuscript, a version, its changes, the reader’s page a
   await made.store(by('blinded', 'topics'), 'Blinding');
   const manuscript = await manuscriptOf(review);
   const lines = textOf(manuscript, 'counts').split('\n');
-  assert.match(lines[1]!, /^Design: .* \(Trial\) had 2 studies \(50%\).*; Table 2\)\.$/);
+  assert.match(lines[1]!, /^Design: .* \(Trial\) had 2 studies \(50%\).* \(Table 2\)\.$/);
   assert.ok(lines[2]!.startsWith('Design × Topics: the data covered 3 of the 9 possible combinations; the most'));
   assert.deepEqual(lines.slice(4, 7), ['Designs', 'Design | Studies | Share', 'Trial | 2 | 50%']);
   assert.ok(lines.includes('Yes | 1 | 1 | 0 | 0 | 1') && lines.includes('All studies | 1 | 2 | 0 | 1 | 3'));

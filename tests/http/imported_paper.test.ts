@@ -141,16 +141,15 @@ test('every subgroup counts the studies behind its estimate, and the others apar
   assert.match(text, /^Mali \| 1 \| – \| No events/m);
 });
 
-test('a sensitivity analysis without a total gives its subtotals', async () => {
+test('a sensitivity analysis without a total refers to its subtotals', async () => {
   const { review, results } = await importFile(
     daemon,
     subgroupsOf({ Best: { Lee: [10, 20] }, Worst: { Kim: [20, 10] } }),
   );
   await redefine(review, (await results())[1]!.analysis.id, { role: 'sensitivity', totals: 'subtotals' });
-  assert.match(
-    textOf(await manuscriptOf(review), 'further-'),
-    /were 0\.50 \(.*\) for “Best” and 2\.00 \(.*\) for “Worst”/,
-  );
+  const manuscript = await manuscriptOf(review);
+  assert.match(textOf(manuscript, 'further-'), /Table \d gives the results by subgroup/);
+  assert.match(textOf(manuscript, 'analyses'), /\nBest \| .* 0\.50 \([^]*\nWorst \| .* 2\.00 \(/);
 });
 
 test('the paper reports an excluded study once', async () => {

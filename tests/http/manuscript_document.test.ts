@@ -80,15 +80,12 @@ test('an analysis is reported with the numbers of its result, and shared methods
   const manuscript = await checked(review);
   const { pooled: total, rows, forestSvg } = await pooled(review, main);
   const [estimate, lower, upper] = [total!.estimate, total!.interval.lower, total!.interval.upper].map(twoPlaces);
-  const without = rows.map(({ leaveOneOut }) => Number(leaveOneOut!.estimate));
   const result = textOf(manuscript, `analysis-${main}`);
   assert.ok(forestSvg.includes(estimate!));
   for (const sentence of [
     `In 10 studies with 2,000 participants, the pooled mean difference was ${estimate} VAS (95% CI ${lower} to ${upper};`,
     'Pain (8 weeks): the intervention was associated with lower values, which is a better outcome.',
     `I² was ${Math.round(Number(total!.i2))}%`,
-    'was low for 9 results and high for 1.',
-    `ranged from ${twoPlaces(`${Math.min(...without)}`)} to ${twoPlaces(`${Math.max(...without)}`)}.`,
   ])
     assert.ok(result.includes(sentence), `${sentence}\n${result}`);
   assert.match(textOf(manuscript, 'analyses'), /Subgroups: In children .*\nYes \| 5 \| /);
@@ -132,7 +129,7 @@ test('a result of only the men says so, and one study is not called pooled', asy
     /^In 1 study .*, the mean difference was [^\n]*Figure 2\)\. One result/,
   );
   assert.match(textOf(manuscript, 'characteristics'), /\nS0 n\.d\. \[1\] \|/, 'cited, although nobody screened it');
-  assert.match(textOf(manuscript, 'synthesis'), /Only one study gave an estimate, so nothing was pooled\./);
+  assert.match(textOf(manuscript, 'synthesis'), /Nothing was pooled\./);
   assert.match(textOf(manuscript, 'reporting-bias-methods'), /We drew no funnel plot/);
 });
 
@@ -186,7 +183,6 @@ test('trials without events are counted once, apart from the pooled ones', async
     const result = textOf(await checked(review), 'analysis-');
     assert.match(result, /^In 2 studies with 400 participants, .*Figure \d\)\. I² was/);
     assert.match(result, /One other study with 200 participants had no events and therefore gave no estimate\./);
-    assert.match(result, /with an estimate, the risk of bias was low for 1 result and high for 1\./);
     assert.match(textOf(await manuscriptOf(review), 'analyses'), /\nYes \| 1 \| – \| No events /);
   }
 });
@@ -327,6 +323,8 @@ test('a rating is reported with its result, and is a gap once that has changed',
   await confirm(review);
   assert.match(textOf(await checked(review), 'certainty-methods'), /^\[Rate the certainty/);
   const { definition } = (await read(review, '/summary-of-findings')).proposals[0];
+  Object.assign(definition, { interventionPhrase: 'the drug', comparatorPhrase: 'placebo' });
+  definition.rows[0].outcomePhrase = 'pain';
   const { id } = await body(review.admin.post(`${review.path}/grade-tables`, { definition }));
   const [row] = (await read(review, '/summary-of-findings')).tables[0].rows;
   const domains = ['riskOfBias', 'inconsistency', 'indirectness', 'imprecision', 'publicationBias'];

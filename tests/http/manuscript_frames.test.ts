@@ -52,7 +52,7 @@ test('the sentences of the results have no name and no quotation mark', async ()
     .filter(({ id }) => /^(synthesis|analys|further|reporting-bias|certainty$)/.test(id))
     .flatMap(({ blocks }) => blocks.flatMap((block) => block.runs ?? []));
   const prose = runs.flatMap(({ kind, text }) => (kind === 'text' ? text : [])).join('');
-  assert.match(prose, /The intervention reduces \(improves\) measures of this outcome \(high-certainty evidence\)\./);
+  assert.match(prose, /The intervention reduces \(improves\) measures of \[outcome\] \(high-certainty evidence\)\./);
   assert.doesNotMatch(prose, /.{0,60}(QQ|“).{0,60}/);
 });
 

@@ -154,7 +154,7 @@ test('an association is no effect, and favours nobody', async () => {
   });
   const { methods } = await pooled(review, await confirm(review));
   const unrated = textOf(await manuscriptOf(review), 'analysis-');
-  assert.match(unrated, /The exposure was associated with higher odds of this outcome\./);
+  assert.doesNotMatch(unrated, /associated with/, 'only a rating asks for the words of the outcome');
   await rateAll(review, { ...judgement({}, 'nonRandomised'), size: 'large' });
   await assertExpected(review, 'association');
   const words = wordsOf(await manuscriptOf(review)).replace(/.*(effects as trivial|rated up|absolute effect).*/g, '');

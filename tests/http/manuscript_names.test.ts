@@ -70,7 +70,7 @@ test('each time is a finding under its own name, but the baseline is none', asyn
 
   const row = (await summaryOf(review)).tables[0]!.rows[1]!;
   await body(review.admin.post(`${review.path}/grade-tables/${table}/rate`, { ...seen(row), judgement: judgement() }));
-  assert.match(await section(review, 'analysis-'), /\nPain at 1 year: .* \(high-certainty evidence\)\./);
+  assert.match(await section(review, 'analysis-'), /\nPain at 1 year\. .* \(high-certainty evidence\)\./);
   assert.match(await section(review, 'measures'), /Pain \(Baseline or 12 weeks to 1 year\)/);
 });
 

@@ -70,7 +70,7 @@ test('a hazard ratio favours nobody until its event is stated, and then longer s
   assert.match((await row()).cells[5]!.lines[0]!, /^99 more per 1,000/);
   assert.match(
     (await row()).statement!,
-    /^Overall survival \(1 year; .* probably reduces the hazard of the event \(death\), which is a benefit\.$/,
+    /^Overall survival \(1 year; .* probably reduces the hazard of \[outcome\] \(event: death\), which is a benefit\.$/,
   );
 });
 

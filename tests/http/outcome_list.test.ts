@@ -41,6 +41,23 @@ async function publish(review: Review, outcomes: object[], questionId = LIST.id)
   return reply;
 }
 
+test('the paper begins with the primary outcome, and its methods name one that was removed', async () => {
+  const [stroke, bleeding] = ['Stroke', 'Bleeding'].map((label) => ({ ...DEATH, id: label.toLowerCase(), label }));
+  const form = FORM.map((each) =>
+    each.id === LIST.id ? { ...each, options: [stroke, bleeding, ...each.options] } : each,
+  );
+  const strokes = trial(
+    { outcome: 'Stroke', listed: 'stroke', format: 'events' },
+    { Drug: { events: 3, participants: 100 }, Placebo: { events: 6, participants: 100 } },
+  );
+  const review = await analyseAll(await reviewOf(daemon, [deaths(5, 9), deaths(4, 8), strokes, strokes], form));
+  assert.match(textOf(await manuscriptOf(review), 'measures'), /\n1: Death/);
+  await publish(review, [{ ...stroke, outcome: { ...DEATH.outcome, rank: 'primary' } }, DEATH]);
+  const manuscript = await manuscriptOf(review);
+  assert.match(textOf(manuscript, 'measures'), /\n1: Stroke/);
+  assert.match(textOf(manuscript, 'items'), /\nBleeding \(later removed from the form\)/);
+});
+
 test('the draft is not published, keeps its changes and gets the new list', async () => {
   const review = await reviewOf(daemon, [], FORM);
   const drafted = [...FORM, { id: 'funder', label: 'Funder', kind: 'text' }];

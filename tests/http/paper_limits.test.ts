@@ -39,7 +39,7 @@ test('studies with the other kind of score are an exception, and are counted', a
     await paperOf(review, 'synthesis'),
     /time point, with the exceptions stated below\. Studies with changes from baseline but no usable final scores /,
   );
-  assert.match(await paperOf(review, 'analysis-'), /leaves out 1 study with changes from baseline but no usable final/);
+  assert.deepEqual((await paperOf(review, 'analysis-')).match(/\b1 (other )?study\b/g), ['1 other study']);
 });
 
 test('an excluded study is named beside the result', async () => {
@@ -73,10 +73,7 @@ test('subgroups have their numbers of studies, and a meta-regression is not one 
   assert.match(further, /^Yes \| 1 \| /m);
   assert.match(further, /^No \| 3 \| /m);
   assert.match(further, /This test may mislead, because one subgroup's estimate is from a single study\./);
-  assert.match(
-    further,
-    /A meta-regression of 4 studies gave a coefficient of .* per unit increase in “Mean age”, on the scale of the mean difference\./,
-  );
+  assert.match(further, /of the mean difference in 4 studies[^]*\nMean age, for each unit: /);
 });
 
 test('a copy of a main analysis is no further evidence, and many other analyses are a table', async () => {
@@ -88,7 +85,7 @@ test('a copy of a main analysis is no further evidence, and many other analyses 
   for (let at = 0; at < 11; at++) await copy(review, main, { name: `Variant ${at}`, role: 'other' });
   const { paper, supplement } = await partsOf(review);
   const tables = supplement.sections.flatMap(({ blocks }) => blocks.flatMap(({ table }) => table ?? []));
-  assert.match(textOf(paper, 'further-other'), /^Table S\d gives the results of the 11 other analyses\.$/);
+  assert.match(textOf(paper, 'further-other'), /^Table S\d gives the results\.$/);
   assert.match(
     JSON.stringify(tables.find(({ id }) => id === 'further-other-table')),
     /the pooled mean difference was −9\.50/,
@@ -148,7 +145,7 @@ test('an exclusion that an import inferred is not the authors’, and does not h
   ];
   await copy(review, id, { name: 'Fewer', role: 'sensitivity', exclusions });
   const sentences = new RegExp(`We excluded ${own!.label} from .* This analysis also leaves out ${inferred!.label}`);
-  assert.match(await paperOf(review, 'further-'), sentences);
+  assert.match(textOf((await partsOf(review)).supplement, 'analysis-'), sentences);
   await redefine(review, id, { exclusions });
   const text = await paperOf(review, 'analysis-');
   assert.ok(text.includes(`We excluded ${own!.label} from this analysis (reason: Wrong dose).`));
@@ -168,13 +165,16 @@ test('the better side is stated although a scale was reversed', async () => {
   assert.match(await paperOf(review, 'analysis-'), /scales aligned so that lower is better/);
 });
 
-test('analyses without funnel plot asymmetry are named with their tests', async () => {
+test('the table of reporting bias has each test of asymmetry', async () => {
   const trials = [30, 36, 36, 30, 33, 33, 30, 36, 36, 30].map((mean, at) =>
     trialWith({ '8 weeks': [{ means: [mean, 40], n: 40 + 10 * at }] }),
   );
   const review = await reviewOf(daemon, trials, TRIAL_QUESTIONS);
   await copy(review, await confirm(review), { name: 'Ache', role: 'main', model: 'inverseVariance' });
-  assert.match(await paperOf(review, 'reporting-bias'), /did not indicate funnel plot asymmetry .* 1 \(t.* and 2 \(t/);
+  assert.match(
+    textOf((await partsOf(review)).supplement, 'reporting-bias'),
+    /\n1: .* \| t\(8\) = .*\n2: .* \| t\(8\) = /,
+  );
 });
 
 test('an amendment names the comparison of an analysis that shares its name', async () => {

@@ -95,10 +95,10 @@ test('the paper cites the model, keeps its sentences on intervals together, and 
   const text = textOf(manuscript);
   assert.doesNotMatch(text, /trim and fill/);
   assert.match(manuscript.references[0]!.text, /^Stijnen T, Hamza TH/);
-  assert.match(text, /the Wald method, except in analysis 3, where we used the Hartung/);
+  assert.match(text, /the Wald method, except in analysis 2, where we used the Hartung/);
   assert.match(
     text,
-    /A meta-regression of 12 studies gave a coefficient of 0\.07\d* \(95% CI −0\.13\d* to 0\.2[78]\d*; p = 0\.46\d?\) per unit increase in “Age”, on the scale of the logit of the proportion\./,
+    /of the logit of the proportion in 12 studies[^]*\nAge, for each unit: 0\.07\d* \[−0\.13\d*, 0\.2[78]\d*\], p = 0\.46/,
   );
 });
 

@@ -77,7 +77,7 @@ test('a proposed table is rated and confirmed, and a new trial outdates its rati
     '162 per 1,000 (124 to 212)',
     '88 fewer per 1,000 (126 fewer to 38 fewer) NNTB 12 (8 to 27)^c',
     'Moderate^d',
-    'The intervention probably reduces the risk of the event.',
+    'The intervention probably reduces the risk of [outcome].',
   ]);
   assert.deepEqual(
     (await table()).footnotes.slice(0, 4).map(({ text }) => text),
@@ -98,7 +98,7 @@ test('a proposed table is rated and confirmed, and a new trial outdates its rati
 
   assert.match(
     await certaintyText(review),
-    /We used GRADE.*The certainty of the evidence was moderate for 1 outcome\. The only reason for rating down was risk of bias\. \[Rate the certainty for “Pain.*88 fewer per 1,000.*not blinded\./,
+    /We used GRADE.*\[Rate the certainty for “Pain.*88 fewer per 1,000.*not blinded\./,
   );
 
   const earlier = await row();
@@ -239,13 +239,13 @@ test('the table names its population and setting, and the text does not recite i
   const [, paragraph, caption] = await lines();
   assert.match(
     paragraph!,
-    /^Table \d+ summarises the findings\. The certainty of the evidence was moderate for 1 outcome and low for 1\. The reasons for rating down were risk of bias and imprecision\./,
+    /^Table \d+ summarises the findings\. \[Give the words of the conclusion in the rating for “Death/,
   );
   assert.doesNotMatch(paragraph!, /probably/);
   assert.match(caption!, /\. Population: Older adults\. Setting: Intensive care\.$/);
   assert.match(
     textOf(await manuscriptOf(review), 'analysis-'),
-    /\. The intervention probably reduces the risk of the event \(moderate-certainty evidence\)\./,
+    /\. The intervention probably reduces the risk of \[outcome\] \(moderate-certainty evidence\)\./,
   );
 });
 
@@ -341,7 +341,7 @@ test('a rating without a size stays current, gives the estimate and asks for the
   await body(rate(await row(), { ...judgement(), size: 'trivial' }));
   assert.equal(
     (await row()).statement,
-    'Death at 12 weeks (Drug versus Placebo): the intervention makes little or no difference to the risk of the event.',
+    'Death at 12 weeks (Drug versus Placebo): the intervention makes little or no difference to the risk of [outcome].',
   );
   assert.doesNotMatch(await certaintyText(review), /Choose the size/);
   assert.match(await certaintyText(review), /We judged the size of effects/);
@@ -463,7 +463,7 @@ test('a hazard ratio of survival is no harm under "higher is better", and a bene
   const { definition } = (await summaryOf(review)).proposals[0]!;
   const { row, rate } = await tabled(review, { ...definition, rows: [{ ...definition.rows[0], ...settings }] });
   await body(rate(await row(), { ...judgement(), size: 'moderate' }));
-  assert.match((await row()).statement!, /^Overall survival.* reduces the hazard of the event\.$/);
+  assert.match((await row()).statement!, /^Overall survival.* reduces the hazard of \[outcome\]\.$/);
 
   const [stored] = (await body(review.admin.get(`${review.path}/analyses`))).items;
   const named = { ...stored.definition, event: { name: 'death', is: 'unwanted' } };
@@ -471,7 +471,7 @@ test('a hazard ratio of survival is no harm under "higher is better", and a bene
   await body(rate(await row(), { ...judgement(), size: 'moderate' }));
   assert.match(
     (await row()).statement!,
-    /^Overall survival.* reduces the hazard of the event \(death\), which is a benefit\.$/,
+    /^Overall survival.* reduces the hazard of \[outcome\] \(event: death\), which is a benefit\.$/,
   );
   assert.match(texts(await row())[5]!, /^85 more per 1,000/);
 });

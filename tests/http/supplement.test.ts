@@ -87,7 +87,7 @@ const analysesIn = ({ sections }: Manuscript) =>
     blocks.flatMap(({ figure }) => (figure?.kind === 'forest' ? figure.analysisId : [])),
   );
 
-test('a main analysis is in the paper, and each other one has a sentence there', async () => {
+test('a main analysis is in the paper, and each other one has a row there', async () => {
   const { review, main, byAge, common } = await variedReview();
   const parts = await partsOf(review);
   const { paper, supplement } = parts;
@@ -100,7 +100,7 @@ test('a main analysis is in the paper, and each other one has a sentence there',
   );
   assert.match(
     textOf(paper, 'further-sensitivity'),
-    /In 4 studies .* was −9\.00 VAS .* The main analysis \(analysis 1\) gave/,
+    /In 4 studies .* was −9\.00 VAS .* \| Analysis 1: mean difference/,
   );
   assert.doesNotMatch(textOf(paper, 'synthesis'), /common-effect|\(analys/);
   assert.match(
@@ -223,14 +223,12 @@ test('the main analyses of a published review are the six of its own table', { s
   assert.match(textOf(parts.paper, 'reporting-bias'), /Say whether any study measured an outcome without reporting it/);
   assert.match(textOf(parts.paper, 'reporting-bias-methods'), /^We examined small-study effects/);
   assert.match(textOf(parts.paper, 'characteristics'), /The years of publication ranged from 1950 to 2003\./);
-  assert.match(textOf(parts.paper, 'bias'), /It was high in at least one domain for 11 studies\./);
   assert.match(
     textOf(parts.paper, 'further-subgroup'),
     /blinded studies \| 3, plus 1 result without an estimate \| 677 \| 0\.82 \(0\.54 to 1\.23\)/,
   );
   assert.equal(textOf(parts.paper, 'reporting-bias-methods').match(/\(analyses /g)!.length, 1);
   assert.equal(parts.paper.references.filter(({ studyId }) => studyId).length, 28);
-  assert.equal(textOf(parts.paper, 'analysis-').match(/left out at a time/g)!.length, 5, 'not where two were pooled');
 
   const { definition } = (await summaryOf(review)).proposals[0]!;
   const { id } = await body(review.admin.post(`${review.path}/grade-tables`, { definition }));

@@ -119,6 +119,26 @@ struct evd_texts evd_late_items_required(const struct evd_form_version *before, 
     return labels;
 }
 
+static bool lists_outcome(const struct evd_form_version *version, struct evd_text list, struct evd_text id) {
+    const struct evd_question *question = evd_form_version_question(version, list);
+    return question != NULL && evd_question_find_option(question, id) != NULL;
+}
+
+struct evd_texts evd_late_outcomes_removed(const struct evd_form_version *before, const struct evd_form_version *after,
+                                           const struct evd_form_version *newest, struct evd_arena *arena) {
+    struct evd_texts labels = {0};
+    for (size_t i = 0; i < before->questions.count; i++) {
+        const struct evd_question *list = &before->questions.items[i];
+        if (evd_question_measure(list) != EVD_MEASURE_LISTED_OUTCOME) continue;
+        for (const struct evd_question_option *each = list->options.items;
+             each < list->options.items + list->options.count; each++)
+            if (each->outcome != NULL && !lists_outcome(after, list->id, each->id) &&
+                !lists_outcome(newest, list->id, each->id))
+                add_label(&labels, each->label, arena);
+    }
+    return labels;
+}
+
 struct evd_texts evd_late_outcomes_between(const struct evd_form_version *before, const struct evd_form_version *after,
                                            struct evd_arena *arena) {
     static const struct evd_question no_list;

@@ -352,6 +352,7 @@ types:
       reference: The number of the reference that a citation cites.
       target: The id of the section, table or figure that a cross-reference names.
       placeId: The analysis, form or study that a gap is about.
+      leftOut: Only for a gap that stands for a part which the manuscript leaves out. What that is, and why.
   manuscript_table:
     description: A table. Each row covers all columns.
     members:

@@ -9,6 +9,8 @@
 struct evd_late_items {
     struct evd_texts labels;
     struct evd_texts required; /* the labels of earlier questions that it made required */
+    struct evd_texts removed;  /* the labels of the listed outcomes that it removed for good */
+    bool is_asked;             /* of finished studies too, whose answers are then still to come */
     int64_t by_several, by_one, by_one_and_file, by_file, by_file_in_part, by_reconciler, by_nobody;
 };
 
@@ -61,6 +63,10 @@ struct evd_texts evd_late_items_between(const struct evd_form_version *before, c
  */
 struct evd_texts evd_late_items_required(const struct evd_form_version *before, const struct evd_form_version *after,
                                          const struct evd_form_version *newest, struct evd_arena *arena);
+
+/** Likewise, those of the listed outcomes of `before` that neither `after` nor `newest` has. */
+struct evd_texts evd_late_outcomes_removed(const struct evd_form_version *before, const struct evd_form_version *after,
+                                           const struct evd_form_version *newest, struct evd_arena *arena);
 
 /** The labels of only the listed outcomes and subgroups that `after` adds. They are copied to the arena. */
 struct evd_texts evd_late_outcomes_between(const struct evd_form_version *before, const struct evd_form_version *after,

@@ -222,7 +222,17 @@ types:
     members: {domain: The domain., facts: Sentences that judge nothing.}
   grade_suggestion:
     description: The sentence that a rating would give.
-    members: {certainty: The rating's level., statement: The sentence., size: The rating's size.}
+    members:
+      certainty: The rating's level.
+      statement: The sentence.
+      size: The rating's size.
+      template: The sentence with `{intervention}`, `{comparator}` and `{outcome}` in place of the phrases, for a preview. Only for a row with an analysis.
+  grade_phrases:
+    description: How the names read in a row's conclusion. Each is the stored phrase, or else a proposal from the name, which may be empty.
+    members:
+      outcome: For the row's `outcomePhrase`.
+      intervention: For the table's `interventionPhrase`. Absent if nothing is compared.
+      comparator: Likewise, for its `comparatorPhrase`.
   grade_conclusion:
     description: What a rated row concludes. A version stores it, and the changes compare it.
     members:
@@ -238,6 +248,7 @@ types:
       event: What the numbers count, if that is named.
       time: The times of the pooled results, or else the row's follow-up.
       subgroup: Absent for the total.
+      estimate: The estimate as the sentence rounds it, which the changes compare. Only for a row with an analysis and without a `size`.
       resultKeys: Digests of some of its results. Under another time or subgroup, a conclusion that shares one has only been relabelled.
   grade_row_view:
     description: One outcome with its result and rating.
@@ -261,7 +272,9 @@ types:
       rating: The stored rating.
       certainty: The rating's level, also if it is outdated.
       certaintyText: As it is printed, such as "Moderate (outdated)" or "Not rated".
-      statement: The sentence of a current rating.
+      statement: The sentence of a current rating. It has `[outcome]` where it needs an `outcomePhrase`.
+      phrases: Only for a row with a result of an analysis.
+      lacksPhrases: The sentence of its current rating needs a phrase that is not stored. It is a gap in the manuscript.
       conclusion: Absent without a rating or a result.
       change: What has changed since an outdated rating was made.
       suggestions: The sentence of a rating without a `size`, for each level that has one.
@@ -272,6 +285,7 @@ types:
   grade_table_view:
     description: A table as it is printed.
     members:
+      unnamedArm: A side has the placeholder of an estimate that was entered without arms.
       id: Its id.
       version: The version of its definition.
       definition: What it shows.

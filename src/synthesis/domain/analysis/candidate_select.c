@@ -1,15 +1,13 @@
 #include "evidenced/synthesis/domain/analysis/pooling.h"
+#include "evidenced/synthesis/domain/wording/names.h"
 #include "synthesis/domain/analysis/candidate.h"
 #include "synthesis/domain/results/vocabulary.h"
 
 #include <assert.h>
 #include <math.h>
 
-/* Nested names are joined by commas: "Experiment 1" holds "Experiment 1, men". */
 static bool holds(struct evd_term whole, struct evd_term part) {
-    if (evd_term_is_empty(whole) || evd_terms_equal(whole, part)) return true;
-    return part.name.size_bytes > whole.name.size_bytes && evd_text_starts_with(part.name, whole.name) &&
-           part.name.bytes[whole.name.size_bytes] == ',';
+    return evd_term_is_empty(whole) || evd_terms_equal(whole, part) || evd_name_holds(whole.name, part.name);
 }
 
 bool evd_names_are_disjoint(struct evd_term a, struct evd_term b) {

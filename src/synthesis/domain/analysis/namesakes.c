@@ -1,26 +1,11 @@
 #include "synthesis/domain/analysis/namesakes.h"
 
-static bool is_addition(struct evd_text bracket) {
-    return evd_text_starts_with(bracket, EVD_TEXT("(Analysis ")) || evd_text_equal(bracket, EVD_TEXT("(total)")) ||
-           evd_text_equal(bracket, EVD_TEXT("(non-event)"));
-}
-
-/* Without what the import added. */
-static struct evd_text stem_of(struct evd_text name) {
-    while (name.size_bytes > 0 && name.bytes[name.size_bytes - 1] == ')') {
-        size_t at = name.size_bytes - 1;
-        while (at > 0 && name.bytes[at] != '(')
-            at--;
-        if (at == 0 || !is_addition((struct evd_text){name.bytes + at, name.size_bytes - at})) break;
-        name = evd_text_trim((struct evd_text){name.bytes, at});
-    }
-    return name;
-}
+#include "evidenced/synthesis/domain/wording/names.h"
 
 evd_uuid evd_namesake_key(const struct evd_glossary *glossary, struct evd_term name, struct evd_arena *scratch) {
     const struct evd_glossary_entry *entry = evd_glossary_find(glossary, name.key);
     if (entry != NULL) name = evd_term_of(entry->first_label, scratch);
-    const struct evd_text stem = stem_of(name.name);
+    const struct evd_text stem = evd_name_without_additions(name.name);
     const evd_uuid key = stem.size_bytes == name.name.size_bytes ? name.key : evd_term_of(stem, scratch).key;
     const struct evd_text part = evd_uuid_part(&key);
     return evd_uuid_derive("namesakes", &part, 1);

@@ -5,6 +5,7 @@
 #include "evidenced/records/keys.h"
 #include "evidenced/records/level.h"
 #include "evidenced/synthesis/domain/results/effect_table.h"
+#include "evidenced/synthesis/domain/wording/codes.h"
 
 #include <assert.h>
 
@@ -85,11 +86,11 @@ evd_uuid evd_analysis_main_of(const struct evd_analysis_plan *plan, const struct
 }
 
 bool evd_analysis_names_moderator(const struct evd_analysis_definition *definition, struct evd_text prefix) {
-    bool names = evd_text_starts_with(definition->subgroup_question, prefix);
+    bool names = evd_code_has_prefix(definition->subgroup_question, prefix);
     for (size_t i = 0; i < definition->moderators.count; i++)
-        names |= evd_text_starts_with(definition->moderators.items[i], prefix);
+        names |= evd_code_has_prefix(definition->moderators.items[i], prefix);
     for (size_t i = 0; i < definition->restrictions.count; i++)
-        names |= evd_text_starts_with(definition->restrictions.items[i].question, prefix);
+        names |= evd_code_has_prefix(definition->restrictions.items[i].question, prefix);
     return names;
 }
 

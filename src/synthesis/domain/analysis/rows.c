@@ -67,6 +67,7 @@ struct source {
     struct evd_text label;
     struct evd_candidate **items;
     size_t count;
+    bool label_has_time;
     const struct evd_row_terms *study_terms, *subgroup_terms; /* NULL unless the rows are correlated */
 };
 
@@ -201,6 +202,7 @@ static struct evd_meta_row row_of(const struct evd_analysis_rows *rows, const st
     struct evd_arena *arena = rows->rules->arena;
     struct evd_meta_row row = {.label = source->label,
                                .study_label = source->study->label,
+                               .label_has_time = source->label_has_time,
                                .study_id = source->study->id,
                                .judgements = source->risk.judgements,
                                .moderators = moderators_of(rows, source)};
@@ -302,7 +304,8 @@ static struct source source_at(const struct evd_analysis_rows *rows, struct sour
     study.count = rows->rules->definition->experiments_apart ? 1 : selected.count;
     struct evd_text name = only_participants(rows, &study);
     if (rows->rules->is_correlated)
-        name = evd_correlated_row_name(study.items[0], study.subgroup_terms, study.study_terms, name, rows->rules);
+        name = evd_correlated_row_name(study.items[0], study.subgroup_terms, study.study_terms, name, rows->rules,
+                                       &study.label_has_time);
     else if (study.count < selected.count)
         name = experiment_name(study.items[0], rows->rules->arena);
     if (study.count == 1) name = evd_names_join(name, ", ", study.items[0]->description, rows->rules->arena);

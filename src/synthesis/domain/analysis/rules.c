@@ -2,6 +2,7 @@
 
 #include "domain/forms/answer_bound.h"
 #include "evidenced/synthesis/domain/analysis/method.h"
+#include "evidenced/synthesis/domain/wording/names.h"
 #include "synthesis/domain/analysis/direction.h"
 #include "synthesis/domain/results/vocabulary.h"
 
@@ -288,12 +289,7 @@ bool evd_subgroup_means_everybody(struct evd_text name) {
 
 struct evd_term evd_study_result_participants(const struct evd_study_result *result, struct evd_arena *arena) {
     const struct evd_text experiment = result->arm == NULL ? EVD_TEXT("") : result->arm->experiment.name;
-    struct evd_text name = result->subgroup.name;
-    if (experiment.size_bytes > 0 && evd_text_starts_with(name, experiment)) {
-        size_t skipped = experiment.size_bytes + (name.size_bytes > experiment.size_bytes);
-        name = evd_text_trim((struct evd_text){name.bytes + skipped, name.size_bytes - skipped});
-    }
-    return evd_term_of(name, arena);
+    return evd_term_of(evd_name_after(result->subgroup.name, experiment), arena);
 }
 
 struct evd_term evd_analysis_participants(const struct evd_analysis_rules *rules,

@@ -1,6 +1,7 @@
 #include "evidenced/synthesis/domain/counts_themes_outside/changes.h"
 
 #include "evidenced/base/uuid_map.h"
+#include "evidenced/synthesis/domain/wording/codes.h"
 #include "evidenced/synthesis/domain/wording/counts.h"
 #include "evidenced/synthesis/domain/wording/lists.h"
 
@@ -84,11 +85,11 @@ static void compare_group(const struct evd_synthesis_group *before, const struct
 /* Up to 0.7.0 an outcome's key was its name, which begins with "t". It is now its id, which begins with "i". */
 static evd_uuid earlier_id(const struct evd_synthesis_summary *before, const struct evd_uuid_map *unmatched,
                            const struct evd_synthesis_group *group) {
-    if (evd_uuid_map_get(unmatched, group_id(group)) != NULL || !evd_text_starts_with(group->key, EVD_TEXT("i")))
+    if (evd_uuid_map_get(unmatched, group_id(group)) != NULL || !evd_code_has_prefix(group->key, EVD_TEXT("i")))
         return group_id(group);
     for (size_t i = 0; i < before->groups.count; i++) {
         const struct evd_synthesis_group *each = &before->groups.items[i];
-        if (evd_text_starts_with(each->key, EVD_TEXT("t")) && evd_text_equal_ignoring_case(each->name, group->name))
+        if (evd_code_has_prefix(each->key, EVD_TEXT("t")) && evd_text_equal_ignoring_case(each->name, group->name))
             return group_id(each);
     }
     return group_id(group);

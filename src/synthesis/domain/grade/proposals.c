@@ -8,7 +8,6 @@
 #include "evidenced/synthesis/domain/wording/names.h"
 
 #include <assert.h>
-#include <string.h>
 
 bool evd_grade_lacks_table(const struct evd_grade_set *set, const struct evd_analysis_definition *analysis) {
     for (size_t i = 0; i < set->tables.count; i++)
@@ -75,7 +74,7 @@ static struct evd_text outcome_name(const struct evd_pooling *pooling, struct ev
                           name = title.size_bytes > 0 ? without_number(title) : pooling->outcome;
     bool is_time =
         definition->subgroups_within.value == EVD_WITHIN_TIME && evd_follow_up_of(subgroup).kind == EVD_FOLLOW_UP_DAYS;
-    if (is_time && strstr(evd_text_copy(arena, name).bytes, " at ") == NULL)
+    if (is_time && !evd_title_may_state_time(name, arena))
         return evd_name_with_time(without_grouping(name), subgroup, arena);
     return evd_names_join(name, ": ", subgroup, arena);
 }

@@ -36,10 +36,10 @@ static bool have_same_total(const struct evd_written_analysis *a, const struct e
 static bool is_copy_of(const struct evd_written_analysis *a, const struct evd_written_analysis *b) {
     bool is_same = a->has_total && evd_text_equal(a->effect, b->effect) &&
                    a->subgroups.rows.count == b->subgroups.rows.count && evd_text_equal(a->variables, b->variables) &&
-                   evd_text_equal(a->subgroups.test, b->subgroups.test) &&
-                   evd_text_equal(a->limitation, b->limitation) && evd_text_equal(a->sides, b->sides) &&
-                   evd_text_equal(a->title, b->title) && evd_text_equal(a->method, b->method) &&
-                   evd_text_equal(a->results, b->results) && a->row_studies.count == b->row_studies.count;
+                   evd_text_equal(a->subgroups.p, b->subgroups.p) && evd_text_equal(a->limitation, b->limitation) &&
+                   evd_text_equal(a->sides, b->sides) && evd_text_equal(a->title, b->title) &&
+                   evd_text_equal(a->method, b->method) && evd_text_equal(a->results, b->results) &&
+                   a->row_studies.count == b->row_studies.count;
     for (size_t i = 0; is_same && i < a->row_studies.count; i++)
         is_same = evd_uuid_equal(a->row_studies.items[i], b->row_studies.items[i]);
     return is_same;
@@ -77,7 +77,7 @@ static void attach_to_main(struct evd_written_analyses analyses, struct evd_writ
     analysis->repeats_total = analysis->is_duplicate || have_same_total(analysis, analysis->main);
     analysis->funnel = (struct evd_figure_pages){0};
     analysis->further_tests = (struct evd_small_studies_cells){0};
-    analysis->is_tested = analysis->is_asymmetric = false;
+    analysis->is_tested = false;
     analysis->other_test = NULL;
 }
 
@@ -105,6 +105,22 @@ static void take_own_numbers(struct evd_written_analyses analyses, struct evd_ar
     }
 }
 
+enum { PRIMARY, MAIN, FURTHER, PLACES };
+
+static int place_of(const struct evd_written_analysis *analysis) {
+    if (analysis->role != EVD_ANALYSIS_MAIN) return FURTHER;
+    return analysis->is_primary ? PRIMARY : MAIN;
+}
+
+static void sort_by_place(struct evd_written_analyses analyses, struct evd_arena *arena) {
+    if (analyses.count == 0) return;
+    const struct evd_written_analysis *given = evd_arena_copy(arena, analyses.items, analyses.count * sizeof *given);
+    size_t count = 0;
+    for (int place = 0; place < PLACES; place++)
+        for (size_t i = 0; i < analyses.count; i++)
+            if (place_of(&given[i]) == place) analyses.items[count++] = given[i];
+}
+
 void evd_analyses_number(struct evd_written_analyses analyses, struct evd_arena *arena) {
     struct evd_written_analysis *const end = analyses.items + analyses.count;
     bool has_main = false;
@@ -116,6 +132,7 @@ void evd_analyses_number(struct evd_written_analyses analyses, struct evd_arena 
     if (are_numbered) take_own_numbers(analyses, arena);
     for (struct evd_written_analysis *each = analyses.items; !has_main && each < end; each++)
         each->role = EVD_ANALYSIS_MAIN;
+    if (!are_numbered) sort_by_place(analyses, arena);
     for (struct evd_written_analysis *each = analyses.items; each < end; each++) {
         attach_to_main(analyses, each);
         for (const struct evd_written_analysis *other = analyses.items; other < end; other++)

@@ -5,8 +5,6 @@
 #include "evidenced/synthesis/domain/wording/lists.h"
 #include "evidenced/synthesis/domain/wording/names.h"
 
-#include <string.h>
-
 bool evd_analysis_is_among(const struct evd_written_analysis *analysis, enum evd_analysis_group group) {
     if (group == EVD_ALL_ANALYSES) return true;
     if (group == EVD_INDEPENDENT_ANALYSES) return analysis->main == NULL;
@@ -31,8 +29,7 @@ const char *evd_analysis_label(const struct evd_written_analysis *analysis, bool
     struct evd_arena *arena = evd_builder_arena(builder);
     const char *title = evd_text_copy(arena, evd_name_without_stop(analysis->title)).bytes;
     if (!with_sides || analysis->sides.size_bytes == 0 || analysis->title_has_sides) return title;
-    const bool is_punctuated = strstr(title, ": ") != NULL || strstr(title, ". ") != NULL;
-    return evd_text_print(arena, "%s%s" EVD_TEXT_FMT, title, is_punctuated ? " — " : ": ",
+    return evd_text_print(arena, "%s%s" EVD_TEXT_FMT, title, evd_title_separator(title),
                           EVD_TEXT_ARG(evd_name_without_stop(analysis->sides)))
         .bytes;
 }

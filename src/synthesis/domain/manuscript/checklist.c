@@ -56,7 +56,7 @@ static const struct part {
     {13, 0, {"How data were prepared or converted", {"synthesis"}}},
     {13, 0, {"How results were tabulated and plotted", {"synthesis"}}},
     {13, 0, {"How results were combined, and with which software", {"synthesis", "other-syntheses", "software"}}},
-    {13, EVD_EXPLORED_HETEROGENEITY, {"How causes of heterogeneity were explored", {"synthesis"}}},
+    {13, EVD_EXPLORED_HETEROGENEITY, {"How causes of heterogeneity were explored", {"measures", "synthesis"}}},
     {13, EVD_TESTED_SENSITIVITY, {"Which sensitivity analyses were run", {"synthesis"}}},
     {16, 0, {"How many records were found, screened and included", {"flow"}}},
     {16, 0, {"Which near misses were excluded, and why", {"excluded"}}},

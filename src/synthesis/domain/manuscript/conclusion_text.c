@@ -9,6 +9,7 @@ struct sentence {
     const struct evd_conclusion_subject *subject;
     struct evd_review_words words;
     struct evd_arena *arena;
+    bool *lacks_outcome; /* set by printing EVD_CONCLUSION_GAP */
 };
 
 #define PRINT(sentence, ...) (evd_text_print((sentence)->arena, __VA_ARGS__).bytes)
@@ -17,7 +18,8 @@ static struct sentence sentence_of(const struct evd_conclusion *conclusion, stru
     return (struct sentence){.conclusion = conclusion,
                              .subject = &conclusion->subject,
                              .words = evd_review_words_of(conclusion->subject.scope),
-                             .arena = arena};
+                             .arena = arena,
+                             .lacks_outcome = EVD_NEW(arena, bool)};
 }
 
 /* Names. */
@@ -33,12 +35,6 @@ static const char *in_brackets(const struct sentence *sentence, const char *list
     return list[0] == '\0' ? "" : PRINT(sentence, " (%s)", list);
 }
 
-/* A proposed row is named "Adverse events: Nausea". */
-static bool ends_outcome(const struct sentence *sentence, struct evd_text name) {
-    return evd_text_ends_with(sentence->subject->outcome,
-                              evd_text_print(sentence->arena, ": " EVD_TEXT_FMT, EVD_TEXT_ARG(name)));
-}
-
 static const char *phrase(const struct sentence *sentence, struct evd_text text) {
     return evd_meta_name(evd_name_without_stop(text), "", sentence->arena);
 }
@@ -48,6 +44,13 @@ static bool has_side_phrases(const struct sentence *sentence) {
            sentence->subject->phrases.comparator.size_bytes > 0;
 }
 
+/* The authors' words for the outcome, or else a gap. */
+static const char *outcome_phrase(const struct sentence *sentence) {
+    const char *own = phrase(sentence, sentence->subject->phrases.outcome);
+    *sentence->lacks_outcome |= own[0] == '\0';
+    return own[0] == '\0' ? EVD_CONCLUSION_GAP : own;
+}
+
 /* The lead has the names of the sides, unless the authors gave phrases for them. */
 static const char *agent(const struct sentence *sentence) {
     if (has_side_phrases(sentence)) return phrase(sentence, sentence->subject->phrases.intervention);
@@ -55,43 +58,44 @@ static const char *agent(const struct sentence *sentence) {
 }
 
 /* Only a claim about a difference has room for the phrases. */
-static bool claim_names_sides(const struct sentence *sentence) {
+static bool claim_has_sides(const struct sentence *sentence) {
     const struct evd_conclusion *conclusion = sentence->conclusion;
-    if (!has_side_phrases(sentence) || sentence->subject->comparator.size_bytes == 0) return false;
+    if (sentence->subject->comparator.size_bytes == 0) return false;
     return conclusion->certainty <= EVD_CERTAINTY_VERY_LOW || conclusion->kind >= EVD_CONCLUSION_TRIVIAL;
 }
 
-/* What stands before the colon: the outcome with its time, subgroup, restriction, assumed risk and comparison. */
-static const char *lead_of(const struct sentence *sentence) {
+/*
+ * What stands before the colon: the outcome with its time, subgroup, restriction, assumed risk and comparison. Empty if
+ * the heading states all of that.
+ */
+static const char *lead_of(const struct sentence *sentence, struct evd_conclusion_heading heading) {
     const struct evd_conclusion_subject *subject = sentence->subject;
     const struct evd_text outcome =
         evd_name_without_stop(evd_text_from(evd_meta_name(subject->outcome, "Outcome", sentence->arena)));
     const char *list = "";
-    if (!subject->outcome_states_time && !ends_outcome(sentence, subject->time))
+    if (!subject->outcome_states_time && !evd_title_ends_with_part(subject->outcome, subject->time, sentence->arena))
         list = with_name(sentence, list, "", subject->time);
-    if (!ends_outcome(sentence, subject->subgroup) && !evd_text_equal(subject->subgroup, subject->time))
+    if (!evd_title_ends_with_part(subject->outcome, subject->subgroup, sentence->arena) &&
+        !evd_text_equal(subject->subgroup, subject->time))
         list = with_name(sentence, list, "", subject->subgroup);
     list = with_name(sentence, list, "", subject->restriction);
     list = with_name(sentence, list, "assumed risk: ", sentence->conclusion->risk);
     const struct evd_text sides = evd_comparison_name(subject->intervention, subject->comparator, sentence->arena);
-    if (sides.size_bytes > 0 && !claim_names_sides(sentence))
+    if (sides.size_bytes > 0 && !heading.has_sides && !(claim_has_sides(sentence) && has_side_phrases(sentence)))
         list = PRINT(sentence, "%s%s" EVD_TEXT_FMT, list, list[0] == '\0' ? "" : "; ", EVD_TEXT_ARG(sides));
-    return PRINT(sentence, EVD_TEXT_FMT "%s", EVD_TEXT_ARG(outcome), in_brackets(sentence, list));
+    const char *lead = PRINT(sentence, EVD_TEXT_FMT "%s", EVD_TEXT_ARG(outcome), in_brackets(sentence, list));
+    const struct evd_text stated = evd_name_without_stop(heading.outcome);
+    if (evd_text_equal(stated, evd_text_from(lead))) return "";
+    return evd_text_equal(stated, outcome) ? evd_review_capitalised(list, sentence->arena) : lead;
 }
 
-/* As "Death" and "Death at 5 years" are named for the event "death". */
-static bool outcome_is_event(const struct sentence *sentence) {
-    const struct evd_conclusion_subject *subject = sentence->subject;
-    const struct evd_text start = evd_text_cut(subject->outcome, subject->event.size_bytes);
-    if (start.size_bytes == 0 || subject->is_event_free || !evd_text_equal_ignoring_case(start, subject->event))
-        return false;
-    const struct evd_text rest = {start.bytes + start.size_bytes, subject->outcome.size_bytes - start.size_bytes};
-    return rest.size_bytes == 0 || evd_text_starts_with(rest, EVD_TEXT(" at "));
+static bool outcome_is_event(const struct evd_conclusion_subject *subject) {
+    return !subject->is_event_free && evd_title_is_event(subject->outcome, subject->event);
 }
 
 /* " (event: death)" */
 static const char *event_note(const struct sentence *sentence) {
-    return outcome_is_event(sentence)
+    return outcome_is_event(sentence->subject)
                ? ""
                : in_brackets(sentence, with_name(sentence, "", "event: ", sentence->subject->event));
 }
@@ -125,42 +129,28 @@ static bool is_of_scores(const struct sentence *sentence) {
     return !evd_quantity_is_of_events(sentence->conclusion->quantity);
 }
 
-/* "Risk" and "chance" say which side is better, and so does the name of an event. The other nouns do not. */
-static const char *kind_of_event(const struct sentence *sentence) {
-    const struct evd_conclusion_subject *subject = sentence->subject;
-    if (is_of_risk(sentence) || subject->better == 0 || subject->is_event_free || subject->event.size_bytes > 0)
-        return "";
-    return subject->better == EVD_BENEFIT_LOWER ? "unfavourable " : "favourable ";
-}
-
-/* "risk of death", "risk of this outcome", "risk of the event (relapse)" or "odds of the unfavourable event" */
+/* "risk of death", or "risk of [outcome] (event: relapse)" */
 static const char *quantity(const struct sentence *sentence) {
     const char *name = noun_of(sentence).name;
     const char *own = phrase(sentence, sentence->subject->phrases.outcome);
     if (own[0] != '\0') return PRINT(sentence, is_of_scores(sentence) ? "%s for %s" : "%s of %s", name, own);
     if (is_of_scores(sentence)) return name;
     /* Any other event says less than its outcome, as "death" does for "Death from breast cancer". */
-    if (outcome_is_event(sentence))
-        return PRINT(sentence, "%s of %s", name,
-                     evd_name_fits_sentence(sentence->subject->event) ? phrase(sentence, sentence->subject->event)
-                                                                      : "this outcome");
-    return PRINT(sentence, "%s of the %sevent%s", name, kind_of_event(sentence),
-                 in_brackets(sentence, with_name(sentence, "", "", sentence->subject->event)));
+    if (outcome_is_event(sentence->subject) && evd_name_fits_sentence(sentence->subject->event))
+        return PRINT(sentence, "%s of %s", name, phrase(sentence, sentence->subject->event));
+    return PRINT(sentence, "%s of %s%s", name, outcome_phrase(sentence), event_note(sentence));
 }
 
-/* As an object: "the risk of death", "this outcome" or "pain". */
+/* As an object: "the risk of death" or "pain". */
 static const char *the_quantity(const struct sentence *sentence) {
-    const char *own = phrase(sentence, sentence->subject->phrases.outcome);
     const enum evd_quantity kind = sentence->conclusion->quantity;
-    if (kind == EVD_QUANTITY_OUTCOME || kind == EVD_QUANTITY_REVERSED) return own[0] != '\0' ? own : "this outcome";
+    if (kind == EVD_QUANTITY_OUTCOME || kind == EVD_QUANTITY_REVERSED) return outcome_phrase(sentence);
     return PRINT(sentence, "the %s", quantity(sentence));
 }
 
 /* The same in a claim without a direction, which need not speak of an outcome's scores. */
 static const char *the_topic(const struct sentence *sentence) {
-    const char *own = phrase(sentence, sentence->subject->phrases.outcome);
-    if (!is_of_scores(sentence) || sentence->subject->better == 0) return the_quantity(sentence);
-    return own[0] != '\0' ? own : "this outcome";
+    return is_of_scores(sentence) && sentence->subject->better != 0 ? outcome_phrase(sentence) : the_quantity(sentence);
 }
 
 /* "lower" or "higher", but "better" or "worse" for change scores and reversed scales. */
@@ -303,7 +293,7 @@ static const char *the_measure(const struct sentence *sentence, const struct evd
                *share = is_share ? sentence->subject->scope.proportion_name : NULL;
     if (own[0] == '\0') return PRINT(sentence, "the %s", share != NULL ? share : numbers->measure);
     /* A phrase may name both variables. */
-    const bool is_partner = sentence->conclusion->is_correlation && strstr(own, " and ") == NULL;
+    const bool is_partner = sentence->conclusion->is_correlation && !evd_name_is_pair(own);
     if (is_share) return PRINT(sentence, "the %s of %s", share != NULL ? share : "frequency", own);
     return PRINT(sentence, "the %s %s %s", numbers->measure, is_partner ? "with" : "for", own);
 }
@@ -335,10 +325,10 @@ static const char *of_very_low_certainty(const struct sentence *sentence,
         subject = PRINT(sentence, sentence->words.is_causal ? "%s, compared with %s," : "%s (versus %s)", subject,
                         phrase(sentence, sentence->subject->phrases.comparator));
     const char *topic =
-        PRINT(sentence, sentence->words.is_causal ? "the effect of %s on %s" : "the association of %s with %s", subject,
-              the_topic(sentence));
-    if (sentence->subject->comparator.size_bytes == 0)
-        topic = PRINT(sentence, "%s%s", the_measure(sentence, numbers), measured_event_note(sentence));
+        sentence->subject->comparator.size_bytes == 0
+            ? PRINT(sentence, "%s%s", the_measure(sentence, numbers), measured_event_note(sentence))
+            : PRINT(sentence, sentence->words.is_causal ? "the effect of %s on %s" : "the association of %s with %s",
+                    subject, the_topic(sentence));
     return PRINT(sentence, "the evidence is very uncertain about %s", topic);
 }
 
@@ -364,73 +354,29 @@ static const char *claim(const struct sentence *sentence, const struct evd_concl
 }
 
 struct evd_text evd_conclusion_sentence(const struct evd_conclusion *conclusion,
-                                        const struct evd_conclusion_numbers *numbers, struct evd_arena *arena) {
+                                        const struct evd_conclusion_numbers *numbers,
+                                        struct evd_conclusion_heading heading, struct evd_arena *arena) {
     const struct sentence sentence = sentence_of(conclusion, arena);
-    const char *claimed = claim(&sentence, numbers);
+    const char *claimed = claim(&sentence, numbers), *lead = lead_of(&sentence, heading);
     if (claimed == NULL) return (struct evd_text){0};
-    return evd_text_print(arena, "%s: %s.", lead_of(&sentence), claimed);
+    if (lead[0] == '\0') return evd_text_print(arena, "%s.", evd_review_capitalised(claimed, arena));
+    return evd_text_print(arena, "%s: %s.", lead, claimed);
 }
 
-static struct evd_text after(struct evd_text text, size_t size_bytes) {
-    assert(size_bytes <= text.size_bytes);
-    return (struct evd_text){text.bytes + size_bytes, text.size_bytes - size_bytes};
+bool evd_conclusion_lacks_outcome(const struct evd_conclusion *conclusion, struct evd_arena *arena) {
+    const struct sentence sentence = sentence_of(conclusion, arena);
+    (void)claim(&sentence, &(struct evd_conclusion_numbers){.measure = "", .estimate = "", .extent = ""});
+    return *sentence.lacks_outcome;
 }
 
-/* Otherwise the colon before it is a part of a longer name. */
-static bool is_claim(struct evd_text text) {
-    for (size_t at = 0; at < text.size_bytes && !evd_text_starts_with(after(text, at), EVD_TEXT(": ")); at++)
-        if (evd_text_starts_with(after(text, at), EVD_TEXT(" associated with "))) return true;
-    return evd_text_starts_with(text, EVD_TEXT("the ")) || evd_text_starts_with(text, EVD_TEXT("no events ")) ||
-           evd_text_starts_with(text, EVD_TEXT("compared with "));
+bool evd_conclusion_lacks_phrases(const struct evd_conclusion *conclusion, struct evd_arena *arena) {
+    const struct sentence sentence = sentence_of(conclusion, arena);
+    return (claim_has_sides(&sentence) && !has_side_phrases(&sentence)) ||
+           evd_conclusion_lacks_outcome(conclusion, arena);
 }
 
-/* "Women: the …" for " (Women): the …". Empty unless the text begins with one pair of brackets before a claim. */
-static struct evd_text with_bare_lead(struct evd_text text, struct evd_arena *arena) {
-    if (!evd_text_starts_with(text, EVD_TEXT(" ("))) return EVD_TEXT("");
-    size_t end = strlen(" (");
-    for (size_t depth = 1; depth > 0 && end < text.size_bytes; end++)
-        depth = depth + (text.bytes[end] == '(') - (text.bytes[end] == ')');
-    const struct evd_text rest = after(text, end);
-    if (!evd_text_starts_with(rest, EVD_TEXT(": ")) || !is_claim(after(rest, strlen(": ")))) return EVD_TEXT("");
-    const struct evd_text lead = after((struct evd_text){text.bytes, end - 1}, strlen(" ("));
-    return evd_text_print(arena, EVD_TEXT_FMT EVD_TEXT_FMT, EVD_TEXT_ARG(lead), EVD_TEXT_ARG(rest));
-}
-
-struct evd_text evd_conclusion_without_sides(struct evd_text sides, struct evd_text sentence, struct evd_arena *arena) {
-    const struct evd_text ending = evd_text_print(arena, EVD_TEXT_FMT "): ", EVD_TEXT_ARG(sides));
-    for (size_t at = 0; sides.size_bytes > 0 && at + 2 + ending.size_bytes <= sentence.size_bytes; at++) {
-        const struct evd_text rest = after(sentence, at);
-        const bool is_alone = evd_text_starts_with(rest, EVD_TEXT(" ("));
-        if ((!is_alone && !evd_text_starts_with(rest, EVD_TEXT("; "))) || !evd_text_starts_with(after(rest, 2), ending))
-            continue;
-        const struct evd_text claimed = after(rest, 2 + ending.size_bytes);
-        if (is_claim(claimed))
-            return evd_text_print(arena, "%.*s%s: " EVD_TEXT_FMT, (int)at, sentence.bytes, is_alone ? "" : ")",
-                                  EVD_TEXT_ARG(claimed));
-    }
-    return sentence;
-}
-
-struct evd_text evd_conclusion_under(struct evd_text heading, struct evd_text sentence, struct evd_arena *arena) {
-    heading = evd_name_without_stop(heading);
-    if (!evd_text_starts_with(sentence, heading)) return sentence;
-    const struct evd_text rest = after(sentence, heading.size_bytes);
-    const bool is_whole_lead = evd_text_starts_with(rest, EVD_TEXT(": ")) && is_claim(after(rest, strlen(": ")));
-    const struct evd_text shortened = is_whole_lead ? after(rest, strlen(": ")) : with_bare_lead(rest, arena);
-    if (shortened.size_bytes == 0) return sentence;
-    return evd_text_from(evd_review_capitalised(evd_text_copy(arena, shortened).bytes, arena));
-}
-
-struct evd_text evd_conclusion_in_paragraph(struct evd_text time, struct evd_text sentence, struct evd_arena *arena) {
-    const struct evd_text lead = evd_text_print(arena, EVD_TEXT_FMT ": ", EVD_TEXT_ARG(time));
-    if (!evd_time_follows_at(time) || !evd_text_starts_with(sentence, lead) ||
-        !is_claim(after(sentence, lead.size_bytes)))
-        return sentence;
-    return evd_text_print(arena, "At " EVD_TEXT_FMT ", " EVD_TEXT_FMT, EVD_TEXT_ARG(time),
-                          EVD_TEXT_ARG(after(sentence, lead.size_bytes)));
-}
-
-const char *evd_conclusion_side(struct evd_conclusion conclusion, int direction, struct evd_arena *arena) {
+const char *evd_conclusion_side(struct evd_conclusion conclusion, int direction, bool names_arm,
+                                struct evd_arena *arena) {
     assert(direction == -1 || direction == 1);
     conclusion.direction = direction;
     const struct sentence sentence = sentence_of(&conclusion, arena);
@@ -445,6 +391,6 @@ const char *evd_conclusion_side(struct evd_conclusion conclusion, int direction,
         evd_meta_name(conclusion.subject.comparator, evd_review_capitalised(sentence.words.untreated, arena), arena);
     if (sentence.words.may_favour && value != 0) return PRINT(&sentence, "Favours %s", value > 0 ? first : second);
     if (conclusion.quantity == EVD_QUANTITY_REVERSED) return "";
-    return PRINT(&sentence, "%s %s with %s", evd_review_capitalised(comparative(&conclusion), arena),
-                 noun_of(&sentence).name, first);
+    return PRINT(&sentence, "%s %s%s%s", evd_review_capitalised(comparative(&conclusion), arena),
+                 noun_of(&sentence).name, names_arm ? " with " : "", names_arm ? first : "");
 }

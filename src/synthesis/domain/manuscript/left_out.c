@@ -6,20 +6,16 @@
 
 #include <assert.h>
 
-#define LEAD "[Left out: "
-
 enum { CAPTION_BYTES = 300 };
 
 struct evd_manuscript_run evd_left_out_gap(struct evd_text what, struct evd_text why, struct evd_arena *arena) {
-    const struct evd_text text =
-        evd_text_print(arena, LEAD EVD_TEXT_FMT ". " EVD_TEXT_FMT "]", EVD_TEXT_ARG(what), EVD_TEXT_ARG(why));
-    return (struct evd_manuscript_run){.kind = evd_name_of(EVD_RUN_GAP),
-                                       .text = evd_printable_line(text, arena),
-                                       .place = evd_name_of(EVD_PLACE_AUTHORS)};
-}
-
-bool evd_run_is_left_out(const struct evd_manuscript_run *run) {
-    return run->kind.value == EVD_RUN_GAP && evd_text_starts_with(run->text, EVD_TEXT(LEAD));
+    const struct evd_text left_out = evd_printable_line(
+        evd_text_print(arena, EVD_TEXT_FMT ". " EVD_TEXT_FMT, EVD_TEXT_ARG(what), EVD_TEXT_ARG(why)), arena);
+    return (struct evd_manuscript_run){
+        .kind = evd_name_of(EVD_RUN_GAP),
+        .text = evd_text_print(arena, "[Left out: " EVD_TEXT_FMT "]", EVD_TEXT_ARG(left_out)),
+        .left_out = left_out,
+        .place = evd_name_of(EVD_PLACE_AUTHORS)};
 }
 
 struct evd_text evd_left_out_name(const struct evd_manuscript_block *block, struct evd_arena *arena) {
@@ -61,9 +57,7 @@ void evd_manuscript_list_left_out(const struct evd_manuscript *manuscript, const
     for (size_t i = 0; i < manuscript->sections.count; i++)
         for (size_t at = 0; at < manuscript->sections.items[i].blocks.count; at++) {
             const struct evd_manuscript_block *block = &manuscript->sections.items[i].blocks.items[at];
-            if (block->runs.count == 0 || !evd_run_is_left_out(block->runs.items)) continue;
-            const struct evd_text text = block->runs.items[0].text;
-            evd_buffer_print(out, "%s%.*s\n\n", lead, (int)(text.size_bytes - strlen(LEAD "]")),
-                             text.bytes + strlen(LEAD));
+            if (block->runs.count > 0 && block->runs.items[0].left_out.size_bytes > 0)
+                evd_buffer_print(out, "%s" EVD_TEXT_FMT "\n\n", lead, EVD_TEXT_ARG(block->runs.items[0].left_out));
         }
 }

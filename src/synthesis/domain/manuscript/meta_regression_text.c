@@ -57,7 +57,7 @@ static const char *model_of(const struct evd_meta_result *result) {
     return evd_meta_model_of(&result->settings)->regression_name;
 }
 
-static void add_warnings(const struct evd_meta_regression *regression, struct evd_buffer *out) {
+static void add_warnings(const struct evd_meta_regression *regression, struct evd_sentences *out) {
     evd_meta_add_if(regression->has_few_studies,
                     "There are fewer than ten studies for each coefficient, so the findings may be due to chance.",
                     out);
@@ -68,22 +68,22 @@ static void add_warnings(const struct evd_meta_regression *regression, struct ev
                     out);
 }
 
-void evd_meta_add_regression_method(const struct evd_meta_report *report, struct evd_buffer *out) {
+void evd_meta_add_regression_method(const struct evd_meta_report *report, struct evd_sentences *out) {
     const struct evd_meta_result *result = report->result;
     const struct evd_meta_regression *regression = result->regression;
     struct evd_arena *arena = out->arena;
     if (regression->status != EVD_META_REGRESSION_FITTED) {
-        evd_buffer_print(out, " A meta-regression on %s was not fitted, because %s.", moderator_names(result, arena),
-                         refusal_of(result, arena));
+        EVD_SAY(out, "A meta-regression on %s was not fitted, because %s.", moderator_names(result, arena),
+                refusal_of(result, arena));
         return;
     }
-    evd_buffer_print(out, " We fitted a %s on %s to %s, with %s intervals and tests.", model_of(result),
-                     moderator_names(result, arena),
-                     evd_meta_count(result, regression->row_count, regression->study_count, arena),
-                     evd_meta_interval_name(result->settings.model, regression->is_hartung_knapp));
+    EVD_SAY(out, "We fitted a %s on %s to %s, with %s intervals and tests.", model_of(result),
+            moderator_names(result, arena),
+            evd_meta_count(result, regression->row_count, regression->study_count, arena),
+            evd_meta_interval_name(result->settings.model, regression->is_hartung_knapp));
     if (regression->lacking_count > 0)
-        evd_buffer_print(out, " It left out %zu %s without a value.", regression->lacking_count,
-                         regression->lacking_count == 1 ? "result" : "results");
+        EVD_SAY(out, "It left out %zu %s without a value.", regression->lacking_count,
+                regression->lacking_count == 1 ? "result" : "results");
     add_warnings(regression, out);
 }
 
@@ -114,17 +114,10 @@ static const char *coefficient_line(const struct evd_meta_result *result, size_t
         has_p ? ", " : "", has_p ? p_of(result, term, arena) : "");
 }
 
-void evd_meta_add_shared_regression_method(const struct evd_meta_result *result, struct evd_buffer *out) {
+void evd_meta_add_shared_regression_method(const struct evd_meta_result *result, struct evd_sentences *out) {
     if (result->regression->status != EVD_META_REGRESSION_FITTED) return;
-    evd_buffer_print(out, " We fitted a %s, with %s intervals and tests.", model_of(result),
-                     evd_meta_interval_name(result->settings.model, result->regression->is_hartung_knapp));
-}
-
-/* "0.04 (95% CI 0.01 to 0.08; DETAIL)" */
-static const char *term_text(const struct evd_meta_coefficient *term, const char *detail, struct evd_arena *arena) {
-    return EVD_META_PRINT(arena, "%s (95%% CI %s to %s%s%s)", evd_meta_significant(term->estimate, arena),
-                          evd_meta_significant(term->interval.lower, arena),
-                          evd_meta_significant(term->interval.upper, arena), detail[0] == '\0' ? "" : "; ", detail);
+    EVD_SAY(out, "We fitted a %s, with %s intervals and tests.", model_of(result),
+            evd_meta_interval_name(result->settings.model, result->regression->is_hartung_knapp));
 }
 
 static const char *joint_test(const struct evd_meta_regression *regression, struct evd_arena *arena) {
@@ -153,75 +146,15 @@ static const char *lacking_labels(const struct evd_meta_result *result, struct e
     return evd_text_copy(arena, evd_buffer_text(&line)).bytes;
 }
 
-/* "per unit increase in “Age”", or "for “Ward” versus “Home” (Setting)" */
-static const char *contrast_of(const struct evd_meta_result *result, const struct evd_meta_coefficient *term,
-                               struct evd_arena *arena) {
-    const char *name = evd_label_in_paper(evd_text_from(moderator_name(result, term->moderator, arena)), arena).bytes;
-    if (result->settings.moderators[term->moderator].is_numeric)
-        return EVD_META_PRINT(arena, "per unit increase in “%s”", name);
-    return EVD_META_PRINT(arena, "for “%s” versus “%s” (%s)", evd_meta_name(term->choice, "", arena),
-                          evd_meta_name(term->reference, "", arena), name);
-}
-
-static const char *scale_of(const struct evd_meta_result *result, struct evd_arena *arena) {
-    const struct evd_meta_measure_info *info = evd_meta_measure_info(result->settings.measure);
-    if (info->scale == EVD_META_FISHER_Z) return "Fisher's z";
-    return EVD_META_PRINT(arena, "the %s%s", info->scale == EVD_META_LOG ? "log " : scales[info->scale], info->name);
-}
-
-void evd_meta_write_regression_result(const struct evd_meta_report *report, struct evd_buffer *out) {
-    const struct evd_meta_result *result = report->result;
-    const struct evd_meta_regression *regression = result->regression;
-    struct evd_arena *arena = out->arena;
-    if (regression->status != EVD_META_REGRESSION_FITTED) {
-        evd_buffer_print(out, "The meta-regression could not be fitted, because %s.", refusal_of(result, arena));
-        return;
-    }
-    evd_buffer_print(out, "A meta-regression of %s gave ",
-                     evd_meta_count(result, regression->row_count, regression->study_count, arena));
-    if (regression->coefficient_count == 2) {
-        const struct evd_meta_coefficient *term = &regression->coefficients[1];
-        evd_buffer_print(out, "a coefficient of %s %s, on the scale of %s.",
-                         term_text(term, p_of(result, term, arena), arena), contrast_of(result, term, arena),
-                         scale_of(result, arena));
-    } else {
-        evd_buffer_print(out, "these coefficients, on the scale of %s:", scale_of(result, arena));
-        for (size_t i = 1; i < regression->coefficient_count; i++) {
-            const struct evd_meta_coefficient *term = &regression->coefficients[i];
-            evd_buffer_print(out, "\n- %s %s", term_text(term, p_of(result, term, arena), arena),
-                             contrast_of(result, term, arena));
-        }
-        evd_buffer_add_byte(out, '\n');
-    }
-    add_warnings(regression, out);
-}
-
-void evd_meta_write_regression_details(const struct evd_meta_report *report, struct evd_buffer *out) {
-    const struct evd_meta_result *result = report->result;
-    const struct evd_meta_regression *regression = result->regression;
-    struct evd_arena *arena = out->arena;
-    if (regression->status == EVD_META_REGRESSION_FITTED) {
-        evd_buffer_print(out, "The intercept of the meta-regression was %s.",
-                         term_text(&regression->coefficients[0], "", arena));
-        if (regression->joint.df > 0)
-            evd_buffer_print(out, " The test of the moderators gave %s.", joint_test(regression, arena));
-        evd_buffer_print(out, " The test for residual heterogeneity gave %s.", residual_test(regression, arena));
-    }
-    if (regression->lacking_count > 0)
-        evd_buffer_print(out, " Because the value of a moderator was missing, the meta-regression omitted %s.",
-                         lacking_labels(result, arena));
-}
-
 static void add_results(const struct evd_meta_result *result, struct evd_meta_lines *lines, struct evd_arena *arena) {
     const struct evd_meta_regression *regression = result->regression;
     const struct evd_meta_measure_info *info = evd_meta_measure_info(result->settings.measure);
-    struct evd_buffer about;
-    evd_buffer_init(&about, arena, 256);
-    evd_buffer_print(&about, "A %s of the %s%s in %s, with 95%% %s intervals.", model_of(result), scales[info->scale],
-                     info->name, evd_meta_count(result, regression->row_count, regression->study_count, arena),
-                     evd_meta_interval_name(result->settings.model, regression->is_hartung_knapp));
+    struct evd_sentences about = {.arena = arena};
+    EVD_SAY(&about, "A %s of the %s%s in %s, with 95%% %s intervals.", model_of(result), scales[info->scale],
+            info->name, evd_meta_count(result, regression->row_count, regression->study_count, arena),
+            evd_meta_interval_name(result->settings.model, regression->is_hartung_knapp));
     add_warnings(regression, &about);
-    lines->items[lines->count++] = evd_text_copy(arena, evd_buffer_text(&about)).bytes;
+    lines->items[lines->count++] = evd_sentences_text(about).bytes;
     for (size_t i = 0; i < regression->coefficient_count; i++)
         lines->items[lines->count++] = coefficient_line(result, i, arena);
     lines->items[lines->count++] = EVD_META_PRINT(arena, "Test of the moderators: %s", joint_test(regression, arena));

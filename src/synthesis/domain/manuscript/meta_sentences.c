@@ -9,24 +9,9 @@
 
 #include <assert.h>
 
-void evd_meta_add(const char *sentence, struct evd_buffer *out) {
-    evd_buffer_print(out, "%s%s", out->size_bytes > 0 ? " " : "", sentence);
-}
-
-void evd_meta_add_if(bool condition, const char *sentence, struct evd_buffer *out) {
-    if (condition) evd_meta_add(sentence, out);
-}
-
 void evd_meta_say_if(const struct evd_meta_report *report, bool condition, const char *sentence,
-                     struct evd_buffer *out) {
-    if (condition) evd_meta_add(evd_review_sentence(report->scope, sentence, out->arena), out);
-}
-
-void evd_meta_cite_if(bool condition, const char *sentence, uint64_t works, struct evd_work_marks *marks,
-                      struct evd_buffer *out) {
-    if (!condition) return;
-    evd_meta_add(sentence, out);
-    evd_work_marks_add(marks, works, out);
+                     struct evd_sentences *out) {
+    if (condition) evd_meta_add_if(true, evd_review_sentence(report->scope, sentence, out->arena), out);
 }
 
 const char *evd_meta_for(const char *subject, struct evd_arena *arena) {
@@ -41,7 +26,7 @@ const char *evd_meta_excess(const struct evd_meta_report *report, struct evd_are
 }
 
 static void add_exact_intervals(const struct evd_meta_report *report, const struct evd_meta_survey *survey,
-                                struct evd_buffer *out) {
+                                struct evd_sentences *out) {
     const struct evd_meta_result *result = report->result;
     bool is_proportion = evd_meta_measure_info(result->settings.measure)->source == EVD_RESULT_PROPORTION,
          has_exact_row = false;
@@ -65,7 +50,7 @@ static bool has_subtotal_without_levels(const struct evd_meta_result *result) {
     return false;
 }
 
-void evd_meta_add_departures(const struct evd_meta_report *report, struct evd_buffer *out) {
+void evd_meta_add_departures(const struct evd_meta_report *report, struct evd_sentences *out) {
     const struct evd_meta_result *result = report->result;
     const struct evd_meta_survey survey = evd_meta_survey_of(result);
     bool is_pooled = survey.has_total || survey.has_subtotal;
@@ -94,7 +79,7 @@ void evd_meta_add_departures(const struct evd_meta_report *report, struct evd_bu
     evd_correlated_add_assumptions(report, out);
 }
 
-void evd_meta_add_sparse_data_rules(const struct evd_meta_report *report, struct evd_buffer *out) {
+void evd_meta_add_sparse_data_rules(const struct evd_meta_report *report, struct evd_sentences *out) {
     const struct evd_meta_survey survey = evd_meta_survey_of(report->result);
     bool is_revman = report->result->settings.conventions == EVD_META_REVMAN_5;
     evd_meta_add_if(
@@ -108,7 +93,7 @@ void evd_meta_add_sparse_data_rules(const struct evd_meta_report *report, struct
     add_exact_intervals(report, &survey, out);
 }
 
-void evd_meta_add_exceptions(const struct evd_meta_report *report, struct evd_buffer *out) {
+void evd_meta_add_exceptions(const struct evd_meta_report *report, struct evd_sentences *out) {
     evd_meta_add_departures(report, out);
     evd_meta_add_if(report->result->settings.conventions == EVD_META_REVMAN_5 &&
                         evd_meta_survey_of(report->result).has_corrected_sums,
@@ -147,7 +132,7 @@ static const char *untested_sentence(const struct evd_meta_report *report) {
     return "The subgroups are not tested for differences.";
 }
 
-void evd_meta_add_subgroup_rules(const struct evd_meta_report *report, struct evd_buffer *out) {
+void evd_meta_add_subgroup_rules(const struct evd_meta_report *report, struct evd_sentences *out) {
     const struct evd_meta_result *result = report->result;
     const char *untested = untested_sentence(report);
     evd_meta_say_if(
@@ -165,7 +150,7 @@ void evd_meta_add_subgroup_rules(const struct evd_meta_report *report, struct ev
                     "The test for differences leaves out the results whose subgroup is not known.", out);
 }
 
-void evd_meta_add_participant_subgroups(const struct evd_meta_report *report, struct evd_buffer *out) {
+void evd_meta_add_participant_subgroups(const struct evd_meta_report *report, struct evd_sentences *out) {
     const struct evd_meta_result *result = report->result;
     struct evd_name_list labels = {0};
     size_t count = 0;
@@ -179,7 +164,7 @@ void evd_meta_add_participant_subgroups(const struct evd_meta_report *report, st
                     count == 1 ? "One result is for only part of its study's {subjects} or measurements:"
                                : "Some results are for only part of their study's {subjects} or measurements:",
                     out);
-    evd_buffer_print(out, " %s.", evd_name_list_text(&labels, out->arena));
+    EVD_APPEND(out, " %s.", evd_name_list_text(&labels, out->arena));
 }
 
 static const char *effect_text(const struct evd_meta_format *format, struct evd_meta_shown shown) {
@@ -187,60 +172,57 @@ static const char *effect_text(const struct evd_meta_format *format, struct evd_
                           evd_meta_value_text(format, shown.lower), evd_meta_value_text(format, shown.upper));
 }
 
-static void add_combined_count(const struct evd_meta_result *result, struct evd_buffer *out) {
+static void add_combined_count(const struct evd_meta_result *result, struct evd_sentences *out) {
     size_t count = 0;
     for (size_t i = 0; i < result->row_count; i++)
         count += result->rows[i].experiment_count > 1 ? result->rows[i].experiment_count : 1;
     if (count > result->row_count)
-        evd_meta_add(
-            EVD_META_PRINT(out->arena, "The %zu experiments or subgroups are first combined within each study.", count),
-            out);
+        EVD_SAY(out, "The %zu experiments or subgroups are first combined within each study.", count);
 }
 
-void evd_meta_write_outline(const struct evd_meta_report *report, struct evd_buffer *out) {
+static void add_outline(const struct evd_meta_report *report, struct evd_sentences *out) {
     const struct evd_meta_result *result = report->result;
     const struct evd_meta_fit *total = &result->overall;
     const struct evd_meta_format format = evd_meta_format_of(result, out->arena);
     if (report->intervention.size_bytes > 0 && report->comparator.size_bytes > 0 &&
         !evd_comparison_is_unnamed(report->intervention, report->comparator))
-        evd_buffer_print(out, EVD_TEXT_FMT " is compared with " EVD_TEXT_FMT ".", EVD_TEXT_ARG(report->intervention),
-                         EVD_TEXT_ARG(report->comparator));
+        EVD_SAY(out, EVD_TEXT_FMT " is compared with " EVD_TEXT_FMT ".", EVD_TEXT_ARG(report->intervention),
+                EVD_TEXT_ARG(report->comparator));
     if (report->excess_row_count > 0)
-        evd_meta_add(evd_meta_excess(report, out->arena), out);
+        EVD_SAY(out, "%s", evd_meta_excess(report, out->arena));
     else if (total->status == EVD_META_FITTED)
-        evd_meta_add(EVD_META_PRINT(out->arena, "%s: %s, from %s.", evd_meta_axis_title(report, out->arena),
-                                    effect_text(&format, total->shown),
-                                    evd_meta_count(result, total->row_count, total->study_count, out->arena)),
-                     out);
+        EVD_SAY(out, "%s: %s, from %s.", evd_meta_axis_title(report, out->arena), effect_text(&format, total->shown),
+                evd_meta_count(result, total->row_count, total->study_count, out->arena));
     else
-        evd_meta_add(result->row_count == 0 ? "No result can be pooled." : "There is no overall total.", out);
+        EVD_SAY(out, "%s", result->row_count == 0 ? "No result can be pooled." : "There is no overall total.");
     evd_correlated_add_caution(total, "the total", out);
     add_combined_count(result, out);
     if (!evd_review_words_of(report->scope).may_favour || report->comparator.size_bytes == 0) return;
     if (report->direction != EVD_META_DIRECTION_UNKNOWN)
-        evd_meta_add(EVD_META_PRINT(out->arena, "A %s value favours " EVD_TEXT_FMT ".",
-                                    report->direction == EVD_META_LOWER_IS_BETTER ? "lower" : "higher",
-                                    EVD_TEXT_ARG(report->intervention)),
-                     out);
+        EVD_SAY(out, "A %s value favours " EVD_TEXT_FMT ".",
+                report->direction == EVD_META_LOWER_IS_BETTER ? "lower" : "higher", EVD_TEXT_ARG(report->intervention));
+}
+
+void evd_meta_write_outline(const struct evd_meta_report *report, struct evd_buffer *out) {
+    struct evd_sentences outline = {.arena = out->arena};
+    add_outline(report, &outline);
+    evd_buffer_add_text(out, evd_sentences_text(outline));
 }
 
 static void add_fragility(const struct evd_meta_format *format, const struct evd_meta_fit *fit, const char *subject,
-                          struct evd_buffer *out) {
+                          struct evd_sentences *out) {
     const struct evd_meta_fragility *fragility = &fit->fragility;
     if (!evd_meta_fit_pools(fit)) return;
     if (fragility->models_disagree)
-        evd_meta_add(EVD_META_PRINT(out->arena, "The conclusion for %s depends on the model: a %s gives %s.", subject,
-                                    evd_meta_model_name(fragility->other_model, format->measure),
-                                    effect_text(format, fragility->other)),
-                     out);
+        EVD_SAY(out, "The conclusion for %s depends on the model: a %s gives %s.", subject,
+                evd_meta_model_name(fragility->other_model, format->measure), effect_text(format, fragility->other));
     if (fragility->is_narrower_than_wald)
-        evd_meta_add(EVD_META_PRINT(out->arena, "Hartung-Knapp's interval for %s may be too narrow: Wald's gives %s.",
-                                    subject, effect_text(format, fragility->wald)),
-                     out);
+        EVD_SAY(out, "Hartung-Knapp's interval for %s may be too narrow: Wald's gives %s.", subject,
+                effect_text(format, fragility->wald));
 }
 
 /* A paper concludes by GRADE, so it does not call significance a conclusion. */
-void evd_meta_add_total_fragility(const struct evd_meta_report *report, struct evd_buffer *out) {
+static void add_total_fragility(const struct evd_meta_report *report, struct evd_sentences *out) {
     const struct evd_meta_format shown = evd_meta_format_of(report->result, out->arena), *format = &shown;
     const struct evd_meta_fit *fit = &report->result->overall;
     const struct evd_meta_fragility *fragility = &fit->fragility;
@@ -250,29 +232,24 @@ void evd_meta_add_total_fragility(const struct evd_meta_report *report, struct e
                     "correlation gave some of them negative weights.",
                     out);
     if (fragility->models_disagree)
-        evd_meta_add(EVD_META_PRINT(out->arena, "Statistical significance depended on the model: a %s gave %s.",
-                                    evd_meta_model_name(fragility->other_model, format->measure),
-                                    evd_effect_text(format, fragility->other, "", "")),
-                     out);
+        EVD_SAY(out, "Statistical significance depended on the model: a %s gave %s.",
+                evd_meta_model_name(fragility->other_model, format->measure),
+                evd_effect_text(format, fragility->other, "", ""));
     if (evd_meta_fit_looks_narrower_than_wald(fit, format))
-        evd_meta_add(EVD_META_PRINT(out->arena,
-                                    "The Hartung-Knapp interval may be too narrow: the Wald interval was %s to %s.",
-                                    evd_meta_value_text(format, fragility->wald.lower),
-                                    evd_meta_value_text(format, fragility->wald.upper)),
-                     out);
+        EVD_SAY(out, "The Hartung-Knapp interval may be too narrow: the Wald interval was %s to %s.",
+                evd_meta_value_text(format, fragility->wald.lower), evd_meta_value_text(format, fragility->wald.upper));
 }
 
 static void add_large_tau2(const struct evd_meta_result *result, const struct evd_meta_fit *fit, const char *subject,
-                           struct evd_buffer *out) {
+                           struct evd_sentences *out) {
     if (!evd_meta_fit_is_poorly_determined(result, fit)) return;
     const struct evd_meta_format format = evd_meta_format_of(result, out->arena);
     const bool is_rate = evd_meta_measure_info(format.measure)->kind == EVD_META_PERSON_TIME;
-    evd_meta_add(EVD_META_PRINT(out->arena,
-                                "The studies differ so much that the estimate%s is poorly determined. It is that "
-                                "of the median study: the crude %s, from the summed counts, is %s.",
-                                evd_meta_for(subject, out->arena), is_rate ? "rate" : "proportion",
-                                evd_meta_value_text(&format, evd_meta_crude_estimate(result, fit))),
-                 out);
+    EVD_SAY(out,
+            "The studies differ so much that the estimate%s is poorly determined. It is that "
+            "of the median study: the crude %s, from the summed counts, is %s.",
+            evd_meta_for(subject, out->arena), is_rate ? "rate" : "proportion",
+            evd_meta_value_text(&format, evd_meta_crude_estimate(result, fit)));
 }
 
 static const char *small_counts_caution(enum evd_meta_measure measure) {
@@ -285,39 +262,35 @@ static const char *small_counts_caution(enum evd_meta_measure measure) {
            "inverse-variance weights bias the proportion towards 50%, which a binomial-normal model (GLMM) avoids.";
 }
 
-void evd_meta_add_model_cautions(const struct evd_meta_report *report, struct evd_buffer *out) {
+void evd_meta_add_model_cautions(const struct evd_meta_report *report, struct evd_sentences *out) {
     evd_meta_say_if(report, report->result->suggests_glmm, small_counts_caution(report->result->settings.measure), out);
 }
 
 static void add_arcsine_caution(const struct evd_meta_result *result, size_t index, const char *subject,
-                                struct evd_buffer *out) {
+                                struct evd_sentences *out) {
     if (result->by_glmm == NULL || !evd_meta_fit_pools(evd_meta_fit_at(result, index))) return;
     const struct evd_meta_fit *other = evd_meta_glmm_fit(result, index);
     const struct evd_meta_format format = evd_meta_format_of(result->by_glmm, out->arena);
     if (subject == NULL && other != NULL) { /* a paper's methods give the reason */
-        evd_meta_add(EVD_META_PRINT(out->arena, "A binomial-normal model (GLMM) gave %s.",
-                                    evd_effect_text(&format, other->shown, "", "")),
-                     out);
+        EVD_SAY(out, "A binomial-normal model (GLMM) gave %s.", evd_effect_text(&format, other->shown, "", ""));
         return;
     }
-    evd_meta_add(EVD_META_PRINT(out->arena, "The Freeman-Tukey estimate%s can mislead if the studies differ in size",
-                                evd_meta_for(subject, out->arena)),
-                 out);
+    EVD_SAY(out, "The Freeman-Tukey estimate%s can mislead if the studies differ in size",
+            evd_meta_for(subject, out->arena));
     if (other != NULL)
-        evd_buffer_print(out, ": a binomial-normal model (GLMM) gives %s",
-                         evd_effect_text(&format, other->shown, "", ""));
-    evd_buffer_print(out, ".");
+        EVD_APPEND(out, ": a binomial-normal model (GLMM) gives %s", evd_effect_text(&format, other->shown, "", ""));
+    EVD_APPEND(out, ".");
 }
 
 void evd_meta_add_method_cautions(const struct evd_meta_result *result, size_t index, const char *subject,
-                                  struct evd_buffer *out) {
+                                  struct evd_sentences *out) {
     add_arcsine_caution(result, index, NULL, out);
     evd_correlated_add_caution(evd_meta_fit_at(result, index), subject, out);
 }
 
 /* Of a subgroup. The index after the last one gives the total. */
 static void add_fit_cautions(const struct evd_meta_result *result, size_t index, const char *subject,
-                             struct evd_buffer *out) {
+                             struct evd_sentences *out) {
     const struct evd_meta_format format = evd_meta_format_of(result, out->arena);
     const struct evd_meta_fit *fit = evd_meta_fit_at(result, index);
     add_fragility(&format, fit, subject, out);
@@ -326,7 +299,7 @@ static void add_fit_cautions(const struct evd_meta_result *result, size_t index,
     evd_correlated_add_caution(fit, subject, out);
 }
 
-static void add_subgroup_cautions(const struct evd_meta_report *report, struct evd_buffer *out) {
+static void add_subgroup_cautions(const struct evd_meta_report *report, struct evd_sentences *out) {
     const struct evd_meta_result *result = report->result;
     const size_t *order = evd_meta_subgroup_order(report, out->arena);
     if (result->subgroup_count == 1 && evd_meta_fit_pools(&result->overall)) return; /* those of the total again */
@@ -337,18 +310,24 @@ static void add_subgroup_cautions(const struct evd_meta_report *report, struct e
     evd_correlated_add_test_caution(result, out);
 }
 
-void evd_meta_add_total_cautions(const struct evd_meta_report *report, struct evd_buffer *out) {
+void evd_meta_add_total_cautions(const struct evd_meta_report *report, struct evd_sentences *out) {
     const struct evd_meta_result *result = report->result;
     evd_meta_add_unconverted_result(report, out);
-    evd_meta_add_total_fragility(report, out);
+    add_total_fragility(report, out);
     add_large_tau2(result, &result->overall, NULL, out);
     evd_meta_add_method_cautions(result, result->subgroup_count, NULL, out);
 }
 
-void evd_meta_write_cautions(const struct evd_meta_report *report, struct evd_buffer *out) {
+void evd_meta_add_cautions(const struct evd_meta_report *report, struct evd_sentences *out) {
     evd_meta_add_unconverted_result(report, out);
     evd_meta_add_unconverted_subtotals(report, out);
     add_fit_cautions(report->result, report->result->subgroup_count, "the total", out);
     evd_meta_add_model_cautions(report, out);
     add_subgroup_cautions(report, out);
+}
+
+void evd_meta_write_cautions(const struct evd_meta_report *report, struct evd_buffer *out) {
+    struct evd_sentences cautions = {.arena = out->arena};
+    evd_meta_add_cautions(report, &cautions);
+    evd_buffer_add_text(out, evd_sentences_text(cautions));
 }

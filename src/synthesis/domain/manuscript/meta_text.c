@@ -14,12 +14,11 @@ static size_t count_by_estimator(const struct evd_meta_result *result) {
     return count;
 }
 
-const char *evd_meta_measure_text(const struct evd_meta_result *result, struct evd_arena *arena) {
-    const struct evd_meta_measure_info *info = evd_meta_measure_info(result->settings.measure);
+const char *evd_meta_estimator_note(const struct evd_meta_result *result, struct evd_arena *arena) {
+    const char *estimator = evd_meta_measure_info(result->settings.measure)->estimator;
     const size_t count = count_by_estimator(result);
-    if (info->estimator == NULL || (count == 0 && result->row_count > 0)) return info->name;
-    return EVD_META_PRINT(arena, "%s (%s%s)", info->name, info->estimator,
-                          count < result->row_count ? " where calculated from means" : "");
+    if (estimator == NULL || (count == 0 && result->row_count > 0)) return "";
+    return EVD_META_PRINT(arena, " (%s%s)", estimator, count < result->row_count ? " where calculated from means" : "");
 }
 
 const char *evd_meta_heading(const struct evd_meta_result *result) {
@@ -100,30 +99,6 @@ const char *evd_meta_measure_of_event(const struct evd_meta_report *report, stru
 const char *evd_meta_grouping(const struct evd_meta_report *report, struct evd_arena *arena) {
     const char *name = evd_meta_name(report->subgroup_by, "", arena);
     return name[0] == '\0' || strcmp(name, EVD_UNNAMED_GROUPING) == 0 ? "" : EVD_META_PRINT(arena, " (%s)", name);
-}
-
-struct evd_conclusion evd_meta_conclusion(const struct evd_meta_report *report, struct evd_arena *arena) {
-    static const int sides[] = {
-        [EVD_META_LOWER_IS_BETTER] = EVD_BENEFIT_LOWER, [EVD_META_HIGHER_IS_BETTER] = EVD_BENEFIT_HIGHER};
-    const char *title = evd_meta_title(report, arena); /* it has the restriction */
-    const struct evd_text time = evd_text_from(evd_meta_pooled_times(report, arena));
-    struct evd_conclusion_subject subject = {.scope = report->scope,
-                                             .intervention = report->intervention,
-                                             .comparator = report->comparator,
-                                             .outcome = report->outcome,
-                                             .event = report->event,
-                                             .time = time,
-                                             .subgroup = report->only_subgroup,
-                                             .restriction = report->restricted_to,
-                                             .better = sides[report->direction]};
-    /* A title such as "Primary analysis" cannot stand for the outcome. */
-    if (evd_title_has_name(title, evd_meta_name(report->outcome, "", arena))) {
-        subject.outcome = evd_text_from(title);
-        subject.restriction = (struct evd_text){0};
-        subject.outcome_states_time = evd_meta_times_differ(report, true);
-    }
-    subject.outcome_states_time |= evd_title_find_time(evd_text_copy(arena, subject.outcome).bytes, time) != NULL;
-    return evd_conclusion_of(subject, report->result, &report->result->overall);
 }
 
 const char *evd_meta_count(const struct evd_meta_result *result, size_t row_count, size_t study_count,

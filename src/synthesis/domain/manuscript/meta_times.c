@@ -1,5 +1,6 @@
-/* The times of an analysis's rows in words, and the title that names them. */
+/* The times of an analysis's rows in words, and what its title, which a person typed, already says. */
 #include "evidenced/synthesis/domain/manuscript/meta_text.h"
+#include "evidenced/synthesis/domain/wording/names.h"
 
 #include <assert.h>
 
@@ -57,11 +58,50 @@ static const char *title_with_times(const struct evd_meta_report *report, struct
     const struct evd_text named = found != NULL ? ((struct evd_text){found, strlen(times)}) : time_in(title, report);
     if (named.size_bytes > 0) return evd_title_replace_time(title, named, times, arena);
     if (!evd_meta_times_differ(report, true)) return title;
-    if (strpbrk(title, "0123456789(),:;") == NULL && strstr(title, " at ") == NULL)
+    if (strpbrk(title, "0123456789(),:;") == NULL && !evd_title_may_state_time(evd_text_from(title), arena))
         return evd_name_with_time(evd_text_from(title), evd_text_from(times), arena).bytes;
     return EVD_META_PRINT(arena, "%s (time points: %s)", title, times);
 }
 
 const char *evd_meta_title(const struct evd_meta_report *report, struct evd_arena *arena) {
     return evd_title_restricted(evd_text_from(title_with_times(report, arena)), report->restricted_to, arena).bytes;
+}
+
+bool evd_meta_title_states_sides(const struct evd_meta_report *report, struct evd_arena *arena) {
+    /* An exposure against its absence needs only its own name, unless the title has that as a part of the outcome's. */
+    const char *exposure = evd_meta_name(report->intervention, "", arena);
+    const bool exposure_suffices = !evd_review_words_of(report->scope).is_causal &&
+                                   evd_name_is_absence_of(report->comparator, report->intervention) &&
+                                   !evd_title_has_name(evd_meta_name(report->outcome, "", arena), exposure);
+    return evd_title_has_name(
+        evd_meta_title(report, arena),
+        exposure_suffices ? exposure : evd_comparison_name(report->intervention, report->comparator, arena).bytes);
+}
+
+bool evd_meta_title_states_times(const struct evd_meta_report *report, struct evd_arena *arena) {
+    return strstr(evd_meta_title(report, arena), evd_meta_pooled_times(report, arena)) != NULL;
+}
+
+struct evd_conclusion evd_meta_conclusion(const struct evd_meta_report *report, struct evd_arena *arena) {
+    static const int sides[] = {
+        [EVD_META_LOWER_IS_BETTER] = EVD_BENEFIT_LOWER, [EVD_META_HIGHER_IS_BETTER] = EVD_BENEFIT_HIGHER};
+    const char *title = evd_meta_title(report, arena); /* it has the restriction */
+    const struct evd_text time = evd_text_from(evd_meta_pooled_times(report, arena));
+    struct evd_conclusion_subject subject = {.scope = report->scope,
+                                             .intervention = report->intervention,
+                                             .comparator = report->comparator,
+                                             .outcome = report->outcome,
+                                             .event = report->event,
+                                             .time = time,
+                                             .subgroup = report->only_subgroup,
+                                             .restriction = report->restricted_to,
+                                             .better = sides[report->direction]};
+    /* A title such as "Primary analysis" cannot stand for the outcome. */
+    if (evd_title_has_name(title, evd_meta_name(report->outcome, "", arena))) {
+        subject.outcome = evd_text_from(title);
+        subject.restriction = (struct evd_text){0};
+        subject.outcome_states_time = evd_meta_times_differ(report, true);
+    }
+    subject.outcome_states_time |= evd_title_find_time(evd_text_copy(arena, subject.outcome).bytes, time) != NULL;
+    return evd_conclusion_of(subject, report->result, &report->result->overall);
 }

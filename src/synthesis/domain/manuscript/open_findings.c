@@ -3,14 +3,6 @@
 #include "evidenced/synthesis/domain/manuscript/prose.h"
 
 #include <assert.h>
-#include <string.h>
-
-bool evd_title_is_file_name(struct evd_text title, struct evd_text file_name) {
-    if (title.size_bytes == 0 || !evd_text_starts_with(file_name, title)) return false;
-    const char *rest = file_name.bytes + title.size_bytes;
-    const size_t rest_bytes = file_name.size_bytes - title.size_bytes;
-    return rest_bytes == 0 || (rest[0] == '.' && memchr(rest + 1, '.', rest_bytes - 1) == NULL);
-}
 
 void evd_open_findings_write(const struct evd_open_finding_kind *kinds, size_t kind_count, bool is_sealed,
                              bool lacks_title, struct evd_builder *builder) {

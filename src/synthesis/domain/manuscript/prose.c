@@ -3,6 +3,7 @@
 #include "evidenced/base/array.h"
 #include "evidenced/synthesis/domain/wording/counts.h"
 #include "evidenced/synthesis/domain/wording/lists.h"
+#include "evidenced/synthesis/domain/wording/names.h"
 
 #include <string.h>
 
@@ -51,14 +52,7 @@ void evd_prose_sentence(struct evd_builder *builder, struct evd_text words) {
     words = evd_text_trim(words);
     if (words.size_bytes == 0) return;
     evd_builder_text(builder, words);
-    evd_builder_print(builder, "%s ", strchr(".?!:;", words.bytes[words.size_bytes - 1]) == NULL ? "." : "");
-}
-
-static size_t bullet_bytes(struct evd_text line) {
-    static const struct evd_text bullets[] = {EVD_TEXT_INIT("- "), EVD_TEXT_INIT("* "), EVD_TEXT_INIT("• ")};
-    for (size_t i = 0; i < EVD_COUNT_OF(bullets); i++)
-        if (evd_text_starts_with(line, bullets[i])) return bullets[i].size_bytes;
-    return 0;
+    evd_builder_print(builder, "%s ", evd_has_final_mark(words, ".?!:;") ? "" : ".");
 }
 
 void evd_prose_lines(struct evd_builder *builder, struct evd_text text) {
@@ -66,7 +60,7 @@ void evd_prose_lines(struct evd_builder *builder, struct evd_text text) {
         while (end < text.size_bytes && text.bytes[end] != '\n')
             end++;
         const struct evd_text line = evd_text_trim((struct evd_text){text.bytes + start, end - start});
-        size_t skipped = bullet_bytes(line);
+        size_t skipped = evd_line_bullet_bytes(line);
         (skipped > 0 ? evd_builder_list_item : evd_builder_paragraph)(builder);
         evd_builder_text(builder, evd_text_trim((struct evd_text){line.bytes + skipped, line.size_bytes - skipped}));
     }

@@ -3,6 +3,7 @@
 
 #include "evidenced/base/array.h"
 #include "evidenced/domain/studies/origin.h"
+#include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/analysis/follow_up.h"
 #include "evidenced/synthesis/domain/analysis/plan.h"
 #include "evidenced/synthesis/domain/manuscript/meta_sentences.h"
@@ -15,7 +16,6 @@
 #include "evidenced/synthesis/domain/wording/name_list.h"
 #include "evidenced/synthesis/domain/wording/names.h"
 
-#include <assert.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -34,8 +34,7 @@ static struct evd_text keep(struct keeping keeping, struct evd_text text) {
 
 /* Empties the buffer. */
 static struct evd_text keep_written(struct keeping keeping, struct evd_buffer *out) {
-    struct evd_text text = evd_buffer_text(out);
-    if (text.size_bytes > 0 && text.bytes[0] == ' ') text = (struct evd_text){text.bytes + 1, text.size_bytes - 1};
+    const struct evd_text text = evd_text_trim(evd_buffer_text(out));
     out->size_bytes = 0;
     return keep(keeping, text);
 }
@@ -65,7 +64,7 @@ static void keep_subgroups(struct keeping keeping, struct evd_subgroup_results s
         for (size_t i = 0; i < row->check_count; i++)
             row->checks[i].line = keep(keeping, row->checks[i].line);
     }
-    struct evd_text *const texts[] = {&subgroups.heading, &subgroups.measure, &subgroups.p, &subgroups.test};
+    struct evd_text *const texts[] = {&subgroups.heading, &subgroups.measure, &subgroups.p};
     for (size_t i = 0; i < EVD_COUNT_OF(texts); i++)
         *texts[i] = keep(keeping, *texts[i]);
     keeping.written->subgroups = subgroups;
@@ -80,37 +79,32 @@ static void keep_results(struct keeping keeping, const struct evd_meta_report *r
     }
     evd_result_write_estimate(report, out);
     written->estimate = keep_written(keeping, out);
+    written->ends_with_interval =
+        report->result->overall.status == EVD_META_FITTED ||
+        (report->result->overall.status == EVD_META_NOT_POOLED && report->result->overall.row_count == 1 &&
+         !evd_meta_survey_of(report->result).has_subtotal);
     if (report->result->overall.status == EVD_META_FITTED) keep_total(keeping, report, out);
     evd_result_write_remarks(report, out);
     written->results = keep_written(keeping, out);
-    evd_meta_add_total_fragility(report, out);
-    written->fragility = keep_written(keeping, out);
     evd_result_write_limitation(report, out);
     written->limitation = keep_written(keeping, out);
-    evd_result_write_details(report, view, out);
-    written->details = keep_written(keeping, out);
     keep_subgroups(keeping, evd_subgroup_results_of(report, view->analysis->definition, keeping.scratch));
-    written->factor = keep(keeping, evd_subgroup_factor(report, keeping.scratch));
     written->variables = keep(keeping, evd_analysis_variables(report, keeping.scratch));
     if (report->result->regression == NULL) return;
-    evd_meta_write_regression_result(report, out);
+    const struct evd_meta_lines lines = evd_meta_regression_lines(report, keeping.scratch);
+    for (size_t i = 0; i < lines.count; i++)
+        evd_buffer_print(out, "%s\n", lines.items[i]);
     written->regression = keep_written(keeping, out);
-    evd_meta_write_regression_details(report, out);
-    written->regression_details = keep_written(keeping, out);
 }
 
-static void keep_topic(struct keeping keeping, const struct evd_meta_report *report, enum evd_meta_topic topic,
-                       struct evd_buffer *out) {
-    struct evd_work_marks marks = {0};
-    assert(out->size_bytes == 0);
-    evd_meta_write_topic(report, topic, &marks, out);
-    const size_t written_bytes = out->size_bytes;
-    keeping.written->topics[topic] = keep_written(keeping, out);
-    if (marks.count == 0) return;
-    for (size_t i = 0; i < marks.count; i++) /* the text has lost the space at its start */
-        marks.items[i].at_bytes -= written_bytes - keeping.written->topics[topic].size_bytes;
-    marks.items = evd_arena_copy(keeping.arena, marks.items, marks.count * sizeof *marks.items);
-    keeping.written->cited[topic] = marks;
+static void keep_topic(struct keeping keeping, const struct evd_meta_report *report, enum evd_meta_topic topic) {
+    struct evd_sentences said = {.arena = keeping.scratch};
+    evd_meta_write_topic(report, topic, &said);
+    if (said.count == 0) return;
+    for (size_t i = 0; i < said.count; i++)
+        said.items[i].text = keep(keeping, said.items[i].text);
+    keeping.written->topics[topic] = (struct evd_sentences){
+        .items = evd_arena_copy(keeping.arena, said.items, said.count * sizeof *said.items), .count = said.count};
 }
 
 static struct evd_figure_pages keep_pages(struct keeping keeping, struct evd_figure_pages pages) {
@@ -168,11 +162,12 @@ static void keep_subject(struct keeping keeping, const struct evd_meta_report *r
     written->outcome = keep(keeping, evd_name_with_time(evd_text_from(evd_meta_name(report->outcome, "", scratch)),
                                                         evd_text_from(times), scratch));
     const struct evd_meta_measure_info *info = evd_meta_measure_info(measure);
-    written->measure = keep(keeping, evd_text_from(evd_meta_measure_text(report->result, scratch)));
+    written->measure = info;
+    written->estimator = keep(keeping, evd_text_from(evd_meta_estimator_note(report->result, scratch)));
+    written->lacks_outcome_name = evd_text_equal(report->outcome, EVD_TEXT(EVD_UNNAMED_OUTCOME));
     const struct evd_meta_settings *settings = &report->result->settings;
     written->method = keep(keeping, evd_text_print(scratch, "%d %d %d %d", (int)measure, (int)settings->model,
                                                    (int)settings->conventions, settings->predicts_by_t));
-    written->measure_name = evd_text_from(info->name);
     written->has_counts = evd_meta_kind_has_counts(info->kind);
     written->predicts_by_t = settings->predicts_by_t;
     written->has_total = report->result->overall.status == EVD_META_FITTED;
@@ -185,19 +180,12 @@ static void keep_subject(struct keeping keeping, const struct evd_meta_report *r
                                                        side_of(report, true, scratch)));
     if (report->intervention.size_bytes == 0 || report->comparator.size_bytes == 0) return;
     written->sides = keep(keeping, evd_comparison_name(report->intervention, report->comparator, scratch));
-    /* An exposure against its absence needs only its own name, unless the title has that as a part of the outcome's. */
-    const char *exposure = evd_meta_name(report->intervention, "", scratch);
-    const bool exposure_suffices = !evd_review_words_of(report->scope).is_causal &&
-                                   evd_name_is_absence_of(report->comparator, report->intervention) &&
-                                   !evd_title_has_name(written->outcome.bytes, exposure);
-    written->title_has_sides =
-        evd_title_has_name(written->title.bytes, exposure_suffices ? exposure : written->sides.bytes);
+    written->title_has_sides = evd_meta_title_states_sides(report, scratch);
 }
 
 static struct evd_small_studies_cells keep_cells(struct keeping keeping, struct evd_small_studies_cells cells) {
     return (struct evd_small_studies_cells){.suits_trim_fill = cells.suits_trim_fill,
-                                            .is_trim_fill_done = cells.is_trim_fill_done,
-                                            .imputes = cells.imputes,
+
                                             .begg = keep(keeping, cells.begg),
                                             .filled = keep(keeping, cells.filled),
                                             .observed = keep(keeping, cells.observed),
@@ -222,7 +210,6 @@ static void keep_plots(struct keeping keeping, const struct evd_meta_report *rep
     if (result->settings.asymmetry.omits_regression) return;
     written->is_tested = egger->df > 0 && !evd_asymmetry_test_is_inconclusive(egger);
     if (egger->is_corrected || egger->is_peters) written->other_test = evd_asymmetry_test_name(egger);
-    written->is_asymmetric = written->is_tested && egger->p < EVD_ASYMMETRY_LEVEL;
     written->small_studies =
         egger->df == 0 ? EVD_TEXT("Undefined")
                        : keep(keeping, evd_text_print(scratch, "%s, %s",
@@ -246,70 +233,59 @@ static void count_studies(struct evd_written_analysis *written, const struct evd
     }
 }
 
-enum exclusion { NOT_EXCLUDED, BY_AUTHORS, BY_IMPORT };
-
-static enum exclusion exclusion_of(const struct evd_analysis_study *study, struct evd_arena *arena) {
-    if (!evd_text_equal(study->reason, EVD_TEXT("excluded"))) return NOT_EXCLUDED;
-    return strstr(evd_text_copy(arena, study->explanation).bytes, EVD_IMPORTED_EXCLUSION) != NULL ? BY_IMPORT
-                                                                                                  : BY_AUTHORS;
-}
-
-/* What the authors typed, which follows the explanation's lead. */
-static const char *reason_of(const struct evd_analysis_study *study, struct evd_arena *arena) {
-    const char *colon = strstr(evd_text_copy(arena, study->explanation).bytes, ": ");
-    struct evd_text reason = evd_text_from(colon == NULL ? "" : colon + strlen(": "));
-    reason.size_bytes -= evd_text_ends_with(reason, EVD_TEXT("."));
-    return evd_meta_name(reason, "not given", arena);
-}
-
 struct excluded {
-    size_t count;
-    const char *reason; /* of all; NULL if they differ */
+    struct evd_text label;
+    const char *reason;
 };
 
-static struct excluded excluded_of(const struct evd_analysis_result *view, enum exclusion kind,
-                                   struct evd_arena *arena) {
-    struct excluded found = {0};
-    for (size_t i = 0; i < view->studies.count; i++) {
-        if (exclusion_of(&view->studies.items[i], arena) != kind) continue;
-        const char *reason = reason_of(&view->studies.items[i], arena);
-        found.reason =
-            found.count++ == 0 || (found.reason != NULL && strcmp(found.reason, reason) == 0) ? reason : NULL;
+/* The studies that the authors excluded, or else those that an import did. Returns their number. */
+static size_t find_excluded(const struct evd_analysis_result *view, bool by_import, struct excluded *found,
+                            struct evd_arena *arena) {
+    const struct evd_analysis_definition *definition = view->analysis->definition;
+    size_t count = 0;
+    for (const struct evd_analysis_study *study = view->studies.items;
+         study < view->studies.items + view->studies.count; study++) {
+        if (!evd_text_equal(study->reason, EVD_TEXT("excluded"))) continue;
+        struct evd_text reason = {0};
+        for (size_t i = 0; i < definition->exclusions.count; i++) {
+            const evd_uuid id = definition->exclusions.items[i].study;
+            if (evd_uuid_equal(id, study->id) || evd_uuids_contain(study->excluded_reports, id))
+                reason = evd_text_trim(definition->exclusions.items[i].reason);
+        }
+        if (evd_text_equal(reason, EVD_TEXT(EVD_IMPORTED_EXCLUSION)) == by_import)
+            found[count++] = (struct excluded){
+                .label = study->label, .reason = evd_meta_name(evd_name_without_stop(reason), "not given", arena)};
     }
-    return found;
+    return count;
 }
 
-/* The names of the studies, each with its reason if those differ. Their number if there are many. */
-static void add_excluded(const struct evd_analysis_result *view, enum exclusion kind, struct excluded found,
-                         struct evd_buffer *out) {
-    if (found.count > MOST_NAMED_EXCLUSIONS) {
-        evd_buffer_print(out, "%zu studies", found.count);
-        return;
-    }
-    for (size_t i = 0, named = 0; i < view->studies.count; i++) {
-        const struct evd_analysis_study *study = &view->studies.items[i];
-        if (exclusion_of(study, out->arena) != kind) continue;
-        evd_buffer_print(out, "%s%s", evd_list_separator(named++, found.count),
-                         evd_meta_name(study->label, "a study", out->arena));
-        if (found.reason == NULL) evd_buffer_print(out, " (reason: %s)", reason_of(study, out->arena));
+/* The names of the studies, or their number if there are many. */
+static void add_excluded(const struct excluded *found, size_t count, bool with_reasons, struct evd_buffer *out) {
+    if (count > MOST_NAMED_EXCLUSIONS) evd_buffer_print(out, "%zu studies", count);
+    for (size_t i = 0; count <= MOST_NAMED_EXCLUSIONS && i < count; i++) {
+        evd_buffer_print(out, "%s%s", evd_list_separator(i, count),
+                         evd_meta_name(found[i].label, "a study", out->arena));
+        if (with_reasons) evd_buffer_print(out, " (reason: %s)", found[i].reason);
     }
 }
 
 static void keep_exclusions(struct keeping keeping, const struct evd_analysis_result *view, struct evd_buffer *out) {
     struct evd_written_analysis *written = keeping.written;
-    const struct excluded chosen = excluded_of(view, BY_AUTHORS, out->arena),
-                          inferred = excluded_of(view, BY_IMPORT, out->arena);
-    written->excluded_count = chosen.count;
-    written->unexplained_count = inferred.count;
-    add_excluded(view, BY_IMPORT, inferred, out);
+    struct excluded *found = EVD_NEW_ARRAY(out->arena, struct excluded, view->studies.count);
+    written->unexplained_count = find_excluded(view, true, found, out->arena);
+    add_excluded(found, written->unexplained_count, false, out);
     written->unexplained = keep_written(keeping, out);
-    if (chosen.count == 0) return;
+    const size_t count = written->excluded_count = find_excluded(view, false, found, out->arena);
+    if (count == 0) return;
+    bool reasons_differ = false;
+    for (size_t i = 1; i < count; i++)
+        reasons_differ |= strcmp(found[i].reason, found[0].reason) != 0;
     evd_buffer_print(out, "We excluded ");
-    add_excluded(view, BY_AUTHORS, chosen, out);
+    add_excluded(found, count, reasons_differ, out);
     evd_buffer_print(out, " from this analysis");
-    if (chosen.reason != NULL)
-        evd_buffer_print(out, chosen.count == 1 ? " (reason: %s)" : " (reason for each: %s)", chosen.reason);
-    written->omits_reasons = chosen.reason == NULL && chosen.count > MOST_NAMED_EXCLUSIONS;
+    if (!reasons_differ)
+        evd_buffer_print(out, count == 1 ? " (reason: %s)" : " (reason for each: %s)", found[0].reason);
+    written->omits_reasons = reasons_differ && count > MOST_NAMED_EXCLUSIONS;
     written->excluded = keep_written(keeping, out);
 }
 
@@ -330,7 +306,7 @@ struct evd_written_analysis evd_written_analysis_of(const struct evd_meta_report
     evd_buffer_init(&out, scratch, 4 * EVD_KIB);
     keep_results(keeping, report, view, &out);
     for (enum evd_meta_topic topic = 0; topic < EVD_META_TOPICS; topic++)
-        keep_topic(keeping, report, topic, &out);
+        keep_topic(keeping, report, topic);
     keep_subject(keeping, report);
     keep_plots(keeping, report, renderer->analysis(report, scratch));
     written.has_imported_study = report->has_imported_study;
@@ -339,7 +315,7 @@ struct evd_written_analysis evd_written_analysis_of(const struct evd_meta_report
     keep_exclusions(keeping, view, &out);
     written.has_time_point = has_time_point(view->analysis->definition);
     written.omits_usable =
-        written.excluded_count + written.unexplained_count > 0 || written.topics[EVD_META_RESTRICTION].size_bytes > 0;
+        written.excluded_count + written.unexplained_count > 0 || written.topics[EVD_META_RESTRICTION].count > 0;
     written.lacks_unit = evd_meta_measure_info(report->result->settings.measure)->has_unit &&
                          report->unit.size_bytes == 0 && report->result->overall.row_count > 0;
     written.is_regression = report->result->regression != NULL && report->result->subgroup_count < 2;

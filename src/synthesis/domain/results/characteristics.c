@@ -2,6 +2,7 @@
 
 #include "evidenced/base/buffer.h"
 #include "evidenced/synthesis/domain/identity/gold.h"
+#include "evidenced/synthesis/domain/wording/codes.h"
 #include "synthesis/domain/results/descriptions.h"
 #include "synthesis/domain/results/reported.h"
 
@@ -44,7 +45,7 @@ static bool is_about_tool(const struct evd_bias_tool *tool, const struct evd_que
     /* Without a `toolId`, the templates give a judgement's reason its id and a suffix. */
     for (size_t i = 0; i < tool->count - tool->has_cut_offs; i++) {
         const struct evd_text id = tool->columns[i]->id;
-        if (evd_text_starts_with(question->id, id) &&
+        if (evd_code_has_prefix(question->id, id) &&
             (question->id.size_bytes == id.size_bytes || question->id.bytes[id.size_bytes] == '.'))
             return true;
     }

@@ -14,12 +14,13 @@ static bool is_letter(char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
 }
 
-static bool is_reserved(struct evd_text name, struct evd_arena *arena) {
-    static const char words[] =
-        "," EVD_RESULT_FIXED_COLUMNS ",if,else,repeat,while,function,for,in,next,break,TRUE,FALSE,NULL,Inf,NaN,NA,"
+static bool is_reserved(struct evd_text name) {
+    static const char words[] = EVD_RESULT_FIXED_COLUMNS
+        ",if,else,repeat,while,function,for,in,next,break,TRUE,FALSE,NULL,Inf,NaN,NA,"
         "NA_integer_,NA_real_,NA_character_,NA_complex_,byte,double,float,int,long,strL,using,with,";
-    struct evd_text word = evd_text_print(arena, "," EVD_TEXT_FMT ",", EVD_TEXT_ARG(name));
-    return memmem(words, sizeof words - 1, word.bytes, word.size_bytes) != NULL;
+    for (const char *at = words; *at != '\0'; at += strcspn(at, ",") + 1)
+        if (evd_text_equal(name, (struct evd_text){at, strcspn(at, ",")})) return true;
+    return false;
 }
 
 /* The ids that identify a column, joined by characters that no id has. */
@@ -38,7 +39,7 @@ static struct evd_text plain_name(struct evd_text key, struct evd_arena *arena) 
     for (size_t i = 0; i < key.size_bytes; i++)
         if (!is_letter(bytes[i]) && (bytes[i] < '0' || bytes[i] > '9')) bytes[i] = '_';
     struct evd_text name = {bytes, key.size_bytes};
-    if (name.size_bytes > 0 && is_letter(bytes[0]) && !is_reserved(name, arena)) return name;
+    if (name.size_bytes > 0 && is_letter(bytes[0]) && !is_reserved(name)) return name;
     return evd_text_print(arena, "q_" EVD_TEXT_FMT, EVD_TEXT_ARG(name));
 }
 

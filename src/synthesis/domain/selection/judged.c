@@ -1,4 +1,5 @@
 #include "synthesis/domain/selection/judged.h"
+#include "evidenced/synthesis/domain/wording/names.h"
 
 static size_t end_of(const struct evd_elements *elements, size_t element) {
     size_t end = element + 1;
@@ -42,7 +43,7 @@ void evd_appraised_result_locate(struct evd_appraised_result *row, const struct 
 
 /* False unless the rest of the name is nothing, or begins like a time. */
 static bool read_time(struct evd_text rest, struct evd_judged_subject *subject, struct evd_arena *arena) {
-    const size_t skipped = evd_text_starts_with(rest, EVD_TEXT(" at ")) ? 4 : evd_text_starts_with(rest, EVD_TEXT(","));
+    const size_t skipped = evd_time_lead_bytes(rest);
     if (skipped == 0 && rest.size_bytes > 0) return false;
     subject->has_time = skipped > 0;
     subject->time = evd_term_of_time((struct evd_text){rest.bytes + skipped, rest.size_bytes - skipped}, arena);

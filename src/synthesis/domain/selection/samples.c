@@ -182,12 +182,14 @@ static bool is_in_heading(enum aspect aspect, const struct evd_analysis_definiti
 
 struct evd_text evd_correlated_row_name(const struct evd_candidate *candidate, const struct evd_row_terms *of_subgroup,
                                         const struct evd_row_terms *of_study, struct evd_text participants,
-                                        const struct evd_analysis_rules *rules) {
+                                        const struct evd_analysis_rules *rules, bool *ret_has_time) {
     struct evd_text name = participants;
+    *ret_has_time = false;
     for (enum aspect aspect = 0; aspect < ASPECTS; aspect++) {
         const bool differs = differs_among(candidate, of_subgroup, aspect) ||
                              (!is_in_heading(aspect, rules->definition) && differs_among(candidate, of_study, aspect));
         if (!differs) continue;
+        *ret_has_time |= aspect == TIME;
         if (aspect == SUBGROUP) name = EVD_TEXT(""); /* it holds the participants */
         name = evd_names_join(name, aspect == CONTROL ? " v " : ", ", term_of(candidate, aspect).name, rules->arena);
     }

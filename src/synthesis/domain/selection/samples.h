@@ -20,6 +20,6 @@ const struct evd_row_terms *evd_row_terms_of_study(const struct evd_study_parts 
  */
 struct evd_text evd_correlated_row_name(const struct evd_candidate *candidate, const struct evd_row_terms *of_subgroup,
                                         const struct evd_row_terms *of_study, struct evd_text participants,
-                                        const struct evd_analysis_rules *rules);
+                                        const struct evd_analysis_rules *rules, bool *ret_has_time);
 
 #endif

@@ -127,16 +127,16 @@ static bool lacks_conclusion(const struct evd_version_rating *rating) {
     return rating->conclusion == NULL && (rating->is_outdated || stored_certainty(rating) != 0);
 }
 
-/* Release 0.7.0 stored no subject, and used other words. Only a conclusion without parts is compared by its words. */
-static bool has_older_words(const struct evd_version_rating *rating) {
+/* Only a conclusion without parts is compared by its estimate, which releases up to 0.8.0 did not store. */
+static bool lacks_estimate(const struct evd_version_rating *rating) {
     const struct evd_grade_conclusion *stored = rating->conclusion;
-    return stored != NULL && stored->outcome.size_bytes == 0 && !stored->is_by_authors &&
+    return stored != NULL && stored->estimate.size_bytes == 0 && !stored->is_by_authors &&
            stored->certainty.value > EVD_CERTAINTY_VERY_LOW && stored->direction.value == 0 && stored->size.value == 0;
 }
 
 bool evd_summary_lacks_conclusions(const struct evd_version_summary *stored) {
     for (size_t i = 0; i < stored->ratings.count; i++)
-        if (lacks_conclusion(&stored->ratings.items[i]) || has_older_words(&stored->ratings.items[i])) return true;
+        if (lacks_conclusion(&stored->ratings.items[i]) || lacks_estimate(&stored->ratings.items[i])) return true;
     return false;
 }
 
@@ -145,12 +145,14 @@ void evd_summary_add_conclusions(struct evd_version_summary *stored, const struc
     for (size_t i = 0; i < stored->ratings.count; i++) {
         struct evd_version_rating *rating = &stored->ratings.items[i];
         const struct evd_version_rating *today = find_rating(recomputed, rating);
-        if (has_older_words(rating))
-            rating->conclusion->statement =
-                today == NULL || today->conclusion == NULL ? ((struct evd_text){0}) : today->conclusion->statement;
-        if (!lacks_conclusion(rating)) continue;
         struct evd_grade_conclusion conclusion = {0};
         if (today != NULL && today->conclusion != NULL) conclusion = *today->conclusion;
+        if (lacks_estimate(rating)) {
+            /* Release 0.7.0 stored no subject, and used other words. */
+            if (rating->conclusion->outcome.size_bytes == 0) rating->conclusion->statement = conclusion.statement;
+            rating->conclusion->estimate = conclusion.estimate;
+        }
+        if (!lacks_conclusion(rating)) continue;
         conclusion.certainty = evd_name_of(stored_certainty(rating));
         if (conclusion.certainty.value == EVD_CERTAINTY_VERY_LOW)
             conclusion.direction = conclusion.size = evd_name_of(0);
@@ -187,12 +189,6 @@ static struct evd_text digits_of(struct evd_text text, struct evd_arena *arena) 
     return evd_buffer_text(&digits);
 }
 
-/* "12 weeks" for that, and for "8 to 12 weeks". */
-static struct evd_meta_time end_of(struct evd_text time, struct evd_arena *arena) {
-    const char *to = strstr(evd_text_copy(arena, time).bytes, " to ");
-    return evd_meta_time_of(to == NULL ? time : evd_text_from(to + strlen(" to ")));
-}
-
 /* A rename changes no conclusion, and keeps its results. False if those of either are unknown. */
 static bool have_other_results(const struct evd_grade_conclusion *before, const struct evd_grade_conclusion *after) {
     for (size_t i = 0; i < before->result_keys.count; i++)
@@ -205,7 +201,7 @@ static bool have_other_results(const struct evd_grade_conclusion *before, const 
 static bool times_differ(struct evd_text before, struct evd_text after, bool has_other_results,
                          struct evd_arena *arena) {
     if (before.size_bytes == 0 || after.size_bytes == 0) return false;
-    const struct evd_meta_time was = end_of(before, arena), is = end_of(after, arena);
+    const struct evd_meta_time was = evd_time_end_of(before, arena), is = evd_time_end_of(after, arena);
     if (was.has_days && is.has_days) {
         if (fabs(was.days - is.days) > fmax(was.days, is.days) / 10) return true;
         if (was.name.size_bytes == before.size_bytes && is.name.size_bytes == after.size_bytes) return false;
@@ -296,8 +292,9 @@ static bool compare_claims(struct evd_conclusion_change *change, struct evd_aren
     const struct evd_text was = claim_of(change->before, arena), is = claim_of(change->after, arena);
     if (was.size_bytes == 0 || is.size_bytes == 0) return false;
     /* Names and phrases may have changed, but they conclude nothing. */
-    const struct evd_text numbers = digits_of(was, arena);
-    if (numbers.size_bytes > 0 ? evd_text_equal(numbers, digits_of(is, arena)) : evd_text_equal(was, is)) return true;
+    const struct evd_text estimate = change->before->estimate;
+    if (evd_text_equal(was, is) || (estimate.size_bytes > 0 && evd_text_equal(estimate, change->after->estimate)))
+        return true;
     change->parts.items[change->parts.count++] = EVD_TEXT("statement");
     return false;
 }

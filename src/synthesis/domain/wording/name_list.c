@@ -24,7 +24,7 @@ struct evd_text evd_arm_name_of_copy(struct evd_text name) {
 }
 
 struct evd_text evd_arm_name_without_number(struct evd_text name, uint64_t most) {
-    while (evd_text_ends_with(name, EVD_TEXT(")"))) {
+    while (evd_has_final_mark(name, ")")) {
         size_t start = name.size_bytes - 1;
         uint64_t number;
         while (start > 0 && name.bytes[start - 1] >= '0' && name.bytes[start - 1] <= '9')

@@ -1,5 +1,6 @@
 #include "evidenced/synthesis/domain/wording/names.h"
 
+#include "evidenced/base/array.h"
 #include "evidenced/base/ascii.h"
 #include "evidenced/base/printable.h"
 
@@ -41,6 +42,10 @@ struct evd_text evd_name_with_time(struct evd_text name, struct evd_text time, s
 
 bool evd_name_fits_sentence(struct evd_text name) {
     return name.size_bytes > 0 && name.bytes[0] >= 'a' && name.bytes[0] <= 'z';
+}
+
+bool evd_arm_is_unnamed(struct evd_text name) {
+    return evd_text_equal(name, EVD_TEXT("Unnamed treatment")) || evd_text_equal(name, EVD_TEXT("Unnamed control"));
 }
 
 bool evd_comparison_is_unnamed(struct evd_text intervention, struct evd_text comparator) {
@@ -123,4 +128,120 @@ bool evd_title_has_name(const char *title, const char *name) {
             !splits_word(whole, at) && !splits_word(whole, at + part.size_bytes))
             return true;
     return false;
+}
+
+bool evd_title_states_comparison(struct evd_text title, struct evd_text intervention, struct evd_text comparator,
+                                 struct evd_arena *arena) {
+    return evd_title_has_name(evd_text_copy(arena, title).bytes,
+                              evd_comparison_name(intervention, comparator, arena).bytes);
+}
+
+bool evd_title_ends_with_part(struct evd_text title, struct evd_text part, struct evd_arena *arena) {
+    return evd_text_ends_with(title, evd_text_print(arena, ": " EVD_TEXT_FMT, EVD_TEXT_ARG(part)));
+}
+
+bool evd_title_is_event(struct evd_text title, struct evd_text event) {
+    const struct evd_text start = evd_text_cut(title, event.size_bytes);
+    if (start.size_bytes == 0 || !evd_text_equal_ignoring_case(start, event)) return false;
+    const struct evd_text rest = {start.bytes + start.size_bytes, title.size_bytes - start.size_bytes};
+    return rest.size_bytes == 0 || evd_text_starts_with(rest, EVD_TEXT(" at "));
+}
+
+bool evd_title_is_kind_of(struct evd_text title, struct evd_text event, struct evd_arena *arena) {
+    return evd_title_has_name(evd_text_copy(arena, title).bytes, evd_text_copy(arena, event).bytes);
+}
+
+bool evd_title_may_state_time(struct evd_text title, struct evd_arena *arena) {
+    return strstr(evd_text_copy(arena, title).bytes, " at ") != NULL;
+}
+
+size_t evd_time_lead_bytes(struct evd_text rest) {
+    return evd_text_starts_with(rest, EVD_TEXT(" at ")) ? strlen(" at ") : evd_text_starts_with(rest, EVD_TEXT(","));
+}
+
+const char *evd_title_separator(const char *title) {
+    return strstr(title, ": ") != NULL || strstr(title, ". ") != NULL ? " — " : ": ";
+}
+
+const char *evd_title_quoted(struct evd_text title, struct evd_arena *arena) {
+    static const char lead[] = " [Data only. When citing this record quote \"";
+    const char *whole = evd_text_copy(arena, title).bytes, *note = strstr(whole, lead);
+    if (note == NULL) return evd_text_print(arena, "“%s”", whole).bytes;
+    const char *citation = note + strlen(lead);
+    return evd_text_print(arena, "“%.*s” (%.*s)", (int)(note - whole), whole, (int)strcspn(citation, "\""), citation)
+        .bytes;
+}
+
+struct evd_text evd_name_with_range(const char *name, const char *range, struct evd_arena *arena) {
+    return evd_title_has_name(name, range) ? evd_text_from(name) : evd_text_print(arena, "%s (%s)", name, range);
+}
+
+bool evd_name_joins(struct evd_text name, struct evd_text part, struct evd_arena *arena) {
+    return evd_text_starts_with(name, evd_text_print(arena, EVD_TEXT_FMT "; ", EVD_TEXT_ARG(part))) ||
+           evd_text_ends_with(name, evd_text_print(arena, "; " EVD_TEXT_FMT, EVD_TEXT_ARG(part)));
+}
+
+bool evd_name_is_pair(const char *name) {
+    return strstr(name, " and ") != NULL;
+}
+
+struct evd_text evd_name_as_phrase(struct evd_text name, struct evd_arena *arena) {
+    const char *shown = evd_meta_name(evd_name_without_stop(name), "", arena);
+    const size_t word_bytes = strcspn(shown, " -,");
+    if (word_bytes < 2 || strspn(shown + 1, "abcdefghijklmnopqrstuvwxyz") < word_bytes - 1) return evd_text_from(shown);
+    return evd_text_print(arena, "%c%s", evd_ascii_lower(shown[0]), shown + 1);
+}
+
+const char *evd_name_as_noun(const char *name, struct evd_arena *arena) {
+    const int size_bytes = (int)strlen(name);
+    if (size_bytes == 0) return NULL;
+    if (name[size_bytes - 1] == '.') name = evd_text_print(arena, "%.*s", size_bytes - 1, name).bytes;
+    for (const char *stop; (stop = strstr(name, ". ")) != NULL;)
+        name = evd_text_print(arena, "%.*s.\u00a0%s", (int)(stop - name), name, stop + 2).bytes;
+    return name;
+}
+
+bool evd_title_is_file_name(struct evd_text title, struct evd_text file_name) {
+    if (title.size_bytes == 0 || !evd_text_starts_with(file_name, title)) return false;
+    const char *rest = file_name.bytes + title.size_bytes;
+    const size_t rest_bytes = file_name.size_bytes - title.size_bytes;
+    return rest_bytes == 0 || (rest[0] == '.' && memchr(rest + 1, '.', rest_bytes - 1) == NULL);
+}
+
+bool evd_name_holds(struct evd_text whole, struct evd_text part) {
+    return part.size_bytes > whole.size_bytes && evd_text_starts_with(part, whole) &&
+           part.bytes[whole.size_bytes] == ',';
+}
+
+struct evd_text evd_name_after(struct evd_text name, struct evd_text start) {
+    if (start.size_bytes == 0 || !evd_text_starts_with(name, start)) return name;
+    const size_t skipped = start.size_bytes + (name.size_bytes > start.size_bytes);
+    return evd_text_trim((struct evd_text){name.bytes + skipped, name.size_bytes - skipped});
+}
+
+static bool is_addition(struct evd_text bracket) {
+    return evd_text_starts_with(bracket, EVD_TEXT("(Analysis ")) || evd_text_equal(bracket, EVD_TEXT("(total)")) ||
+           evd_text_equal(bracket, EVD_TEXT("(non-event)"));
+}
+
+struct evd_text evd_name_without_additions(struct evd_text name) {
+    while (evd_has_final_mark(name, ")")) {
+        size_t at = name.size_bytes - 1;
+        while (at > 0 && name.bytes[at] != '(')
+            at--;
+        if (at == 0 || !is_addition((struct evd_text){name.bytes + at, name.size_bytes - at})) break;
+        name = evd_text_trim((struct evd_text){name.bytes, at});
+    }
+    return name;
+}
+
+bool evd_has_final_mark(struct evd_text text, const char *marks) {
+    return text.size_bytes > 0 && memchr(marks, text.bytes[text.size_bytes - 1], strlen(marks)) != NULL;
+}
+
+size_t evd_line_bullet_bytes(struct evd_text line) {
+    static const struct evd_text bullets[] = {EVD_TEXT_INIT("- "), EVD_TEXT_INIT("* "), EVD_TEXT_INIT("• ")};
+    for (size_t i = 0; i < EVD_COUNT_OF(bullets); i++)
+        if (evd_text_starts_with(line, bullets[i])) return bullets[i].size_bytes;
+    return 0;
 }

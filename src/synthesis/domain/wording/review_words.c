@@ -93,15 +93,6 @@ const char *evd_review_sentence(struct evd_review_scope scope, const char *sente
     return sentence;
 }
 
-const char *evd_review_own_noun(const char *name, struct evd_arena *arena) {
-    const int size_bytes = (int)strlen(name);
-    if (size_bytes == 0) return NULL;
-    if (name[size_bytes - 1] == '.') name = evd_text_print(arena, "%.*s", size_bytes - 1, name).bytes;
-    for (const char *stop; (stop = strstr(name, ". ")) != NULL;)
-        name = evd_text_print(arena, "%.*s.\u00a0%s", (int)(stop - name), name, stop + 2).bytes;
-    return name;
-}
-
 const char *evd_review_everybody(struct evd_review_scope scope, struct evd_arena *arena) {
     if (scope.subjects == 0) scope.subjects = EVD_SUBJECTS_PEOPLE;
     scope.subjects_name = NULL;

@@ -13,6 +13,8 @@ enum { FOREST_EVENTS, FOREST_MEAN, FOREST_SD, FOREST_TOTAL, FOREST_TIME, FOREST_
 
 struct evd_forest_line {
     const char *label, *effect, *weight, *prediction; /* the last two may be NULL */
+    const char *estimate;                             /* `effect` without its interval; NULL if that is no number */
+    const char *unmarked_label;                       /* of a row: without the marks of its notes */
     const char *detail; /* in a compact layout, what follows the study's name in `label`; or NULL */
     const char *arms[2][FOREST_ARM_COLUMNS]; /* NULL: empty */
 };

@@ -26,9 +26,10 @@ static const char *format_interval(const struct evd_meta_format *format, struct 
                           evd_meta_value_text(format, shown.upper));
 }
 
-static const char *format_effect(const struct evd_meta_format *format, struct evd_meta_shown shown) {
-    return EVD_META_PRINT(format->arena, "%s %s", evd_meta_value_text(format, shown.estimate),
-                          format_interval(format, shown));
+static void fill_effect(struct evd_forest_line *line, const struct evd_meta_format *format,
+                        struct evd_meta_shown shown) {
+    line->estimate = evd_meta_value_text(format, shown.estimate);
+    line->effect = EVD_META_PRINT(format->arena, "%s %s", line->estimate, format_interval(format, shown));
 }
 
 static void fill_arms(struct evd_forest_line *line, const struct evd_meta_format *format,
@@ -55,10 +56,7 @@ static const char *time_suffix(const struct evd_meta_report *report, size_t inde
     if (time[0] == '\0') return ", time not stated";
     bool is_heading =
         report->result->subgroup_count > 0 && evd_text_equal_ignoring_case(row->subgroup, evd_text_from(time));
-    const char *suffix = EVD_META_PRINT(arena, ", %s", time);
-    const bool is_in_label = evd_meta_model_of(&report->result->settings)->is_correlated &&
-                             strstr(evd_text_copy(arena, row->label).bytes, suffix) != NULL;
-    return is_heading || is_in_label ? "" : suffix;
+    return is_heading || row->label_has_time ? "" : EVD_META_PRINT(arena, ", %s", time);
 }
 
 static struct evd_forest_line row_line(const struct evd_meta_report *report, size_t index, bool shows_time,
@@ -67,19 +65,21 @@ static struct evd_forest_line row_line(const struct evd_meta_report *report, siz
     const struct evd_meta_row_result *computed = &report->result->row_results[index];
     struct evd_arena *arena = format->arena;
     struct evd_forest_line line = {.effect = "Not estimable"};
-    line.label =
-        EVD_META_PRINT(arena, "%s%s%s", evd_meta_name(row->label, "", arena),
-                       shows_time ? time_suffix(report, index, arena) : "", evd_forest_marks(report, index, arena));
+    line.unmarked_label = EVD_META_PRINT(arena, "%s%s", evd_meta_name(row->label, "", arena),
+                                         shows_time ? time_suffix(report, index, arena) : "");
+    line.label = EVD_META_PRINT(arena, "%s%s", line.unmarked_label, evd_forest_marks(report, index, arena));
     fill_arms(&line, format, &row->data, row->experiment_count > 1);
-    if (computed->effect.estimability == EVD_META_ESTIMABLE) line.effect = format_effect(format, computed->shown);
+    if (computed->effect.estimability == EVD_META_ESTIMABLE) fill_effect(&line, format, computed->shown);
     if (computed->has_weight) line.weight = evd_weight_text(computed->weight, arena);
     return line;
 }
 
+/* A row's label begins with that of its study. */
 static void split_label(struct evd_forest_line *line, const struct evd_meta_row *row, struct evd_arena *arena) {
-    const char *name = evd_meta_name(row->study_label, "", arena), *start = EVD_META_PRINT(arena, "%s, ", name);
-    if (name[0] == '\0' || strncmp(line->label, start, strlen(start)) != 0) return;
-    line->detail = line->label + strlen(start);
+    const char *name = evd_meta_name(row->study_label, "", arena);
+    const size_t end = strlen(name);
+    if (end == 0 || end + strlen(", ") > strlen(line->label) || line->label[end] != ',') return;
+    line->detail = line->label + end + strlen(", ");
     line->label = name;
 }
 
@@ -95,7 +95,7 @@ static struct evd_forest_line total_line(const struct evd_meta_result *result, c
         line.label = EVD_META_PRINT(format->arena, "%s (%zu studies)", line.label, fit->study_count);
     line.effect = fit->status == EVD_META_NOT_CONVERGED ? "Did not converge" : "Not estimable";
     if (fit->status != EVD_META_FITTED) return line;
-    line.effect = format_effect(format, fit->shown);
+    fill_effect(&line, format, fit->shown);
     if (subgroup != NULL && subgroup->weight > 0) line.weight = evd_weight_text(subgroup->weight, format->arena);
     if (subgroup == NULL && !result->is_within_subgroups && !evd_meta_model_of(&result->settings)->fits_counts)
         line.weight = evd_weight_text(100, format->arena);

@@ -60,13 +60,12 @@ static void draw_cautions(struct notes *notes, const struct evd_meta_report *rep
 /* What the methods paragraph says too. */
 static void draw_pooling(struct notes *notes, const struct evd_meta_report *report) {
     struct evd_arena *arena = notes->out->arena;
-    struct evd_buffer text;
-    evd_buffer_init(&text, arena, 256);
+    struct evd_sentences text = {.arena = arena};
     evd_meta_add_exceptions(report, &text);
     evd_correlated_add_other_results(report->result, &text);
     evd_correlated_add_weight_note(report->result, &text);
     evd_meta_add_subgroup_rules(report, &text);
-    draw_if(notes, text.size_bytes > 0, evd_text_copy(arena, evd_buffer_text(&text)).bytes);
+    draw_any(notes, evd_sentences_text(text).bytes);
     draw_if(notes, report->result->subgroup_count > 0 && report->subgroup_by.size_bytes > 0,
             EVD_META_PRINT(arena, "Subgroups: %s", evd_meta_name(report->subgroup_by, "", arena)));
 }

@@ -8,7 +8,6 @@
 
 #include <assert.h>
 #include <math.h>
-#include <string.h>
 
 enum {
     WIDTH = 384,
@@ -61,21 +60,16 @@ static void draw_arrows(struct sketch *sketch, struct evd_meta_shown shown) {
     }
 }
 
-/* Ends the line. `effect` is as in the full plot, whose interval is left out. */
-static void draw_texts(struct sketch *sketch, struct evd_text label, const char *effect) {
-    struct evd_arena *arena = sketch->out.arena;
-    const char *interval = strstr(effect, " [");
-    const struct evd_text estimate = {effect, interval == NULL ? strlen(effect) : (size_t)(interval - effect)};
-    evd_plot_text(&sketch->out, 0, sketch->y, "", fitted(label, LABEL_WIDTH, arena));
-    evd_plot_text(&sketch->out, WIDTH, sketch->y, EVD_PLOT_END, evd_text_copy(arena, estimate).bytes);
+/* Ends the line. */
+static void draw_texts(struct sketch *sketch, struct evd_text label, const struct evd_forest_line *line) {
+    evd_plot_text(&sketch->out, 0, sketch->y, "", fitted(label, LABEL_WIDTH, sketch->out.arena));
+    evd_plot_text(&sketch->out, WIDTH, sketch->y, EVD_PLOT_END, line->estimate != NULL ? line->estimate : line->effect);
     sketch->y += ROW;
 }
 
 static void draw_row(struct sketch *sketch, size_t index) {
     const struct evd_forest_layout *layout = &sketch->layout;
     const struct evd_meta_row_result *row = &layout->report->result->row_results[index];
-    struct evd_text label = evd_text_from(layout->rows[index].label);
-    label.size_bytes -= strlen(evd_forest_marks(layout->report, index, sketch->out.arena)); /* it has no notes */
     if (row->effect.estimability == EVD_META_ESTIMABLE) {
         const double share = row->weight > 0 ? row->weight / layout->largest_weight : 0;
         const double side = fmax(MIN_SQUARE, MAX_SQUARE * sqrt(share));
@@ -88,7 +82,7 @@ static void draw_row(struct sketch *sketch, size_t index) {
                 x_of(sketch, row->shown.estimate) - side / 2, sketch->y + (ROW + 1 - side) / 2, side, side);
         draw_arrows(sketch, row->shown);
     }
-    draw_texts(sketch, label, layout->rows[index].effect);
+    draw_texts(sketch, evd_text_from(layout->rows[index].unmarked_label), &layout->rows[index]);
 }
 
 static void draw_rows(struct sketch *sketch, const size_t *order, size_t subgroup) {
@@ -110,7 +104,7 @@ static void draw_total(struct sketch *sketch, struct evd_text label, const struc
                          x_of(sketch, shown.upper), y, x_of(sketch, shown.estimate), y + DIAMOND);
     if (evd_meta_fit_pools(fit)) draw_arrows(sketch, shown);
     evd_buffer_add_text(&sketch->out, EVD_TEXT("<g" EVD_PLOT_BOLD ">"));
-    draw_texts(sketch, label, line->effect);
+    draw_texts(sketch, label, line);
     evd_buffer_add_text(&sketch->out, EVD_TEXT("</g>\n"));
 }
 
@@ -131,20 +125,13 @@ static void draw_table(struct sketch *sketch) {
     draw_total(sketch, EVD_TEXT("Total"), &sketch->layout.total, &result->overall);
 }
 
-/* Cuts `text` before " with ARM" if the other side's label names that arm too. */
-static struct evd_text without_arm(const char *text, const char *other) {
-    const char *own = strstr(text, " with "), *others = strstr(other, " with ");
-    const bool is_repeated = own != NULL && others != NULL && strcmp(own, others) == 0;
-    return is_repeated ? (struct evd_text){text, (size_t)(own - text)} : evd_text_from(text);
-}
-
 static void draw_sides(struct sketch *sketch) {
     struct evd_arena *arena = sketch->out.arena;
     const struct evd_conclusion conclusion = evd_meta_conclusion(sketch->layout.report, arena);
-    const char *lower = evd_conclusion_side(conclusion, -1, arena), *upper = evd_conclusion_side(conclusion, 1, arena);
     const int null = (int)evd_axis_position(&sketch->layout.axis, 0);
-    const struct evd_text left = null < WIDTH / 2 ? without_arm(lower, upper) : evd_text_from(lower),
-                          right = null < WIDTH / 2 ? evd_text_from(upper) : without_arm(upper, lower);
+    /* Only the wider side has room for the arm. */
+    const struct evd_text left = evd_text_from(evd_conclusion_side(conclusion, -1, null >= WIDTH / 2, arena)),
+                          right = evd_text_from(evd_conclusion_side(conclusion, 1, null < WIDTH / 2, arena));
     if (left.size_bytes == 0 && right.size_bytes == 0) return;
     evd_plot_text(&sketch->out, null - GAP, sketch->y, EVD_PLOT_END " fill=\"#555\"", fitted(left, null - GAP, arena));
     evd_plot_text(&sketch->out, null + GAP, sketch->y, " fill=\"#555\"", fitted(right, WIDTH - null - GAP, arena));

@@ -392,9 +392,9 @@ static void draw_axis(struct drawing *drawing) {
         const struct evd_conclusion conclusion = evd_meta_conclusion(layout->report, out->arena);
         int width = (int)fmin(null, layout->width - null) - FOREST_MARGIN - FOREST_GAP;
         int left = evd_plot_paragraph(out, null - FOREST_GAP, drawing->y, width, EVD_PLOT_END,
-                                      evd_conclusion_side(conclusion, -1, out->arena));
+                                      evd_conclusion_side(conclusion, -1, true, out->arena));
         int right = evd_plot_paragraph(out, null + FOREST_GAP, drawing->y, width, "",
-                                       evd_conclusion_side(conclusion, 1, out->arena));
+                                       evd_conclusion_side(conclusion, 1, true, out->arena));
         drawing->y += (int)fmax(left, right) + FOREST_ROW_PADDING;
         if (shows_null(layout)) centre = null;
     }

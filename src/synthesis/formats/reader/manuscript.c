@@ -19,13 +19,14 @@ static bool is_open_work(const struct evd_manuscript_run *run) {
 
 /* A reader is told what is left out, but not what the authors still have to do. */
 static bool is_for_readers(const struct evd_manuscript_run *gap) {
-    return evd_run_is_left_out(gap) || evd_text_equal(gap->text, EVD_TEXT(EVD_GAP_NOT_SHOWN));
+    return gap->left_out.size_bytes > 0 || evd_text_equal(gap->text, EVD_TEXT(EVD_GAP_NOT_SHOWN));
 }
 
 static const char *gap_text(const struct evd_manuscript_run *run) {
     if (is_open_work(run)) return "[unfinished: this may change]";
     if (run->place.value == EVD_PLACE_FLOW) return "[the flow's counts are incomplete or not fully explained]";
-    return run->place.value == EVD_PLACE_FINDINGS ? "[no current rating of certainty]" : "[details not recorded]";
+    return run->place.value == EVD_PLACE_FINDINGS ? "[the rating of certainty is missing or incomplete]"
+                                                  : "[details not recorded]";
 }
 
 bool evd_page_is_unfinished(const struct evd_manuscript *manuscript) {

@@ -2,6 +2,7 @@
 #include "synthesis/reports/manuscript/reading.h"
 
 #include "evidenced/base/printable.h"
+#include "evidenced/domain/identity/glossary.h"
 #include "evidenced/domain/overview/todo.h"
 #include "evidenced/domain/references/retraction_status.h"
 #include "evidenced/records/list.h"
@@ -17,6 +18,7 @@
 #include "evidenced/synthesis/domain/manuscript/retractions.h"
 #include "evidenced/synthesis/domain/versions/changes.h"
 #include "evidenced/synthesis/domain/versions/size.h"
+#include "evidenced/synthesis/domain/wording/names.h"
 #include "evidenced/synthesis/formats/figures/figure_pages.h"
 #include "evidenced/synthesis/formats/references/citation.h"
 #include "synthesis/reports/analyses/analyses.h"
@@ -223,6 +225,27 @@ static int64_t count_open_findings(const struct evd_review_checks *checks, evd_u
     return count;
 }
 
+static bool names_id(const struct evd_analysis_definition *definition, evd_uuid id) {
+    for (size_t i = 0; i < definition->ids.count; i++)
+        if (evd_uuid_equal(definition->ids.items[i].id, id)) return true;
+    return false;
+}
+
+static bool is_of_primary_outcome(const struct evd_methods *methods, const struct evd_analysis_definition *definition) {
+    for (const struct evd_methods_form *form = methods->forms; form < methods->forms + methods->form_count; form++) {
+        const struct evd_form_version *version = evd_definition_version(form->results->definition);
+        for (const struct evd_question *list = version->questions.items;
+             list < version->questions.items + version->questions.count; list++)
+            for (size_t i = 0; i < list->options.count; i++) {
+                const struct evd_question_option *option = &list->options.items[i];
+                if (option->outcome != NULL && option->outcome->rank.value == EVD_RANK_PRIMARY &&
+                    names_id(definition, evd_glossary_id(version->form, list->id, option->id)))
+                    return true;
+            }
+    }
+    return false;
+}
+
 static void pool_analyses(struct evd_manuscript_reading *reading) {
     struct evd_report_analyses *stored = reading->report->analyses;
     struct evd_arena *arena = reading->report->totals;
@@ -235,6 +258,7 @@ static void pool_analyses(struct evd_manuscript_reading *reading) {
         struct evd_written_analysis *written = &reading->analyses.items[reading->analyses.count++];
         *written = evd_analysis_write(&writing, i, size_bytes <= EVD_MANUSCRIPT_BYTES);
         written->open_findings = count_open_findings(reading->checks, written->id);
+        written->is_primary = is_of_primary_outcome(&reading->report->methods, stored->items[i].definition);
         written->main_id = evd_analysis_main_of(stored->plan, stored->items[i].definition);
         size_bytes += written->size_bytes;
     }
@@ -333,7 +357,7 @@ static unsigned checklist_work_of(struct evd_written_analyses analyses) {
     unsigned done = 0;
     for (const struct evd_written_analysis *each = analyses.items; each < analyses.items + analyses.count; each++) {
         if (each->role == EVD_ANALYSIS_SUBGROUP || each->variables.size_bytes > 0) done |= EVD_EXPLORED_HETEROGENEITY;
-        if (each->role == EVD_ANALYSIS_SENSITIVITY || each->topics[EVD_META_SENSITIVITY].size_bytes > 0)
+        if (each->role == EVD_ANALYSIS_SENSITIVITY || each->topics[EVD_META_SENSITIVITY].count > 0)
             done |= EVD_TESTED_SENSITIVITY;
     }
     return done;

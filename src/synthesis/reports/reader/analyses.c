@@ -30,10 +30,10 @@ struct evd_outcome evd_report_analyses_read(struct evd_call *call, struct evd_re
         .kind = protocol.statements->kind.value,
         .subjects = protocol.statements->subjects.value,
         .subjects_name =
-            evd_review_own_noun(evd_meta_name(protocol.statements->subjects_name, "", report->totals), report->totals)};
+            evd_name_as_noun(evd_meta_name(protocol.statements->subjects_name, "", report->totals), report->totals)};
     if (protocol.statements->kind.value == EVD_REVIEW_OF_SINGLE_GROUPS)
-        analyses->data.scope.proportion_name = evd_review_own_noun(
-            evd_meta_name(protocol.statements->proportion_name, "", report->totals), report->totals);
+        analyses->data.scope.proportion_name =
+            evd_name_as_noun(evd_meta_name(protocol.statements->proportion_name, "", report->totals), report->totals);
     if ((report->request.parts & EVD_REPORT_ONE_ANALYSIS) != 0) {
         analyses->items = evd_analysis_find(plan, call->ids.analysis);
         analyses->count = 1;

@@ -445,7 +445,7 @@ static size_t add_gold(struct evd_call *call, const struct evd_report_methods *d
 
 static void read_late_labels(struct evd_call *call, struct evd_methods_form *form, struct evd_arena *arena) {
     for (int64_t seq = 2; seq <= form->newest_seq; seq++) {
-        if (evd_late_items_study_count(&form->late_items[seq]) == 0) continue;
+        struct evd_late_items *items = &form->late_items[seq];
         struct evd_reader_scope scope = evd_reader_scope_inherit(call);
         const struct evd_form_version *before, *after;
         EVD_WANT(call, FORM_VERSION, evd_form_version_id(call->ids.project, form->results->id, seq - 1), &before);
@@ -453,8 +453,11 @@ static void read_late_labels(struct evd_call *call, struct evd_methods_form *for
         evd_reader_fetch(call);
         if (before != NULL && after != NULL) {
             const struct evd_form_version *newest = evd_definition_version(form->results->definition);
-            form->late_items[seq].labels = evd_late_items_between(before, after, newest, arena);
-            form->late_items[seq].required = evd_late_items_required(before, after, newest, arena);
+            items->removed = evd_late_outcomes_removed(before, after, newest, arena);
+            if (evd_late_items_study_count(items) > 0) {
+                items->labels = evd_late_items_between(before, after, newest, arena);
+                items->required = evd_late_items_required(before, after, newest, arena);
+            }
         }
         evd_reader_scope_end(call, &scope);
     }
@@ -472,6 +475,10 @@ static void add_extractions(struct evd_call *call, const struct evd_report_metho
         done +=
             add_gold(call, draft, form, history, (struct evd_uuids){.items = studies + done, .count = count - done});
         evd_reader_scope_end(call, &scope);
+    }
+    for (size_t i = 0; head != NULL && i < head->policies.count; i++) {
+        const struct evd_version_policy *policy = &head->policies.items[i];
+        if (policy->seq <= counts->newest_seq) counts->late_items[policy->seq].is_asked = policy->asks_additions;
     }
     read_late_labels(call, counts, draft->report->totals);
 }

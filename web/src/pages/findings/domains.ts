@@ -108,7 +108,7 @@ export function suggestionOf(
   { suggestions, sizedSuggestions = [] }: Schemas['GradeRowView'],
   certainty?: Schemas['GradeCertainty'],
   size?: Judgement['size'],
-): string | undefined {
+): Schemas['GradeSuggestion'] | undefined {
   const sized = sizedSuggestions.find((each) => each.certainty === certainty && each.size === size);
-  return (sized ?? suggestions.find((each) => each.certainty === certainty))?.statement;
+  return sized ?? suggestions.find((each) => each.certainty === certainty);
 }

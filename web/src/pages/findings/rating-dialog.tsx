@@ -1,7 +1,9 @@
 import type { Schemas } from '@evidenced/client';
 import { useState } from 'preact/hooks';
 import { useProject } from '../../api/context';
+import { explainStale } from '../../api/failure';
 import { problemOf } from '../../api/project-api';
+import { isUpgradePending, METHODS_LEVEL } from '../../api/upgrade';
 import { nameOf, useMembers } from '../../components/members/members';
 import { edited, isContested, storedValue, withEdit, type Edits } from '../../rules/protocol';
 import { Button, Field, Form } from '../../ui/controls';
@@ -13,11 +15,13 @@ import { ConflictNote } from './conflict-note';
 import { DomainFields } from './domain-fields';
 import { certaintyOf, DESIGNS, domainsFor, suggestionOf, type Step } from './domains';
 import { Funnel } from './funnel';
+import { PhraseFields } from './phrase-fields';
+import { sentenceWith, withPhrases, type Phrases } from './phrases';
 import { judgementOf, partsOf, partText, stepValue, unsentName } from './rating-edits';
 import { SizeFields } from './size-fields';
 
 type Row = Schemas['GradeRowView'];
-type Props = { table: string; row: Row; subgroup?: string; onClose: () => void };
+type Props = { table: Schemas['GradeTableView']; row: Row; onClose: () => void };
 
 const STALE = {
   result:
@@ -26,7 +30,7 @@ const STALE = {
     'Not saved, because somebody changed this rating first. The form now has their changes and yours. Check it, and save again.',
 };
 
-export function RatingDialog({ table, row: latest, subgroup, onClose }: Props) {
+export function RatingDialog({ table: { id: table, version, definition }, row: latest, onClose }: Props) {
   const { api } = useProject();
   // What the user saw is what the rating names. Only a refusal moves it on to the latest.
   const [opened, setOpened] = useState<Row | undefined>(latest);
@@ -39,7 +43,12 @@ export function RatingDialog({ table, row: latest, subgroup, onClose }: Props) {
   const author = row.rating ? nameOf(row.rating.actorId, members) : 'A member';
   const { design, size, steps = [], statement } = draft;
   const certainty = certaintyOf(draft);
+  const subgroup = definition.rows.find(({ id }) => id === row.id)?.subgroup;
+  // Only what was typed here overrides the latest phrases, so that a colleague's others stay.
+  const [typed, setTyped] = useState<Partial<Phrases>>({});
+  const phrases = latest.phrases && !isUpgradePending(METHODS_LEVEL) ? { ...latest.phrases, ...typed } : undefined;
   const suggestion = suggestionOf(row, certainty?.[0], size);
+  const sentence = phrases && suggestion?.template ? sentenceWith(suggestion.template, phrases) : suggestion?.statement;
   const stepOf = (id: Step['domain']) => steps.find(({ domain }) => domain === id);
 
   const change = (part: string, value: string) => setUnsent(withEdit(edits, stored, part, value));
@@ -69,7 +78,12 @@ export function RatingDialog({ table, row: latest, subgroup, onClose }: Props) {
   }
 
   const base = { rowId: row.id, baseVersion: row.rating?.version ?? 0 };
-  function save(resultId: string) {
+  async function save(resultId: string) {
+    const worded = phrases && withPhrases(definition, row.id, phrases);
+    if (worded)
+      await api
+        .post('/grade-tables/{table}', { table }, { baseVersion: version, definition: worded })
+        .catch(explainStale);
     if (row.state === 'outdated' && !unsent)
       return finish(api.post('/grade-tables/{table}/confirm', { table }, { ...base, resultId }));
     // Saving an unchanged rating would take it from its author, and drop its confirmation.
@@ -141,10 +155,17 @@ export function RatingDialog({ table, row: latest, subgroup, onClose }: Props) {
               onChange={(next) => change('size', next)}
             />
           )}
+          {phrases && (
+            <PhraseFields
+              phrases={phrases}
+              compares={!!definition.comparatorId}
+              onChange={(next) => setTyped({ ...typed, ...next })}
+            />
+          )}
           <Note>
             {certainty ? (
               <span>
-                <strong>{certainty[1]} certainty.</strong> {suggestion}
+                <strong>{certainty[1]} certainty.</strong> {sentence}
               </span>
             ) : (
               'Choose the design and judge each domain to see the certainty.'

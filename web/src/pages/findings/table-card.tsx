@@ -27,9 +27,10 @@ export function TableCard({ table }: { table: Schemas['GradeTableView'] }) {
 
   const remove = () =>
     api.post('/grade-tables/{table}/delete', { table: table.id }, { baseVersion: table.version }).catch(explainStale);
-  const rowActions = ({ id, outcome, analysisId, result, request }: Schemas['GradeRowView']) => (
+  const rowActions = ({ id, outcome, analysisId, result, request, lacksPhrases }: Schemas['GradeRowView']) => (
     <div class="row tight">
       {request && !archived && <small>{request}</small>}
+      {lacksPhrases && !archived && <small>Give the words of the conclusion in the rating.</small>}
       {analysisId && result && (
         <a href={link('analyses', analysisId)} aria-label={`Plot of ${outcome}`}>
           Plot
@@ -65,14 +66,7 @@ export function TableCard({ table }: { table: Schemas['GradeTableView'] }) {
           </Button>
         </div>
       )}
-      {open?.dialog === 'rating' && rated && (
-        <RatingDialog
-          table={table.id}
-          row={rated}
-          subgroup={table.definition.rows.find(({ id }) => id === rated.id)?.subgroup}
-          onClose={close}
-        />
-      )}
+      {open?.dialog === 'rating' && rated && <RatingDialog table={table} row={rated} onClose={close} />}
       {open?.dialog === 'row' && <RowDialog table={table} rowId={open.rowId} onClose={close} />}
       {open?.dialog === 'title' && <TitleDialog table={table} onClose={close} />}
     </Card>

@@ -84,6 +84,7 @@ struct evd_meta_group {
 struct evd_meta_row {
     struct evd_text label, subgroup;
     struct evd_text study_label; /* with which `label` begins; may be empty */
+    bool label_has_time;
     bool is_subgroup_unstated; /* its subgroup, such as "Not stated", stays out of the test. So does one without a name
                                 */
     const struct evd_meta_value

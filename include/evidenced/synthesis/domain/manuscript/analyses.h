@@ -15,24 +15,24 @@
 /* All that a manuscript says about one analysis, so that its rows need not be kept. */
 struct evd_written_analysis {
     evd_uuid id;
-    struct evd_text title, comparison, outcome, measure;
-    struct evd_text topics[EVD_META_TOPICS]; /* of the methods */
-    struct evd_work_marks cited[EVD_META_TOPICS];
+    struct evd_text title, comparison, outcome;
+    struct evd_sentences topics[EVD_META_TOPICS]; /* of the methods; without an arena */
     bool has_rivals;       /* a main analysis makes another comparison, so its title does not say which it makes */
     struct evd_text sides; /* "Aspirin versus Placebo"; empty unless both are named */
     bool title_has_sides;
     enum evd_analysis_role role;
     struct evd_text method; /* equal for analyses that follow the same rules */
     bool has_total;
+    bool lacks_outcome_name;
+    bool ends_with_interval; /* `estimate` does, in brackets */
     long long i2_percent;
     bool has_nothing_to_pool; /* fewer than two estimates */
     bool has_counts, predicts_by_t, is_inconclusive;
-    struct evd_text measure_name; /* without an estimator */
-    struct evd_text factor;       /* that defines its subgroups; may be empty */
-    struct evd_text fragility;    /* a part of `results`, for an analysis without a section */
-    struct evd_text variables;    /* of its subgroups and its meta-regression */
-    struct evd_text estimate, effect, direction, spread, results, limitation, details; /* see analysis_text.h */
-    struct evd_text regression, regression_details; /* a line for each paragraph or list item */
+    const struct evd_meta_measure_info *measure;
+    struct evd_text estimator; /* see evd_meta_estimator_note */
+    struct evd_text variables; /* of its subgroups and its meta-regression */
+    struct evd_text estimate, effect, direction, spread, results, limitation; /* see analysis_text.h */
+    struct evd_text regression;                                               /* its terms and tests, one to a line */
     struct evd_subgroup_results subgroups;
     struct evd_text small_studies; /* the test of asymmetry; empty if none is reported */
     struct evd_figure_pages forest, funnel, bubble, leave_one_out,
@@ -40,7 +40,7 @@ struct evd_written_analysis {
     struct evd_small_studies_cells further_tests;
     struct evd_uuids row_studies, total_row_studies;
     int64_t with_rows, without_outcome, left_out; /* included studies, apart from those of other comparisons */
-    bool is_tested, is_asymmetric;                /* at p < 0.05 */
+    bool is_tested;                               /* for asymmetry */
     const char *other_test;                       /* its constant name, if it is not Egger's; or NULL */
     bool has_unsought;                            /* further studies, from which nobody collected the outcome */
     bool has_other_comparison;                    /* some study makes only that */
@@ -58,6 +58,7 @@ struct evd_written_analysis {
     bool has_time_point; /* its definition states one, or a window */
     size_t size_bytes;
     /* The caller's: */
+    bool is_primary; /* the form ranks its outcome so */
     int64_t open_findings;
     struct evd_text without_retracted; /* the result, as a sentence; empty without retracted studies */
     struct evd_studies_not_pooled not_pooled;
@@ -84,9 +85,10 @@ struct evd_written_analyses {
 };
 
 /**
- * Number them from 1. If the titles begin with numbers of their own, as in "1.2 Pain", those move from the titles, and
- * any without one form a further group.
- * If none is main, all become so. One that belongs to another loses its funnel plot and its tests.
+ * Sort them, the main analyses of primary outcomes first, then the other main ones, and number them from 1. If the
+ * titles begin with numbers of their own, as in "1.2 Pain", they keep their order and those numbers, and any without
+ * one form a further group. If none is main, all become so. One that belongs to another loses its funnel plot and its
+ * tests.
  */
 void evd_analyses_number(struct evd_written_analyses analyses, struct evd_arena *arena);
 

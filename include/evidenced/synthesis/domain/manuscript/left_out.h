@@ -15,8 +15,6 @@
 /** The gap "[Left out: WHAT. WHY]", for the authors to settle. `why` is a sentence. */
 struct evd_manuscript_run evd_left_out_gap(struct evd_text what, struct evd_text why, struct evd_arena *arena);
 
-bool evd_run_is_left_out(const struct evd_manuscript_run *run);
-
 /** "the table “CAPTION”", or likewise for a figure. */
 struct evd_text evd_left_out_name(const struct evd_manuscript_block *block, struct evd_arena *arena);
 

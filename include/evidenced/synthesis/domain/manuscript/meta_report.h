@@ -89,6 +89,10 @@ struct evd_meta_report {
 /** The title of the plots. An "at 3 years" in it gives way to the times that were pooled, or their range is added. */
 const char *evd_meta_title(const struct evd_meta_report *report, struct evd_arena *arena);
 
+/** Does that title name the comparison, or the pooled times? */
+bool evd_meta_title_states_sides(const struct evd_meta_report *report, struct evd_arena *arena);
+bool evd_meta_title_states_times(const struct evd_meta_report *report, struct evd_arena *arena);
+
 /** Indexes of the result's subgroups, and of its rows, from the top of the forest plot to its bottom. */
 const size_t *evd_meta_subgroup_order(const struct evd_meta_report *report, struct evd_arena *arena);
 const size_t *evd_meta_row_order(const struct evd_meta_report *report, struct evd_arena *arena);

@@ -4,19 +4,11 @@
 
 #include "evidenced/base/buffer.h"
 #include "evidenced/synthesis/domain/manuscript/meta_report.h"
-#include "evidenced/synthesis/domain/manuscript/works.h"
+#include "evidenced/synthesis/domain/manuscript/sentences.h"
 
-/** With a space before it, unless the buffer is empty. */
-void evd_meta_add(const char *sentence, struct evd_buffer *out);
-void evd_meta_add_if(bool condition, const char *sentence, struct evd_buffer *out);
-
-/** The same for a constant sentence, in the review's words (see evd_review_sentence). */
+/** evd_meta_add_if for a constant sentence, in the review's words (see evd_review_sentence). */
 void evd_meta_say_if(const struct evd_meta_report *report, bool condition, const char *sentence,
-                     struct evd_buffer *out);
-
-/** evd_meta_add_if for a sentence that cites a set of works at its end (see evd_work_marks_add). */
-void evd_meta_cite_if(bool condition, const char *sentence, uint64_t works, struct evd_work_marks *marks,
-                      struct evd_buffer *out);
+                     struct evd_sentences *out);
 
 /** " for SUBJECT", or nothing if that is NULL. Constant, or in the arena. */
 const char *evd_meta_for(const char *subject, struct evd_arena *arena);
@@ -25,48 +17,40 @@ const char *evd_meta_for(const char *subject, struct evd_arena *arena);
 const char *evd_meta_excess(const struct evd_meta_report *report, struct evd_arena *arena);
 
 /** Where the calculation departs from what the model's name says: conventions, exact intervals and fallbacks. */
-void evd_meta_add_exceptions(const struct evd_meta_report *report, struct evd_buffer *out);
+void evd_meta_add_exceptions(const struct evd_meta_report *report, struct evd_sentences *out);
 
 /** Its two halves: conventions and fallbacks; and what is done where there are few or no events. */
-void evd_meta_add_departures(const struct evd_meta_report *report, struct evd_buffer *out);
-void evd_meta_add_sparse_data_rules(const struct evd_meta_report *report, struct evd_buffer *out);
+void evd_meta_add_departures(const struct evd_meta_report *report, struct evd_sentences *out);
+void evd_meta_add_sparse_data_rules(const struct evd_meta_report *report, struct evd_sentences *out);
 
 /** How the total and the test avoid counting anybody twice, and which subgroup the test leaves out. */
-void evd_meta_add_subgroup_rules(const struct evd_meta_report *report, struct evd_buffer *out);
+void evd_meta_add_subgroup_rules(const struct evd_meta_report *report, struct evd_sentences *out);
 
 /** Which rows hold only a subgroup of their study's participants. */
-void evd_meta_add_participant_subgroups(const struct evd_meta_report *report, struct evd_buffer *out);
+void evd_meta_add_participant_subgroups(const struct evd_meta_report *report, struct evd_sentences *out);
 
 /** Sentences on why the result is fragile, with the other model's numbers. Nothing if it is not. */
+void evd_meta_add_cautions(const struct evd_meta_report *report, struct evd_sentences *out);
 void evd_meta_write_cautions(const struct evd_meta_report *report, struct evd_buffer *out);
 
 /** Its parts in the words of a paper. Those about the model have no numbers, so it says them once for all analyses. */
-void evd_meta_add_total_cautions(const struct evd_meta_report *report, struct evd_buffer *out);
-
-/** Of those, only whether the total depends on its model or interval. */
-void evd_meta_add_total_fragility(const struct evd_meta_report *report, struct evd_buffer *out);
-void evd_meta_add_model_cautions(const struct evd_meta_report *report, struct evd_buffer *out);
+void evd_meta_add_total_cautions(const struct evd_meta_report *report, struct evd_sentences *out);
+void evd_meta_add_model_cautions(const struct evd_meta_report *report, struct evd_sentences *out);
 
 /** For a paper: the GLMM beside Freeman-Tukey, and an unreliable robust interval. The index after the last subgroup
  * gives the total. */
 void evd_meta_add_method_cautions(const struct evd_meta_result *result, size_t index, const char *subject,
-                                  struct evd_buffer *out);
+                                  struct evd_sentences *out);
 
 /** What is compared with what, in how many studies, the total, and which side is better if that is confirmed. */
 void evd_meta_write_outline(const struct evd_meta_report *report, struct evd_buffer *out);
 
 /* The rest need a result with a regression, fitted or not. */
 
-void evd_meta_add_regression_method(const struct evd_meta_report *report, struct evd_buffer *out);
+void evd_meta_add_regression_method(const struct evd_meta_report *report, struct evd_sentences *out);
 
 /** The same for a paper: without names, counts or cautions, and nothing if it was not fitted. */
-void evd_meta_add_shared_regression_method(const struct evd_meta_result *result, struct evd_buffer *out);
-
-/** For a paper, as lines: a sentence, a list of the slopes, and the cautions. Or why it was not fitted. */
-void evd_meta_write_regression_result(const struct evd_meta_report *report, struct evd_buffer *out);
-
-/** For its supplement: the intercept, the tests, and the rows that lack a value. */
-void evd_meta_write_regression_details(const struct evd_meta_report *report, struct evd_buffer *out);
+void evd_meta_add_shared_regression_method(const struct evd_meta_result *result, struct evd_sentences *out);
 
 struct evd_meta_lines {
     const char **items;

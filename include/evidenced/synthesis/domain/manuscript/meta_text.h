@@ -58,9 +58,8 @@ const char *evd_meta_measure_of_event(const struct evd_meta_report *report, stru
 /** " (Dose or arm)". Empty without subgroups, and for that heading. */
 const char *evd_meta_grouping(const struct evd_meta_report *report, struct evd_arena *arena);
 
-/** The measure in a sentence: "standardised mean difference (Hedges' g)". It names an estimator only where it is used.
- */
-const char *evd_meta_measure_text(const struct evd_meta_result *result, struct evd_arena *arena);
+/** " (Hedges' g)", to follow the measure's name. Empty if the name says all. */
+const char *evd_meta_estimator_note(const struct evd_meta_result *result, struct evd_arena *arena);
 
 /** The same as the heading of a column. */
 const char *evd_meta_heading(const struct evd_meta_result *result);

@@ -15,7 +15,4 @@ struct evd_open_finding_kind {
 void evd_open_findings_write(const struct evd_open_finding_kind *kinds, size_t kind_count, bool is_sealed,
                              bool lacks_title, struct evd_builder *builder);
 
-/** Is the title that name, with or without its extension? */
-bool evd_title_is_file_name(struct evd_text title, struct evd_text file_name);
-
 #endif

@@ -25,24 +25,7 @@ void evd_work_cite(enum evd_work work, struct evd_builder *builder);
 /* One work in a set of them. */
 #define EVD_WORK_BIT(name) (UINT64_C(1) << EVD_WORK_##name)
 
-/* Where a plain text cites which works, in the order of the text. */
-struct evd_work_marks {
-    struct evd_work_mark {
-        size_t at_bytes;
-        uint64_t works;
-    } * items;
-    size_t count;
-};
-
-/**
- * Cite a set of works at the end of what `text` holds now, before its full stop if it has one. `marks` grows in the
- * buffer's arena. It is NULL for a text that has no list of references.
- */
-void evd_work_marks_add(struct evd_work_marks *marks, uint64_t works, const struct evd_buffer *text);
-
-/** Write `part`, which lies within `text`, with its citations. A work that the manuscript has cited already is skipped.
- */
-void evd_work_marks_write(struct evd_work_marks marks, struct evd_text text, struct evd_text part,
-                          struct evd_builder *builder);
+/** The same for each of a set, unless the manuscript has cited it already. */
+void evd_works_cite_new(uint64_t cited, struct evd_builder *builder);
 
 #endif

@@ -40,9 +40,6 @@ struct evd_review_words evd_review_words_of(struct evd_review_scope scope);
  */
 const char *evd_review_sentence(struct evd_review_scope scope, const char *sentence, struct evd_arena *arena);
 
-/** For a scope; NULL if it is empty. The space in "E. coli isolates" becomes one that ends no sentence. */
-const char *evd_review_own_noun(const char *name, struct evd_arena *arena);
-
 /** "All animals", as the name of a subgroup. Rows of findings store it, so it ignores the name of the subjects. */
 const char *evd_review_everybody(struct evd_review_scope scope, struct evd_arena *arena);
 

@@ -3,7 +3,6 @@
 #include "evidenced/base/array.h"
 #include "evidenced/base/ascii.h"
 #include "evidenced/synthesis/domain/manuscript/changes/syntheses.h"
-#include "evidenced/synthesis/domain/manuscript/conclusion_text.h"
 #include "evidenced/synthesis/domain/manuscript/prose.h"
 #include "evidenced/synthesis/domain/versions/changes.h"
 #include "evidenced/synthesis/domain/wording/dates.h"
@@ -238,16 +237,7 @@ static void write_corrections(const struct evd_review_changes *changes, struct e
 
 /* Conclusions. */
 
-static struct evd_text under_heading(const struct evd_conclusion_change *change, struct evd_text sentence,
-                                     struct evd_builder *builder) {
-    struct evd_arena *arena = evd_builder_arena(builder);
-    return evd_conclusion_under(change->outcome, evd_conclusion_without_sides(change->comparison, sentence, arena),
-                                arena);
-}
-
 static void write_conclusion(const struct evd_conclusion_change *change, struct evd_builder *builder) {
-    const struct evd_text before = under_heading(change, change->before_text, builder),
-                          after = under_heading(change, change->after_text, builder);
     evd_builder_list_item(builder);
     evd_builder_strong(builder, EVD_TEXT_FMT, EVD_TEXT_ARG(change->outcome));
     evd_builder_print(builder, " (" EVD_TEXT_FMT "): ", EVD_TEXT_ARG(change->comparison));
@@ -258,8 +248,9 @@ static void write_conclusion(const struct evd_conclusion_change *change, struct 
                           i == 0 ? "changed in " : evd_list_separator(i, change->parts.count),
                           EVD_TEXT_ARG(change->parts.items[i]));
     evd_builder_print(builder, ". ");
-    if (change->before != NULL) evd_builder_print(builder, "Before: " EVD_TEXT_FMT " ", EVD_TEXT_ARG(before));
-    if (change->after != NULL) evd_builder_print(builder, "Now: " EVD_TEXT_FMT " ", EVD_TEXT_ARG(after));
+    if (change->before != NULL)
+        evd_builder_print(builder, "Before: " EVD_TEXT_FMT " ", EVD_TEXT_ARG(change->before_text));
+    if (change->after != NULL) evd_builder_print(builder, "Now: " EVD_TEXT_FMT " ", EVD_TEXT_ARG(change->after_text));
 }
 
 /* Nobody knows yet whether the certainty of an outdated rating differs. */

@@ -248,13 +248,11 @@ static const char *without_converted(const struct evd_grade_format *format) {
 static void note_cautions(struct evd_grade_cells *cells, const struct evd_grade_format *format) {
     const struct evd_evidence *evidence = format->evidence;
     const char *converted = without_converted(format);
-    struct evd_buffer note;
-    evd_buffer_init(&note, cells->arena, 0);
+    struct evd_sentences note = {.arena = cells->arena};
     evd_meta_add_method_cautions(&evidence->pooling->meta, fit_index(evidence), "this outcome", &note);
-    if (evidence->retracted_count > 0) evd_meta_add(evd_grade_without_retracted(format), &note);
-    if (converted != NULL) evd_meta_add(converted, &note);
-    if (note.size_bytes > 0)
-        evd_grade_footnote(cells, EVD_GRADE_COLUMN_RELATIVE, evd_text_copy(cells->arena, evd_buffer_text(&note)).bytes);
+    if (evidence->retracted_count > 0) EVD_SAY(&note, "%s", evd_grade_without_retracted(format));
+    evd_meta_add_if(converted != NULL, converted, &note);
+    if (note.count > 0) evd_grade_footnote(cells, EVD_GRADE_COLUMN_RELATIVE, evd_sentences_text(note).bytes);
 }
 
 void evd_grade_show_effects(struct evd_grade_cells *cells, const struct evd_grade_format *format) {

@@ -137,14 +137,6 @@ static void add_question(struct facts *facts) {
     if (facts->domain->facts.count == 0) ADD(facts, "The protocol does not state the review's question yet.");
 }
 
-/* An import labels a result "Pain, Not specified" where its file gives no time. */
-static struct evd_text without_unstated_time(struct evd_text label, struct evd_arena *arena) {
-    static const char placeholder[] = ", Not specified";
-    const char *whole = evd_text_copy(arena, label).bytes, *found = strstr(whole, placeholder);
-    return found == NULL ? label
-                         : evd_text_print(arena, "%.*s%s", (int)(found - whole), whole, found + strlen(placeholder));
-}
-
 static void add_indirectness(struct facts *facts) {
     const struct evd_pooling *pooling = facts->evidence->pooling;
     const struct evd_text subgroup = facts->evidence->row->subgroup;
@@ -157,7 +149,7 @@ static void add_indirectness(struct facts *facts) {
             for (size_t at = 0; at < pooling->details[i].arms[side].count; at++)
                 evd_name_list_add_arm(&arms[side], pooling->details[i].arms[side].items[at], facts->arena);
         for (size_t at = 0; at < row->sources.count; at++)
-            evd_name_list_add(&results, without_unstated_time(row->sources.items[at].result, facts->arena),
+            evd_name_list_add(&results, evd_label_without_unstated_time(row->sources.items[at].result, facts->arena),
                               facts->arena);
     }
     add_question(facts);
@@ -199,11 +191,10 @@ static void add_imprecision(struct facts *facts) {
     const struct evd_meta_measure_info *info = evd_meta_measure_info(evidence->measure);
     double events = 0;
     size_t counted = 0;
-    struct evd_buffer caution;
-    evd_buffer_init(&caution, facts->arena, 0);
+    struct evd_sentences caution = {.arena = facts->arena};
     evd_correlated_add_caution(evidence->fit, "this result", &caution);
-    if (caution.size_bytes > 0) {
-        add(facts, evd_buffer_text(&caution));
+    if (caution.count > 0) {
+        add(facts, evd_sentences_text(caution));
     } else if (is_fitted(facts) && info->no_effect != NULL) {
         double null = evd_meta_to_natural(evidence->measure, 0);
         bool holds_null = evidence->fit->shown.lower <= null && null <= evidence->fit->shown.upper;

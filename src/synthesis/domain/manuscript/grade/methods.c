@@ -1,17 +1,12 @@
 /* The methods of the summary of findings. Each sentence needs a row that makes it true. */
-#include "evidenced/base/array.h"
 #include "evidenced/synthesis/domain/manuscript/grade/section.h"
-#include "evidenced/synthesis/domain/manuscript/works.h"
+#include "evidenced/synthesis/domain/manuscript/sentences.h"
 #include "synthesis/domain/manuscript/grade/text.h"
 
+#include <assert.h>
 #include <string.h>
 
 enum { MOST_THRESHOLD_BYTES = 600 };
-
-/* The start of the first sentence, if any row is rated. */
-#define USED_GRADE "We used GRADE"
-
-#define USED_STATEMENTS "Conclusions follow GRADE's informative statements"
 
 struct survey {
     size_t row_count, rated_count, confirmed_count;
@@ -104,8 +99,8 @@ static struct survey survey_of(const struct evd_grade_summary *summary, struct e
     return survey;
 }
 
-void evd_grade_show_methods(struct evd_grade_summary *summary, const struct evd_grade_words *words,
-                            bool has_unknown_design, struct evd_arena *arena) {
+static struct evd_sentences methods_of(const struct evd_grade_summary *summary, const struct evd_grade_words *words,
+                                       bool has_unknown_design, struct evd_arena *arena) {
     const struct survey survey = survey_of(summary, arena);
     size_t rated_count = survey.rated_count;
     const char *rated = rated_count == survey.row_count
@@ -114,68 +109,79 @@ void evd_grade_show_methods(struct evd_grade_summary *summary, const struct evd_
     bool may_raise = survey.has_design[EVD_GRADE_DESIGN_NON_RANDOMISED] || survey.has_design[EVD_GRADE_DESIGN_ROBINS_I];
     const bool is_only_start = has_unknown_design && !survey.has_design[EVD_GRADE_DESIGN_ROBINS_I] &&
                                !survey.has_high_single_group && !survey.has_low_single_group;
-    const struct {
-        bool is_true;
-        const char *text;
-    } sentences[] = {
-        {rated_count > 0,
-         EVD_META_PRINT(arena,
-                        USED_GRADE
-                        " to rate the certainty of the evidence for %s in the summary of findings as high, "
-                        "moderate, low or very low. We considered risk of bias, inconsistency, indirectness, "
-                        "imprecision and publication bias.",
-                        rated)},
-        {survey.has_design[EVD_GRADE_DESIGN_RANDOMISED],
-         EVD_META_PRINT(arena, "Evidence from randomised %s started at high certainty.",
-                        words->are_experiments ? "experiments" : "trials")},
-        {survey.has_design[EVD_GRADE_DESIGN_ROBINS_I],
-         "Evidence from non-randomised studies that were judged with ROBINS-I started at high certainty, and could be "
-         "rated down by up to three levels for risk of bias."},
-        {survey.has_design[EVD_GRADE_DESIGN_NON_RANDOMISED],
-         EVD_META_PRINT(arena, "Evidence from %s%s started at low certainty.",
-                        survey.has_design[EVD_GRADE_DESIGN_ROBINS_I] ? "other " : "",
-                        has_unknown_design ? "studies that were not known to be randomised"
-                                           : "non-randomised studies")},
-        {survey.has_high_single_group != survey.has_low_single_group,
-         survey.has_low_single_group ? "Evidence from studies of a single group started at low certainty."
-                                     : "Evidence from studies of a single group started at high certainty."},
-        {survey.has_high_single_group && survey.has_low_single_group,
-         "Evidence from studies of a single group started at high certainty, or at low certainty where a footnote says "
-         "so."},
-        {may_raise, EVD_META_PRINT(arena,
+    struct evd_sentences methods = {.arena = arena};
+    if (rated_count > 0) {
+        EVD_SAY(&methods, "We used GRADE");
+        evd_meta_cite_here(EVD_WORK_BIT(GRADE), &methods);
+        EVD_APPEND(&methods,
+                   " to rate the certainty of the evidence for %s in the summary of findings as high, "
+                   "moderate, low or very low. We considered risk of bias, inconsistency, indirectness, "
+                   "imprecision and publication bias.",
+                   rated);
+    }
+    evd_meta_add_if(survey.has_design[EVD_GRADE_DESIGN_RANDOMISED],
+                    EVD_META_PRINT(arena, "Evidence from randomised %s started at high certainty.",
+                                   words->are_experiments ? "experiments" : "trials"),
+                    &methods);
+    evd_meta_add_if(
+        survey.has_design[EVD_GRADE_DESIGN_ROBINS_I],
+        "Evidence from non-randomised studies that were judged with ROBINS-I started at high certainty, and could be "
+        "rated down by up to three levels for risk of bias.",
+        &methods);
+    evd_meta_add_if(
+        survey.has_design[EVD_GRADE_DESIGN_NON_RANDOMISED],
+        EVD_META_PRINT(arena, "Evidence from %s%s started at low certainty.",
+                       survey.has_design[EVD_GRADE_DESIGN_ROBINS_I] ? "other " : "",
+                       has_unknown_design ? "studies that were not known to be randomised" : "non-randomised studies"),
+        &methods);
+    evd_meta_add_if(survey.has_high_single_group != survey.has_low_single_group,
+                    survey.has_low_single_group ? "Evidence from studies of a single group started at low certainty."
+                                                : "Evidence from studies of a single group started at high certainty.",
+                    &methods);
+    evd_meta_add_if(
+        survey.has_high_single_group && survey.has_low_single_group,
+        "Evidence from studies of a single group started at high certainty, or at low certainty where a footnote says "
+        "so.",
+        &methods);
+    evd_meta_add_if(may_raise,
+                    EVD_META_PRINT(arena,
                                    "%s evidence could be rated up for a large effect, a dose-response gradient, or "
                                    "confounding that would have weakened the result.",
-                                   is_only_start ? "Such" : "Non-randomised")},
-        {rated_count > 0, confirmation(survey.confirmed_count, rated_count, arena)},
-        {survey.has_size, "We judged the size of effects as trivial, small, moderate or large."},
-        {survey.has_statement,
-         EVD_META_PRINT(arena,
-                        USED_STATEMENTS
-                        ": “probably” means moderate certainty, “may” low certainty, and “very uncertain” very low "
-                        "certainty%s.",
-                        survey.has_comparison ? ", whatever the statistical significance" : "")},
-        {survey.has_median_risk || survey.has_overall_risk || survey.has_stated_risk,
-         assumed_risks(&survey, words->control, arena)},
-        {survey.has_replaced_median,
-         EVD_META_PRINT(arena, "Where that median was 0 or 100%%, we used the risk in all %ss together.",
-                        words->control)},
-        {survey.has_number_needed, "The number needed to treat is the inverse of the difference in risk, rounded up."},
-        {survey.thresholds[0] != '\0', thresholds(survey.thresholds, summary->tables.count, arena)},
-        {survey.has_converted_smd, "To express a standardised mean difference on a familiar scale, we multiplied it by "
-                                   "that scale's standard deviation."},
-    };
-    summary->methods.items = EVD_NEW_ARRAY(arena, struct evd_text, EVD_COUNT_OF(sentences));
-    for (size_t i = 0; i < EVD_COUNT_OF(sentences); i++)
-        if (sentences[i].is_true) summary->methods.items[summary->methods.count++] = evd_text_from(sentences[i].text);
+                                   is_only_start ? "Such" : "Non-randomised"),
+                    &methods);
+    evd_meta_add_if(rated_count > 0, confirmation(survey.confirmed_count, rated_count, arena), &methods);
+    evd_meta_add_if(survey.has_size, "We judged the size of effects as trivial, small, moderate or large.", &methods);
+    if (survey.has_statement) {
+        EVD_SAY(&methods, "Conclusions follow GRADE's informative statements");
+        evd_meta_cite_here(EVD_WORK_BIT(GRADE_STATEMENTS), &methods);
+        EVD_APPEND(&methods,
+                   ": “probably” means moderate certainty, “may” low certainty, and “very uncertain” very low "
+                   "certainty%s.",
+                   survey.has_comparison ? ", whatever the statistical significance" : "");
+    }
+    evd_meta_add_if(survey.has_median_risk || survey.has_overall_risk || survey.has_stated_risk,
+                    assumed_risks(&survey, words->control, arena), &methods);
+    evd_meta_add_if(survey.has_replaced_median,
+                    EVD_META_PRINT(arena, "Where that median was 0 or 100%%, we used the risk in all %ss together.",
+                                   words->control),
+                    &methods);
+    evd_meta_add_if(survey.has_number_needed,
+                    "The number needed to treat is the inverse of the difference in risk, rounded up.", &methods);
+    evd_meta_add_if(survey.thresholds[0] != '\0', thresholds(survey.thresholds, summary->tables.count, arena),
+                    &methods);
+    evd_meta_add_if(survey.has_converted_smd,
+                    "To express a standardised mean difference on a familiar scale, we multiplied it by "
+                    "that scale's standard deviation.",
+                    &methods);
+    return methods;
 }
 
-/* Without works for a sentence that cites none. */
-static struct evd_work_mark citation_in(struct evd_text sentence) {
-    if (evd_text_starts_with(sentence, EVD_TEXT(USED_GRADE)))
-        return (struct evd_work_mark){.at_bytes = strlen(USED_GRADE), .works = EVD_WORK_BIT(GRADE)};
-    if (evd_text_starts_with(sentence, EVD_TEXT(USED_STATEMENTS)))
-        return (struct evd_work_mark){.at_bytes = strlen(USED_STATEMENTS), .works = EVD_WORK_BIT(GRADE_STATEMENTS)};
-    return (struct evd_work_mark){0};
+void evd_grade_show_methods(struct evd_grade_summary *summary, const struct evd_grade_words *words,
+                            bool has_unknown_design, struct evd_arena *arena) {
+    const struct evd_sentences methods = methods_of(summary, words, has_unknown_design, arena);
+    summary->methods.items = EVD_NEW_ARRAY(arena, struct evd_text, methods.count + 1);
+    for (size_t i = 0; i < methods.count; i++)
+        summary->methods.items[summary->methods.count++] = methods.items[i].text;
 }
 
 void evd_grade_write_methods(const struct evd_grade_summary *summary, struct evd_builder *builder) {
@@ -184,10 +190,13 @@ void evd_grade_write_methods(const struct evd_grade_summary *summary, struct evd
                         summary->outdated_count > 0
                             ? "Confirm the outdated ratings of certainty."
                             : "Rate the certainty of the evidence, or say that it was not assessed.");
+    /* The view has the texts but not their citations, which depend only on its tables. */
+    const struct evd_grade_words words = evd_grade_words_of(*evd_builder_scope(builder));
+    const struct evd_sentences methods = methods_of(summary, &words, false, evd_builder_arena(builder));
+    assert(methods.count >= summary->methods.count);
     for (size_t i = 0; i < summary->methods.count; i++) {
-        struct evd_work_mark mark = citation_in(summary->methods.items[i]);
-        const struct evd_work_marks marks = {.items = &mark, .count = 1};
-        evd_work_marks_write(marks, summary->methods.items[i], summary->methods.items[i], builder);
-        evd_builder_print(builder, " ");
+        methods.items[i].text = summary->methods.items[i];
+        evd_sentence_write(methods.items[i], builder);
+        evd_builder_print(builder, ". ");
     }
 }

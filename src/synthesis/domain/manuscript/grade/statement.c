@@ -1,6 +1,5 @@
 #include "evidenced/synthesis/domain/manuscript/grade/statement.h"
 
-#include "evidenced/synthesis/domain/manuscript/conclusion_text.h"
 #include "synthesis/domain/manuscript/grade/text.h"
 
 #include <assert.h>
@@ -39,7 +38,7 @@ static bool is_printed_as_no_effect(const struct evd_grade_format *format) {
 }
 
 struct evd_text evd_evidence_statement(const struct evd_evidence *evidence, int certainty, int size,
-                                       struct evd_arena *arena) {
+                                       struct evd_conclusion_heading heading, struct evd_arena *arena) {
     assert(evidence->problem == NULL && certainty >= EVD_CERTAINTY_VERY_LOW && certainty <= EVD_CERTAINTY_HIGH);
     const struct evd_grade_format format = evd_grade_format_of(evidence, arena);
     struct evd_conclusion conclusion = evd_evidence_conclusion(evidence, certainty, size, arena);
@@ -52,5 +51,26 @@ struct evd_text evd_evidence_statement(const struct evd_evidence *evidence, int 
         numbers.estimate = effect_with_unit(&format);
         if (is_printed_as_no_effect(&format)) conclusion.direction = 0;
     }
-    return evd_conclusion_sentence(&conclusion, &numbers, arena);
+    return evd_conclusion_sentence(&conclusion, &numbers, heading, arena);
+}
+
+struct evd_text evd_evidence_template(struct evd_evidence evidence, int certainty, int size, struct evd_arena *arena) {
+    const struct evd_grade_definition table = {.intervention_phrase = EVD_TEXT("{intervention}"),
+                                               .comparator_phrase = EVD_TEXT("{comparator}")};
+    struct evd_grade_row row = *evidence.row;
+    row.phrase = EVD_TEXT("{outcome}");
+    evidence.row = &row;
+    evidence.table = &table;
+    return evd_evidence_statement(&evidence, certainty, size, (struct evd_conclusion_heading){0}, arena);
+}
+
+struct evd_text evd_evidence_stated_estimate(const struct evd_evidence *evidence, struct evd_arena *arena) {
+    const struct evd_grade_format format = evd_grade_format_of(evidence, arena);
+    if (evidence->fit->status != EVD_META_FITTED) return evd_text_print(arena, "none, from %zu", evidence->study_count);
+    if (evd_meta_measure_info(evidence->measure)->has_comparator)
+        return evd_text_from(evd_meta_value_text(&format.meta, evidence->fit->shown.estimate));
+    const double estimate = evidence->fit->shown.estimate;
+    return evd_text_from(evd_meta_measure_is_proportion(evd_meta_measure_info(evidence->measure))
+                             ? approximate_value(&format)
+                             : evd_meta_value_text(&format.meta, estimate));
 }

@@ -190,10 +190,17 @@ static void note_size(const struct run *run, struct evd_grade_cells *cells, cons
                            "Cluster trials count with their effective sample size.");
 }
 
-static void suggest(struct evd_grade_row_view *row, int certainty, struct evd_text statement) {
-    if (statement.size_bytes > 0)
-        row->suggestions.items[row->suggestions.count++] =
-            (struct evd_grade_suggestion){.certainty = evd_name_of(certainty), .statement = statement};
+static struct evd_grade_suggestion suggestion_of(const struct evd_evidence *evidence, int certainty, int size,
+                                                 struct evd_arena *arena) {
+    const struct evd_conclusion_heading none = {0};
+    return (struct evd_grade_suggestion){.certainty = evd_name_of(certainty),
+                                         .size = evd_name_of(size),
+                                         .statement = evd_evidence_statement(evidence, certainty, size, none, arena),
+                                         .template = evd_evidence_template(*evidence, certainty, size, arena)};
+}
+
+static void suggest(struct evd_grade_row_view *row, struct evd_grade_suggestion suggestion) {
+    if (suggestion.statement.size_bytes > 0) row->suggestions.items[row->suggestions.count++] = suggestion;
 }
 
 static void suggest_by_size(struct evd_grade_row_view *row, const struct evd_evidence *evidence,
@@ -204,9 +211,27 @@ static void suggest_by_size(struct evd_grade_row_view *row, const struct evd_evi
     for (int certainty = EVD_CERTAINTY_HIGH; certainty > EVD_CERTAINTY_VERY_LOW; certainty--)
         for (int size = EVD_SIZE_TRIVIAL; size <= EVD_SIZE_LARGE; size++)
             row->sized_suggestions.items[row->sized_suggestions.count++] =
-                (struct evd_grade_suggestion){.certainty = evd_name_of(certainty),
-                                              .size = evd_name_of(size),
-                                              .statement = evd_evidence_statement(evidence, certainty, size, arena)};
+                suggestion_of(evidence, certainty, size, arena);
+}
+
+static struct evd_text phrase_or(struct evd_text phrase, struct evd_text name, struct evd_arena *arena) {
+    return phrase.size_bytes > 0 ? phrase : evd_text_cut(evd_name_as_phrase(name, arena), EVD_LIMIT_NAME_BYTES);
+}
+
+/* The authors' phrases, or else proposals. A row of those without the event is named for the opposite of its phrase. */
+static struct evd_grade_phrases *phrases_of(const struct evd_evidence *evidence, struct evd_arena *arena) {
+    const struct evd_conclusion_subject subject = evd_evidence_conclusion(evidence, 0, 0, arena).subject;
+    struct evd_grade_phrases *phrases = EVD_NEW(arena, struct evd_grade_phrases);
+    const bool is_event =
+        subject.is_event_free ||
+        (subject.event.size_bytes > 0 && !evd_title_is_kind_of(evidence->pooling->outcome, subject.event, arena));
+    phrases->outcome = phrase_or(subject.phrases.outcome, is_event ? subject.event : evidence->pooling->outcome, arena);
+    if (subject.comparator.size_bytes == 0) return phrases;
+    const bool is_unnamed = evd_comparison_is_unnamed(subject.intervention, subject.comparator);
+    phrases->intervention =
+        phrase_or(subject.phrases.intervention, is_unnamed ? EVD_TEXT("") : subject.intervention, arena);
+    phrases->comparator = phrase_or(subject.phrases.comparator, is_unnamed ? EVD_TEXT("") : subject.comparator, arena);
+    return phrases;
 }
 
 static void show_evidence(const struct run *run, struct evd_grade_cells *cells, const struct evd_evidence *evidence) {
@@ -225,12 +250,14 @@ static void show_evidence(const struct run *run, struct evd_grade_cells *cells, 
     evd_grade_show_effects(cells, &format);
     if (run->sources.protocol == NULL) return;
     for (int certainty = EVD_CERTAINTY_HIGH; certainty >= EVD_CERTAINTY_VERY_LOW; certainty--)
-        suggest(row, certainty, evd_evidence_statement(evidence, certainty, 0, run->arena));
+        suggest(row, suggestion_of(evidence, certainty, 0, run->arena));
     suggest_by_size(row, evidence, run->arena);
+    row->phrases = phrases_of(evidence, run->arena);
     evd_grade_show_facts(row, &format, run->sources.protocol);
 }
 
-static const struct evd_text uncertain_narrative = EVD_TEXT_INIT("The evidence is very uncertain.");
+static const struct evd_grade_suggestion uncertain_narrative = {
+    .certainty.value = EVD_CERTAINTY_VERY_LOW, .statement = EVD_TEXT_INIT("The evidence is very uncertain.")};
 
 static void show_narrative(const struct run *run, struct evd_grade_cells *cells, const struct evd_grade_row *stored) {
     struct evd_grade_row_view *row = cells->row;
@@ -245,7 +272,7 @@ static void show_narrative(const struct run *run, struct evd_grade_cells *cells,
     }
     show_size(run, cells, NULL);
     evd_grade_line(cells, EVD_GRADE_COLUMN_RELATIVE, "Not pooled");
-    if (run->sources.protocol != NULL) suggest(row, EVD_CERTAINTY_VERY_LOW, uncertain_narrative);
+    if (run->sources.protocol != NULL) suggest(row, uncertain_narrative);
 }
 
 static void check_stated_count(const struct run *run, struct evd_grade_row_view *row, struct evd_arena *arena) {
@@ -261,14 +288,7 @@ static void show_outside(const struct run *run, struct evd_grade_cells *cells, c
     if (row->result == NULL) return;
     row->state = evd_name_of(evd_grade_state_of(row->rating, row->result));
     show_size(run, cells, NULL);
-    if (run->sources.protocol != NULL) suggest(row, EVD_CERTAINTY_VERY_LOW, uncertain_narrative);
-}
-
-/* The effect and the studies, without the words for who was studied, which can change while the result does not. */
-static struct evd_text effect_in(struct evd_text result, struct evd_arena *arena) {
-    const struct evd_text text = evd_text_copy(arena, result);
-    const char *end = strstr(text.bytes, " with ");
-    return end == NULL ? text : ((struct evd_text){text.bytes, (size_t)(end - text.bytes)});
+    if (run->sources.protocol != NULL) suggest(row, uncertain_narrative);
 }
 
 static bool is_only_retracted_since(const struct evd_grade_rating *rating, struct evd_evidence evidence,
@@ -288,7 +308,7 @@ static struct evd_text change_of(const struct evd_grade_row_view *row, const str
     if (evidence != NULL && is_only_retracted_since(row->rating, *evidence, arena))
         return evd_text_print(arena, "It does not take into account that %s a retracted report.",
                               evd_count_text((int64_t)evidence->retracted_count, "study has", "studies have", arena));
-    if (!evd_uuid_is_nil(row->analysis) && evd_text_equal(effect_in(rated, arena), effect_in(row->result->text, arena)))
+    if (!evd_uuid_is_nil(row->analysis) && evd_text_equal(rated, row->result->text))
         /* A dismissed problem is known by this sentence, so it names retraction only where that applies. */
         return evd_text_print(arena,
                               "The pooled effect reads the same, but a study's numbers%s, the "
@@ -303,26 +323,23 @@ static struct evd_text change_of(const struct evd_grade_row_view *row, const str
 static struct evd_text conclude(struct evd_grade_cells *cells, const struct evd_evidence *evidence) {
     struct evd_grade_row_view *row = cells->row;
     const int certainty = row->certainty.value, size = row->rating->judgement->size.value;
-    if (evidence == NULL) return certainty == EVD_CERTAINTY_VERY_LOW ? uncertain_narrative : EVD_TEXT("");
+    if (evidence == NULL) return certainty == EVD_CERTAINTY_VERY_LOW ? uncertain_narrative.statement : EVD_TEXT("");
     if (certainty != EVD_CERTAINTY_VERY_LOW && evidence->pooling->view.doubts.count > 0)
         row->request = evd_names_join(
             row->request, " ", EVD_TEXT("Confirm in the analysis how the imported file was read."), cells->arena);
     if (certainty != EVD_CERTAINTY_VERY_LOW && evidence->pooling->view.lacks_direction)
         row->request =
             evd_names_join(row->request, " ", EVD_TEXT("State in the analysis which side is better."), cells->arena);
-    /* Such a row is named for the opposite of the event, so a reader would take "the event" for that. */
-    if (evidence->is_event_free && !evidence->pooling->view.lacks_direction &&
-        evidence->pooling->event.size_bytes == 0 && evidence->row->phrase.size_bytes == 0)
-        row->request = evd_names_join(
-            row->request, " ", EVD_TEXT("Name the event in the protocol, which the conclusion needs."), cells->arena);
+    const struct evd_conclusion conclusion = evd_evidence_conclusion(evidence, certainty, size, cells->arena);
+    row->lacks_phrases = evd_conclusion_lacks_phrases(&conclusion, cells->arena);
     if (certainty != EVD_CERTAINTY_VERY_LOW && !evd_evidence_contradicts_size(evidence, size) &&
-        evd_evidence_conclusion(evidence, certainty, size, cells->arena).kind == EVD_CONCLUSION_UNSIZED)
+        conclusion.kind == EVD_CONCLUSION_UNSIZED)
         row->request = evd_names_join(
             row->request, " ",
             size == 0 ? EVD_TEXT("Choose the size of the effect in the rating, which the conclusion needs.")
                       : EVD_TEXT("Choose the size again, because the estimate shows no difference."),
             cells->arena);
-    return evd_evidence_statement(evidence, certainty, size, cells->arena);
+    return evd_evidence_statement(evidence, certainty, size, (struct evd_conclusion_heading){0}, cells->arena);
 }
 
 /* A rating that starts low does not record the studies' designs. Nobody is randomised to an exposure. */
@@ -351,19 +368,18 @@ static void show_current_rating(struct evd_grade_cells *cells, const struct evd_
         }
     if (evidence != NULL) row->contradiction = evd_rating_contradiction(evidence, judgement, cells->arena);
     row->request = evd_names_join(row->request, " ", row->contradiction, cells->arena);
-    struct evd_text statement = judgement->statement;
-    if (evd_text_trim(statement).size_bytes == 0) statement = conclude(cells, evidence);
-    if (evd_text_trim(statement).size_bytes == 0) return;
+    const bool is_by_authors = evd_text_trim(judgement->statement).size_bytes > 0;
+    const struct evd_text statement = is_by_authors ? judgement->statement : conclude(cells, evidence);
+    if (statement.size_bytes == 0) return;
     row->statement = evd_grade_sentence(statement, cells->arena);
     /* The table's title or columns state the sides. */
-    const struct evd_text sides = evidence == NULL
-                                      ? EVD_TEXT("")
-                                      : evd_comparison_name(evidence->pooling->view.intervention,
-                                                            evidence->pooling->view.comparator, cells->arena);
-    evd_grade_line(cells, EVD_GRADE_COLUMN_STATEMENT,
-                   evd_conclusion_under(row->outcome, evd_conclusion_without_sides(sides, row->statement, cells->arena),
-                                        cells->arena)
-                       .bytes);
+    const struct evd_conclusion_heading heading = {.outcome = row->outcome, .has_sides = true};
+    evd_grade_line(
+        cells, EVD_GRADE_COLUMN_STATEMENT,
+        is_by_authors || evidence == NULL
+            ? row->statement.bytes
+            : evd_evidence_statement(evidence, row->certainty.value, judgement->size.value, heading, cells->arena)
+                  .bytes);
 }
 
 /* An outdated rating keeps its level, but not its reasons or its sentence, which are about another result. */
@@ -427,6 +443,8 @@ static void show_row(struct run *run, const struct evd_grade_table *table, struc
     run->has_unknown_design |= rating != NULL && rating->judgement->design.value == EVD_GRADE_DESIGN_NON_RANDOMISED &&
                                evidence.pooling != NULL && may_be_randomised(row, &evidence);
     row->conclusion = evd_row_conclusion(row, stored, evidence.pooling == NULL ? NULL : &evidence, arena);
+    if (row->conclusion != NULL && evidence.pooling != NULL && row->conclusion->size.value == 0)
+        row->conclusion->estimate = evd_evidence_stated_estimate(&evidence, arena);
     for (int column = 0; column < EVD_GRADE_COLUMNS; column++)
         if (row->cells.items[column].lines.count == 0) evd_grade_line(&cells, (enum evd_grade_column)column, "–");
 }
@@ -496,6 +514,8 @@ static struct evd_grade_table_view show_table(struct run *run, const struct evd_
         .version = table->version,
         .definition = table->definition,
         .title = title_of(run, table->definition),
+        .has_unnamed_arm = evd_arm_is_unnamed(name_of(run, table->definition->intervention)) ||
+                           evd_arm_is_unnamed(name_of(run, table->definition->comparator)),
         .columns = {columns_of(run, table->definition), EVD_GRADE_COLUMNS},
         .rows = {EVD_NEW_ARRAY(arena, struct evd_grade_row_view, count), count},
         .footnotes.items = EVD_NEW_ARRAY(arena, struct evd_grade_footnote, count * EVD_GRADE_ROW_FOOTNOTES)};

@@ -1,5 +1,4 @@
 /* The tables of the summary of findings, each with the paragraph before it. */
-#include "evidenced/synthesis/domain/grade/certainty.h"
 #include "evidenced/synthesis/domain/manuscript/grade/section.h"
 #include "evidenced/synthesis/domain/wording/counts.h"
 #include "evidenced/synthesis/domain/wording/lists.h"
@@ -7,71 +6,8 @@
 #include "synthesis/domain/manuscript/grade/text.h"
 
 #include <assert.h>
-#include <string.h>
-
-/* A reported estimate without arms gets these names. */
-static bool has_unnamed_arm(const struct evd_grade_table_view *table) {
-    return strstr(table->columns.items[EVD_GRADE_COLUMN_COMPARATOR].bytes, " Unnamed control") != NULL ||
-           strstr(table->columns.items[EVD_GRADE_COLUMN_INTERVENTION].bytes, " Unnamed treatment") != NULL;
-}
 
 enum { MOST_NAMED_OUTCOMES = 3 };
-
-static const char *count_outcomes(size_t count, struct evd_builder *builder) {
-    return evd_count_text((int64_t)count, "outcome", "outcomes", evd_builder_arena(builder));
-}
-
-/* "The certainty was high for 2 outcomes and low for 1." `noun` is what a row is. */
-static void write_levels(const struct evd_grade_table_view *table, const char *noun, struct evd_builder *builder) {
-    size_t counts[EVD_CERTAINTY_HIGH + 1] = {0}, level_count = 0;
-    for (const struct evd_grade_row_view *row = table->rows.items; row < table->rows.items + table->rows.count; row++)
-        if (row->state.value == EVD_GRADE_STATE_CURRENT) level_count += counts[row->certainty.value]++ == 0;
-    if (level_count == 0) return;
-    evd_builder_print(builder, "The certainty of the evidence was ");
-    size_t named = 0;
-    for (int level = EVD_CERTAINTY_HIGH; level >= EVD_CERTAINTY_VERY_LOW; level--) {
-        if (counts[level] == 0) continue;
-        evd_builder_print(builder, "%s" EVD_TEXT_FMT, evd_list_separator(named, level_count),
-                          EVD_TEXT_ARG(evd_grade_level_name(level, evd_builder_arena(builder))));
-        if (counts[level] < table->rows.count) {
-            evd_builder_print(builder, " for %zu", counts[level]);
-            if (named == 0) evd_builder_print(builder, " %s%s", noun, counts[level] > 1 ? "s" : "");
-        } else if (counts[level] > 1) {
-            evd_builder_print(builder, " for every %s", noun);
-        }
-        named++;
-    }
-    evd_builder_print(builder, ". ");
-}
-
-/* A version's tables have no `rating`, because that names who rated. */
-static bool is_rated_for(const struct evd_grade_table_view *table, int domain) {
-    for (const struct evd_grade_row_view *row = table->rows.items; row < table->rows.items + table->rows.count; row++) {
-        if (row->state.value != EVD_GRADE_STATE_CURRENT || row->rating == NULL) continue;
-        const struct evd_grade_judgement *judgement = row->rating->judgement;
-        for (size_t i = 0; i < judgement->steps.count; i++)
-            if (judgement->steps.items[i].domain.value == domain && judgement->steps.items[i].levels > 0) return true;
-    }
-    return false;
-}
-
-/* "We rated it down for imprecision." Of several rows, the footnotes say which has which reason. */
-static void write_reasons(const struct evd_grade_table_view *table, bool is_up, struct evd_builder *builder) {
-    const char *reasons[EVD_END_OF_grade_domain], *way = is_up ? "up" : "down";
-    size_t count = 0;
-    for (int domain = EVD_GRADE_RISK_OF_BIAS; domain < EVD_END_OF_grade_domain; domain++)
-        if (evd_grade_domain_raises(domain) == is_up && is_rated_for(table, domain))
-            reasons[count++] = evd_grade_domain_name(domain);
-    if (count == 0) return;
-    if (table->rows.count == 1)
-        evd_builder_print(builder, "We rated it %s for ", way);
-    else
-        evd_builder_print(builder,
-                          count == 1 ? "The only reason for rating %s was " : "The reasons for rating %s were ", way);
-    for (size_t i = 0; i < count; i++)
-        evd_builder_print(builder, "%s%s", evd_list_separator(i, count), reasons[i]);
-    evd_builder_print(builder, ". ");
-}
 
 static bool is_outdated(const struct evd_grade_row_view *row) {
     return row->state.value == EVD_GRADE_STATE_OUTDATED && row->problem.size_bytes == 0;
@@ -79,6 +15,10 @@ static bool is_outdated(const struct evd_grade_row_view *row) {
 
 static bool is_unrated(const struct evd_grade_row_view *row) {
     return row->state.value == EVD_GRADE_STATE_UNRATED && row->result != NULL;
+}
+
+static bool lacks_phrases(const struct evd_grade_row_view *row) {
+    return row->lacks_phrases;
 }
 
 /* "“Pain” and “Death”", or "5 outcomes". Empty if the test holds for no row. */
@@ -90,7 +30,7 @@ static const char *outcomes_where(const struct evd_grade_table_view *table,
     for (const struct evd_grade_row_view *row = table->rows.items; row < table->rows.items + table->rows.count; row++)
         if (holds(row) && count++ < MOST_NAMED_OUTCOMES)
             names[count - 1] = evd_text_print(arena, "“" EVD_TEXT_FMT "”", EVD_TEXT_ARG(row->outcome)).bytes;
-    if (count > MOST_NAMED_OUTCOMES) return count_outcomes(count, builder);
+    if (count > MOST_NAMED_OUTCOMES) return evd_count_text((int64_t)count, "outcome", "outcomes", arena);
     struct evd_buffer out;
     evd_buffer_init(&out, arena, 64);
     evd_list_write(&out, names, count);
@@ -99,10 +39,14 @@ static const char *outcomes_where(const struct evd_grade_table_view *table,
 
 static void write_gaps(const struct evd_grade_table_view *table, struct evd_builder *builder) {
     const char *outdated = outcomes_where(table, is_outdated, builder),
-               *unrated = outcomes_where(table, is_unrated, builder);
+               *unrated = outcomes_where(table, is_unrated, builder),
+               *unworded = outcomes_where(table, lacks_phrases, builder);
     if (outdated[0] != '\0')
         evd_builder_gap(builder, EVD_PLACE_FINDINGS, "Confirm or change the outdated rating for %s. ", outdated);
     if (unrated[0] != '\0') evd_builder_gap(builder, EVD_PLACE_FINDINGS, "Rate the certainty for %s. ", unrated);
+    if (unworded[0] != '\0')
+        evd_builder_gap(builder, EVD_PLACE_FINDINGS, "Give the words of the conclusion in the rating for %s. ",
+                        unworded);
     for (const struct evd_grade_row_view *row = table->rows.items; row < table->rows.items + table->rows.count; row++) {
         if (row->problem.size_bytes > 0)
             evd_builder_gap(builder, EVD_PLACE_FINDINGS, "The row “" EVD_TEXT_FMT "” has no result. " EVD_TEXT_FMT " ",
@@ -120,7 +64,8 @@ static void write_comparison(const struct evd_grade_table_view *table, struct ev
         if (row->conclusion == NULL || row->conclusion->intervention.size_bytes == 0) continue;
         const struct evd_text sides =
             evd_comparison_name(row->conclusion->intervention, row->conclusion->comparator, arena);
-        if (!evd_title_has_name(evd_text_copy(arena, table->title).bytes, sides.bytes))
+        if (!evd_title_states_comparison(table->title, row->conclusion->intervention, row->conclusion->comparator,
+                                         arena))
             evd_builder_print(builder, "%s: %s ", row->conclusion->comparator.size_bytes > 0 ? "Comparison" : "Group",
                               evd_grade_sentence(sides, arena).bytes);
         return;
@@ -145,7 +90,7 @@ static bool has_own_title(const struct evd_grade_table_view *table) {
 }
 
 static void write_caption(const struct evd_grade_table_view *table, struct evd_builder *builder) {
-    if (!has_own_title(table) && (table->definition->intervention.size_bytes == 0 || has_unnamed_arm(table)))
+    if (!has_own_title(table) && (table->definition->intervention.size_bytes == 0 || table->has_unnamed_arm))
         evd_builder_print(builder, "Summary of findings. ");
     else
         evd_builder_print(builder, "Summary of findings: %s ",
@@ -175,13 +120,6 @@ static bool shows_column(const struct evd_grade_table_view *table, size_t column
         if (cell->marks.count > 0 || !evd_text_equal(cell->lines.items[0], EVD_TEXT("–"))) return true;
     }
     return column < EVD_GRADE_COLUMN_COMPARATOR || column > EVD_GRADE_COLUMN_DIFFERENCE;
-}
-
-static void write_certainties(const struct evd_grade_table_view *table, const char *noun, struct evd_builder *builder) {
-    write_levels(table, noun, builder);
-    write_reasons(table, false, builder);
-    write_reasons(table, true, builder);
-    write_gaps(table, builder);
 }
 
 /* The columns are those that `shown` needs. */
@@ -214,10 +152,10 @@ static void write_table(const struct evd_grade_table_view *table, bool is_only, 
     }
     evd_builder_refer(builder, id);
     evd_builder_print(builder, is_only ? " summarises the findings. " : "). ");
-    if (has_unnamed_arm(table))
+    if (table->has_unnamed_arm)
         evd_builder_gap(builder, EVD_PLACE_ANALYSES, "%s ",
                         evd_builder_worded(builder, "Name the {treated} and the {untreated}."));
-    write_certainties(table, "outcome", builder);
+    write_gaps(table, builder);
     evd_builder_table(builder, id)->is_wide = true;
     write_caption(table, builder);
     evd_builder_head(builder);
@@ -235,7 +173,7 @@ static bool share_table(const struct evd_grade_summary *summary) {
     const struct evd_grade_table_view *first = summary->tables.items;
     for (const struct evd_grade_table_view *each = first; each < first + summary->tables.count; each++)
         if (each->rows.count != 1 || each->definition->comparator.size_bytes == 0 || has_own_title(each) ||
-            has_unnamed_arm(each) || !evd_text_equal(each->population, first->population) ||
+            each->has_unnamed_arm || !evd_text_equal(each->population, first->population) ||
             !evd_text_equal(evd_text_trim(each->definition->setting), evd_text_trim(first->definition->setting)))
             return false;
     for (size_t i = 0; i < summary->tables.count; i++)
@@ -273,7 +211,7 @@ static void write_shared_table(const struct evd_grade_summary *summary, struct e
     evd_builder_paragraph(builder);
     evd_builder_refer(builder, id);
     evd_builder_print(builder, " summarises the findings. ");
-    write_certainties(&shared, "comparison", builder);
+    write_gaps(&shared, builder);
     evd_builder_table(builder, id)->is_wide = true;
     evd_builder_print(builder, "Summary of findings. ");
     write_context(&shared, builder);

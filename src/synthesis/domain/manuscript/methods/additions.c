@@ -28,7 +28,7 @@ static void add_added(const struct evd_late_items *items, struct evd_builder *bu
         {"taken from an imported file", items->by_file},
         {"taken from an imported file where that had an answer, and otherwise not collected", items->by_file_in_part},
         {"left to the person who settled the answers", items->by_reconciler},
-        {"not collected", items->by_nobody}};
+        {items->is_asked ? "not final yet" : "not collected", items->by_nobody}};
     if (items->labels.count == 0) return;
     evd_builder_print(builder, "After extraction had begun, we added %s", count_items(items->labels, builder));
     add_labels(items->labels, builder);

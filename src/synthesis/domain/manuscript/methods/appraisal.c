@@ -5,6 +5,7 @@
 #include "evidenced/synthesis/domain/manuscript/works.h"
 #include "evidenced/synthesis/domain/wording/judgements.h"
 #include "evidenced/synthesis/domain/wording/lists.h"
+#include "evidenced/synthesis/domain/wording/names.h"
 
 /* What is known of a tool beyond its questions. */
 struct origin {
@@ -60,8 +61,7 @@ static void add_condition(const struct evd_bias_form *form, const struct evd_bia
                          EVD_TEXT_ARG(label));
     }
     evd_builder_emphasis(builder, EVD_TEXT_FMT "%s " EVD_TEXT_FMT ". ", EVD_TEXT_ARG(parent->label),
-                         evd_text_ends_with(parent->label, EVD_TEXT("?")) ? "" : ":",
-                         EVD_TEXT_ARG(evd_buffer_text(&answers)));
+                         evd_has_final_mark(parent->label, "?") ? "" : ":", EVD_TEXT_ARG(evd_buffer_text(&answers)));
 }
 
 static void add_name(const struct evd_bias_tool *tool, struct origin origin, struct evd_builder *builder) {

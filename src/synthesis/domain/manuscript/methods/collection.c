@@ -294,19 +294,28 @@ static void add_paper_outcomes(const struct evd_methods *methods, const struct e
                                struct evd_builder *builder) {
     const struct paper_outcomes outcomes =
         paper_outcomes_of(form, methods->outcome_sorting, evd_builder_arena(builder));
-    const size_t count = outcomes.count;
+    size_t count = outcomes.count;
     if (count == 0) {
         ask_for_outcomes(form->results, builder);
         return;
     }
+    const int64_t last_seq = form->team.reviewers.count > 0 ? form->newest_seq : 0; /* else nobody sought them */
+    for (int64_t seq = 2; seq <= last_seq; seq++)
+        count += form->late_items[seq].removed.count;
     evd_builder_print(builder, "%s: ",
                       is_only_imported(form) ? imported_outcomes_start(methods, form, count)
                       : count == 1           ? "We sought results for one outcome"
                                              : "We sought results for these outcomes");
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = 0; i < outcomes.count; i++) {
         if (count > 1) evd_builder_list_item(builder);
         add_paper_outcome(&outcomes.items[i], form->imported + form->imported_and_extracted > 0, builder);
     }
+    for (int64_t seq = 2; seq <= last_seq; seq++)
+        for (size_t i = 0; i < form->late_items[seq].removed.count; i++) {
+            evd_builder_list_item(builder);
+            evd_builder_print(builder, EVD_TEXT_FMT " (later removed from the form)",
+                              EVD_TEXT_ARG(form->late_items[seq].removed.items[i]));
+        }
     if (count == 1) evd_builder_print(builder, ". ");
     if (count > 1) evd_builder_paragraph(builder);
     if (lists_analyses(methods, form))

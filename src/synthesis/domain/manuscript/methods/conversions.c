@@ -22,8 +22,7 @@ static const char *ratios_sentence(const struct evd_meta_report *report, double 
                           name, 100 * risk);
 }
 
-void evd_meta_add_conversion_methods(const struct evd_meta_report *report, struct evd_work_marks *marks,
-                                     struct evd_buffer *out) {
+void evd_meta_add_conversion_methods(const struct evd_meta_report *report, struct evd_sentences *out) {
     const struct evd_meta_result *result = report->result;
     unsigned used = 0;
     for (size_t i = 0; i < result->row_count; i++)
@@ -67,7 +66,7 @@ void evd_meta_add_conversion_methods(const struct evd_meta_report *report, struc
     for (size_t i = 0; i < EVD_COUNT_OF(sentences); i++)
         evd_meta_cite_if((used & sentences[i].conversion) != 0,
                          evd_review_sentence(report->scope, sentences[i].sentence, out->arena), sentences[i].works,
-                         marks, out);
+                         out);
     const struct evd_meta_survey survey = evd_meta_survey_of(result);
     evd_meta_add_if(survey.has_total || survey.has_subtotal,
                     "Where an analysis also had results that needed no conversion, we repeated it with only those.",
@@ -75,17 +74,15 @@ void evd_meta_add_conversion_methods(const struct evd_meta_report *report, struc
 }
 
 static void add_rest(const struct evd_meta_format *format, const struct evd_meta_result *result,
-                     const struct evd_meta_fit *rest, const char *subject, struct evd_buffer *out) {
+                     const struct evd_meta_fit *rest, const char *subject, struct evd_sentences *out) {
     const char *count = evd_meta_count(result, rest->row_count, rest->study_count, out->arena);
     const bool has_other_model = rest->row_count > 1 && result->unconverted_model != result->settings.model;
     const char *model = evd_meta_model_name(result->unconverted_model, format->measure);
-    evd_meta_add(EVD_META_PRINT(out->arena, "Without converted results, %s is %s%s%s.", subject,
-                                evd_effect_text(format, rest->shown, "", count), has_other_model ? " in a " : "",
-                                has_other_model ? model : ""),
-                 out);
+    EVD_SAY(out, "Without converted results, %s is %s%s%s.", subject, evd_effect_text(format, rest->shown, "", count),
+            has_other_model ? " in a " : "", has_other_model ? model : "");
 }
 
-void evd_meta_add_unconverted_result(const struct evd_meta_report *report, struct evd_buffer *out) {
+void evd_meta_add_unconverted_result(const struct evd_meta_report *report, struct evd_sentences *out) {
     const struct evd_meta_result *result = report->result;
     const size_t converted = evd_meta_converted_count(result, result->subgroup_count);
     if (converted == 0) return;
@@ -93,17 +90,15 @@ void evd_meta_add_unconverted_result(const struct evd_meta_report *report, struc
     for (size_t i = 0; i < result->row_count; i++)
         estimable += result->row_results[i].effect.estimability == EVD_META_ESTIMABLE;
     if (converted == estimable) {
-        evd_meta_add(converted == 1 ? "The only result is converted." : "All results are converted.", out);
+        EVD_SAY(out, "%s", converted == 1 ? "The only result is converted." : "All results are converted.");
         return;
     }
-    evd_meta_add(EVD_META_PRINT(out->arena, "Of the %zu results, %zu %s converted.", estimable, converted,
-                                converted == 1 ? "is" : "are"),
-                 out);
+    EVD_SAY(out, "Of the %zu results, %zu %s converted.", estimable, converted, converted == 1 ? "is" : "are");
     const struct evd_meta_format format = evd_meta_format_of(result, out->arena);
     if (result->unconverted != NULL) add_rest(&format, result, result->unconverted, "the estimate", out);
 }
 
-void evd_meta_add_unconverted_subtotals(const struct evd_meta_report *report, struct evd_buffer *out) {
+void evd_meta_add_unconverted_subtotals(const struct evd_meta_report *report, struct evd_sentences *out) {
     const struct evd_meta_result *result = report->result;
     if (result->unconverted != NULL) return;
     const struct evd_meta_format format = evd_meta_format_of(result, out->arena);

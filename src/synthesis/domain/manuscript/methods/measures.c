@@ -1,6 +1,5 @@
 #include "evidenced/synthesis/domain/manuscript/methods/measures.h"
 
-#include "evidenced/domain/studies/origin.h"
 #include "evidenced/synthesis/domain/manuscript/analysis_subset.h"
 #include "evidenced/synthesis/domain/manuscript/prose.h"
 #include "evidenced/synthesis/domain/wording/lists.h"
@@ -10,8 +9,7 @@
 static void ask_for_outcome_names(struct evd_written_analyses analyses, struct evd_builder *builder) {
     struct evd_analysis_subset set = evd_analysis_subset_new(analyses, builder);
     for (size_t i = 0; i < analyses.count; i++)
-        evd_analysis_subset_put(&set, i,
-                                evd_text_starts_with(analyses.items[i].outcome, EVD_TEXT(EVD_UNNAMED_OUTCOME)));
+        evd_analysis_subset_put(&set, i, analyses.items[i].lacks_outcome_name);
     if (set.count > 0)
         evd_builder_gap(builder, EVD_PLACE_ANALYSES, "Name the outcome of %s.", evd_analysis_subset_text(set, builder));
 }
@@ -50,7 +48,8 @@ static void add_analyses_table(struct evd_written_analyses analyses, struct evd_
         evd_analysis_begin_row(each, false, builder);
         if (has_comparisons) add_cell(each->comparison, builder);
         add_cell(each->outcome, builder);
-        add_cell(each->measure, builder);
+        evd_builder_cell(builder);
+        evd_builder_print(builder, "%s" EVD_TEXT_FMT, each->measure->name, EVD_TEXT_ARG(each->estimator));
         if (has_variables) add_cell(each->variables, builder);
     }
 }
@@ -86,36 +85,32 @@ static void add_comparisons(struct evd_written_analyses analyses, struct evd_bui
         evd_builder_paragraph(builder);
 }
 
-/* NULL if an earlier analysis has the measure. It names the estimator only if all with the measure use that. */
-static const char *new_measure(struct evd_written_analyses analyses, size_t at) {
+/*
+ * "standardised mean differences (Hedges' g)". It names the estimator only if all with the measure use that. NULL if an
+ * earlier analysis has the measure.
+ */
+static const char *new_measure(struct evd_written_analyses analyses, size_t at, struct evd_arena *arena) {
     const struct evd_written_analysis *analysis = &analyses.items[at];
+    const struct evd_meta_measure_info *measure = analysis->measure;
     bool is_uniform = true;
     for (size_t i = 0; i < analyses.count; i++) {
-        if (!evd_text_equal(analyses.items[i].measure_name, analysis->measure_name)) continue;
+        if (strcmp(analyses.items[i].measure->name, measure->name) != 0) continue;
         if (i < at) return NULL;
-        is_uniform &= evd_text_equal(analyses.items[i].measure, analysis->measure);
+        is_uniform &= evd_text_equal(analyses.items[i].estimator, analysis->estimator);
     }
-    return is_uniform ? analysis->measure.bytes : analysis->measure_name.bytes;
-}
-
-/* "ratios of means", or "standardised mean differences (Hedges' g)" */
-static void add_plural(const char *measure, struct evd_builder *builder) {
-    const char *end = strstr(measure, " of ");
-    if (end == NULL) end = strstr(measure, " (");
-    if (end == NULL) end = measure + strlen(measure);
-    evd_builder_print(builder, "%.*ss%s", (int)(end - measure), measure, end);
+    if (measure->is_ratio && measure->kind == EVD_META_MEANS) return "ratios of means";
+    return evd_text_print(arena, "%ss%s", measure->name, is_uniform ? analysis->estimator.bytes : "").bytes;
 }
 
 static void add_measures(struct evd_written_analyses analyses, struct evd_builder *builder) {
     size_t count = 0;
     for (size_t i = 0; i < analyses.count; i++)
-        count += new_measure(analyses, i) != NULL;
+        count += new_measure(analyses, i, evd_builder_arena(builder)) != NULL;
     evd_builder_print(builder, "Results were expressed as ");
     for (size_t i = 0, named = 0; i < analyses.count; i++) {
-        const char *measure = new_measure(analyses, i);
+        const char *measure = new_measure(analyses, i, evd_builder_arena(builder));
         if (measure == NULL) continue;
-        evd_builder_print(builder, "%s", evd_list_separator_or(named++, count));
-        add_plural(measure, builder);
+        evd_builder_print(builder, "%s%s", evd_list_separator_or(named++, count), measure);
     }
     evd_builder_print(builder, ", with 95%% confidence intervals (CI). ");
     evd_builder_refer(builder, "analyses-table");

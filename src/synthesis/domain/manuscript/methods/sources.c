@@ -6,6 +6,7 @@
 #include "evidenced/records/list.h"
 #include "evidenced/synthesis/domain/wording/dates.h"
 #include "evidenced/synthesis/domain/wording/lists.h"
+#include "evidenced/synthesis/domain/wording/names.h"
 
 #include <string.h>
 
@@ -197,24 +198,13 @@ static void add_origin(const struct evd_project_origin *origin, struct evd_build
         evd_builder_print(builder, "It gives " EVD_TEXT_FMT " as the date of its search. ", EVD_TEXT_ARG(searched));
 }
 
-/* The Cochrane Library ends the title of a data file with a note, of which only the citation belongs in a paper. */
-static void add_earlier_title(struct evd_text title, struct evd_builder *builder) {
-    static const char lead[] = " [Data only. When citing this record quote \"";
-    const char *whole = evd_text_copy(evd_builder_arena(builder), title).bytes, *note = strstr(whole, lead);
-    if (note == NULL) {
-        evd_builder_print(builder, " “%s”", whole);
-        return;
-    }
-    const char *citation = note + strlen(lead);
-    evd_builder_print(builder, " “%.*s” (%.*s)", (int)(note - whole), whole, (int)strcspn(citation, "\""), citation);
-}
-
 /* How the studies got into the project is nothing for a paper, but the review that they are from is. */
 static void add_earlier_review(const struct evd_project_origin *origin, struct evd_builder *builder) {
     const struct evd_text searched = evd_date_in_words(origin->searched_on, evd_builder_arena(builder));
     if (origin->kind.value == EVD_ORIGIN_SHEET || origin->title.size_bytes + origin->doi.size_bytes == 0) return;
     evd_builder_print(builder, "We began with the studies of the review");
-    if (origin->title.size_bytes > 0) add_earlier_title(origin->title, builder);
+    if (origin->title.size_bytes > 0)
+        evd_builder_print(builder, " %s", evd_title_quoted(origin->title, evd_builder_arena(builder)));
     if (origin->doi.size_bytes > 0) evd_builder_print(builder, " (doi:" EVD_TEXT_FMT ")", EVD_TEXT_ARG(origin->doi));
     if (searched.size_bytes > 0)
         evd_builder_print(builder, ", whose search is dated " EVD_TEXT_FMT, EVD_TEXT_ARG(searched));

@@ -10,20 +10,18 @@
 
 #include <string.h>
 
-static void write_question(const struct evd_meta_report *report, struct evd_buffer *out) {
+static void write_question(const struct evd_meta_report *report, struct evd_sentences *out) {
     enum evd_meta_measure measure = report->result->settings.measure;
     const struct evd_meta_measure_info *info = evd_meta_measure_info(measure);
     const struct evd_review_words words = evd_review_words_of(report->scope);
     const char *times = evd_meta_pooled_times(report, out->arena);
     const struct evd_text outcome = evd_text_from(evd_meta_name(report->outcome, "This outcome", out->arena));
-    evd_buffer_add_text(out, evd_name_with_time(outcome, evd_text_from(times), out->arena));
-    evd_buffer_print(out, ": the %s", words.measure);
+    EVD_SAY(out, "%s: the %s", evd_name_with_time(outcome, evd_text_from(times), out->arena).bytes, words.measure);
     if (info->has_comparator && !evd_comparison_is_unnamed(report->intervention, report->comparator))
-        evd_buffer_print(out, " (%s versus %s)", evd_meta_name(report->intervention, words.treated, out->arena),
-                         evd_meta_name(report->comparator, words.untreated, out->arena));
-    if (info->is_of_one_side)
-        evd_buffer_print(out, " (%s)", evd_meta_name(report->intervention, "one group", out->arena));
-    evd_buffer_print(out, " was the %s.", evd_meta_measure_text(report->result, out->arena));
+        EVD_APPEND(out, " (%s versus %s)", evd_meta_name(report->intervention, words.treated, out->arena),
+                   evd_meta_name(report->comparator, words.untreated, out->arena));
+    if (info->is_of_one_side) EVD_APPEND(out, " (%s)", evd_meta_name(report->intervention, "one group", out->arena));
+    EVD_APPEND(out, " was the %s%s.", info->name, evd_meta_estimator_note(report->result, out->arena));
     evd_meta_add_if(evd_meta_times_differ(report, true), "The forest plot gives the time of each result.", out);
 }
 
@@ -55,112 +53,116 @@ static const char *scale_of(const struct evd_meta_settings *settings) {
 
 /* What became of `count`, if no model gave a total. */
 static void write_no_fit(const struct evd_meta_result *result, const struct evd_meta_survey *survey, const char *count,
-                         struct evd_buffer *out) {
+                         struct evd_sentences *out) {
     const struct evd_meta_fit *fit = &result->overall;
     if (fit->row_count < 2)
-        evd_buffer_print(out, " %s study gave an estimate, so nothing was pooled.",
-                         fit->row_count == 0 ? "No" : "Only one");
+        EVD_SAY(out, "%s study gave an estimate, so nothing was pooled.", fit->row_count == 0 ? "No" : "Only one");
     else if (survey->has_total)
-        evd_buffer_print(out, " We pooled %s.", count);
+        EVD_SAY(out, "We pooled %s.", count);
     else if (fit->status != EVD_META_NOT_POOLED)
-        evd_buffer_print(out, " A %s of %s %s.", evd_meta_model_name(result->settings.model, result->settings.measure),
-                         count, fit->status == EVD_META_NOT_CONVERGED ? "did not converge" : "was not estimable");
+        EVD_SAY(out, "A %s of %s %s.", evd_meta_model_name(result->settings.model, result->settings.measure), count,
+                fit->status == EVD_META_NOT_CONVERGED ? "did not converge" : "was not estimable");
     else if (survey->has_subtotal)
-        evd_buffer_print(out, " We arranged %s in subgroups, and calculated no overall total.", count);
+        EVD_SAY(out, "We arranged %s in subgroups, and calculated no overall total.", count);
     else
-        evd_buffer_print(out, " We showed %s without pooling them.", count);
+        EVD_SAY(out, "We showed %s without pooling them.", count);
 }
 
-static void write_model(const struct evd_meta_result *result, struct evd_buffer *out) {
+static void write_model(const struct evd_meta_result *result, struct evd_sentences *out) {
     const struct evd_meta_fit *fit = &result->overall;
     const struct evd_meta_survey survey = evd_meta_survey_of(result);
     const char *model = evd_meta_model_name(result->settings.model, result->settings.measure),
                *count = evd_meta_count(result, fit->row_count, fit->study_count, out->arena),
                *scale = scale_of(&result->settings);
     if (survey.has_total && !fit->shown.is_exact) {
-        evd_buffer_print(out, " We pooled %s%s in a %s, with a 95%% %s confidence interval.", count, scale, model,
-                         evd_meta_interval_name(result->settings.model, fit->is_hartung_knapp));
+        EVD_SAY(out, "We pooled %s%s in a %s, with a 95%% %s confidence interval.", count, scale, model,
+                evd_meta_interval_name(result->settings.model, fit->is_hartung_knapp));
         return;
     }
     write_no_fit(result, &survey, count, out);
     if (survey.has_wald || survey.has_hartung_knapp)
-        evd_buffer_print(out, " Within subgroups, we pooled%s in a %s, with 95%% %s confidence intervals.", scale,
-                         model, evd_meta_interval_name(result->settings.model, survey.has_hartung_knapp));
+        EVD_SAY(out, "Within subgroups, we pooled%s in a %s, with 95%% %s confidence intervals.", scale, model,
+                evd_meta_interval_name(result->settings.model, survey.has_hartung_knapp));
 }
 
-/* The methods are where a paper first uses the abbreviation that ends a model's name. */
-static const char *spelled_out(const char *model, struct evd_arena *arena) {
-    static const struct {
-        const char *abbreviation, *words;
-    } terms[] = {{"REML)", "restricted maximum likelihood"}, {"GLMM)", "generalised linear mixed model"}};
-    for (size_t i = 0; i < EVD_COUNT_OF(terms); i++) {
-        const char *found = strstr(model, terms[i].abbreviation);
-        if (found != NULL)
-            return EVD_META_PRINT(arena, "%.*s%s, %s", (int)(found - model), model, terms[i].words, found);
+/* The methods are where a paper first uses the abbreviation in a model's name. */
+static const char *full_name_of(const struct evd_meta_settings *settings) {
+    switch (settings->model) {
+    case EVD_META_REML: return "random-effects model (restricted maximum likelihood, REML)";
+    case EVD_META_THREE_LEVEL: return "three-level random-effects model (restricted maximum likelihood, REML)";
+    case EVD_META_CORRELATED:
+        return "random-effects model for correlated results (restricted maximum likelihood, REML)";
+    case EVD_META_GLMM:
+        return evd_meta_measure_info(settings->measure)->kind == EVD_META_PERSON_TIME
+                   ? "random-effects model (Poisson-normal generalised linear mixed model, GLMM)"
+                   : "random-effects model (binomial-normal generalised linear mixed model, GLMM)";
+    /* Beside the Mantel-Haenszel model with the same estimator, its usual name would not say how they differ. */
+    case EVD_META_DERSIMONIAN_LAIRD: return "random-effects model (inverse variance, DerSimonian-Laird)";
+    case EVD_META_MANTEL_HAENSZEL:
+    case EVD_META_MANTEL_HAENSZEL_RANDOM:
+    case EVD_META_INVERSE_VARIANCE: break;
     }
-    return model;
+    return evd_meta_model_name(settings->model, settings->measure);
 }
 
 /* For several analyses at once: no count, and the interval and the scale have their own topics. */
 static void write_shared_model(const struct evd_meta_settings *settings, const struct evd_meta_survey *survey,
-                               struct evd_work_marks *marks, struct evd_buffer *out) {
-    if (!survey->has_wald && !survey->has_hartung_knapp) return;
-    /* Beside the Mantel-Haenszel model with the same estimator, its usual name would not say how they differ. */
-    const char *model = settings->model == EVD_META_DERSIMONIAN_LAIRD
-                            ? "random-effects model (inverse variance, DerSimonian-Laird)"
-                            : evd_meta_model_name(settings->model, settings->measure);
-    evd_buffer_print(out, " a %s.", spelled_out(model, out->arena));
-    evd_work_marks_add(marks, works_of_model(settings), out);
+                               struct evd_sentences *out) {
+    evd_meta_cite_if(survey->has_wald || survey->has_hartung_knapp,
+                     EVD_META_PRINT(out->arena, "a %s.", full_name_of(settings)), works_of_model(settings), out);
 }
 
 static void write_shared_lack_of_fit(const struct evd_meta_result *result, const struct evd_meta_survey *survey,
-                                     struct evd_buffer *out) {
+                                     struct evd_sentences *out) {
     if (survey->has_total && !result->overall.shown.is_exact) return;
     if (survey->has_subtotal && result->overall.status == EVD_META_NOT_POOLED)
-        evd_meta_add("We pooled results only within subgroups.", out);
+        EVD_SAY(out, "We pooled results only within subgroups.");
     else if (result->overall.row_count > 1 && result->overall.status == EVD_META_NOT_POOLED)
-        evd_meta_add("We presented the results without pooling them.", out);
+        EVD_SAY(out, "We presented the results without pooling them.");
+    else if (result->overall.row_count < 2) /* it stands for several analyses, so it cannot count the studies */
+        EVD_SAY(out, "Nothing was pooled.");
     else
         write_no_fit(result, survey, "the results", out);
 }
 
 static void write_shared_interval(const struct evd_meta_result *result, const struct evd_meta_survey *survey,
-                                  struct evd_work_marks *marks, struct evd_buffer *out) {
+                                  struct evd_sentences *out) {
     const enum evd_meta_model model = result->settings.model;
     const bool has_fit = survey->has_total && !result->overall.shown.is_exact;
     const bool is_hartung_knapp = has_fit ? result->overall.is_hartung_knapp : survey->has_hartung_knapp;
     if (!survey->has_wald && !survey->has_hartung_knapp) return;
     const struct evd_meta_model_info *info = evd_meta_model_info(model);
     if (info->is_correlated)
-        evd_meta_add("cluster-robust standard errors.", out);
+        EVD_SAY(out, "cluster-robust standard errors");
     else if (info->fits_counts && is_hartung_knapp)
-        evd_meta_add("the t distribution.", out);
+        EVD_SAY(out, "the t distribution");
     else
-        evd_buffer_print(out, " the %s method.", evd_meta_interval_name(model, is_hartung_knapp));
-    if (is_hartung_knapp && !info->fits_counts) evd_work_marks_add(marks, EVD_WORK_BIT(HARTUNG_KNAPP), out);
-    if (info->is_correlated) evd_work_marks_add(marks, EVD_WORK_BIT(ROBUST_VARIANCE), out);
+        EVD_SAY(out, "the %s method", evd_meta_interval_name(model, is_hartung_knapp));
+    evd_meta_cite_here((is_hartung_knapp && !info->fits_counts ? EVD_WORK_BIT(HARTUNG_KNAPP) : 0) |
+                           (info->is_correlated ? EVD_WORK_BIT(ROBUST_VARIANCE) : 0),
+                       out);
+    EVD_APPEND(out, ".");
 }
 
 static void write_arcsine(const struct evd_meta_result *result, const struct evd_meta_survey *survey,
-                          struct evd_work_marks *marks, struct evd_buffer *out) {
+                          struct evd_sentences *out) {
     const bool is_used = result->by_glmm != NULL && (survey->has_wald || survey->has_hartung_knapp);
     evd_meta_cite_if(is_used, "Double arcsines were transformed back at the harmonic mean of the sample sizes.",
-                     EVD_WORK_BIT(FREEMAN_TUKEY) | EVD_WORK_BIT(MILLER), marks, out);
+                     EVD_WORK_BIT(FREEMAN_TUKEY) | EVD_WORK_BIT(MILLER), out);
     evd_meta_cite_if(is_used, "We also fitted a binomial-normal model (GLMM), because that transformation can mislead.",
-                     EVD_WORK_BIT(SCHWARZER), marks, out);
+                     EVD_WORK_BIT(SCHWARZER), out);
 }
 
 /* A ratio of two groups is always pooled as its logarithm. */
 static void write_shared_scale(const struct evd_meta_settings *settings, const struct evd_meta_survey *survey,
-                               struct evd_buffer *out) {
+                               struct evd_sentences *out) {
     const struct evd_meta_measure_info *info = evd_meta_measure_info(settings->measure);
     if ((survey->has_wald || survey->has_hartung_knapp) && scale_of(settings)[0] != '\0' &&
         !(info->has_comparator && info->scale == EVD_META_LOG))
-        evd_buffer_print(out, " Estimates were pooled%s.", scale_of(settings));
+        EVD_SAY(out, "Estimates were pooled%s.", scale_of(settings));
 }
 
-static void write_experiments(const struct evd_meta_result *result, struct evd_work_marks *marks,
-                              struct evd_buffer *out) {
+static void write_experiments(const struct evd_meta_result *result, struct evd_sentences *out) {
     const struct evd_meta_measure_info *info = evd_meta_measure_info(result->settings.measure);
     bool has_counts = false, has_others = false;
     for (const struct evd_meta_row *row = result->rows; row < result->rows + result->row_count; row++)
@@ -172,18 +174,18 @@ static void write_experiments(const struct evd_meta_result *result, struct evd_w
                                  "in a common-effect, inverse-variance model.",
                     out);
     if (!has_counts) return;
-    if (info->strata == EVD_STRATA_PETO) {
-        evd_meta_add("Independent samples within one study were combined by Peto's method.", out);
-        evd_work_marks_add(marks, EVD_WORK_BIT(PETO), out);
-    } else if (info->has_comparator) {
-        evd_meta_add("Counts from independent samples within one study were combined as Mantel-Haenszel strata.", out);
-        evd_work_marks_add(marks, EVD_WORK_BIT(MANTEL_HAENSZEL), out);
-    } else {
-        evd_meta_add("Counts from independent samples within one study were added.", out);
-    }
+    if (info->strata == EVD_STRATA_PETO)
+        evd_meta_cite_if(true, "Independent samples within one study were combined by Peto's method.",
+                         EVD_WORK_BIT(PETO), out);
+    else if (info->has_comparator)
+        evd_meta_cite_if(true,
+                         "Counts from independent samples within one study were combined as Mantel-Haenszel strata.",
+                         EVD_WORK_BIT(MANTEL_HAENSZEL), out);
+    else
+        EVD_SAY(out, "Counts from independent samples within one study were added.");
 }
 
-static void write_conversions(const struct evd_meta_report *report, struct evd_buffer *out) {
+static void write_conversions(const struct evd_meta_report *report, struct evd_sentences *out) {
     const struct evd_meta_result *result = report->result;
     static const struct {
         unsigned conversion;
@@ -205,8 +207,7 @@ static void write_conversions(const struct evd_meta_report *report, struct evd_b
         evd_meta_say_if(report, (used & sentences[i].conversion) != 0, sentences[i].sentence, out);
 }
 
-static void write_preparation(const struct evd_meta_report *report, struct evd_work_marks *marks,
-                              struct evd_buffer *out) {
+static void write_preparation(const struct evd_meta_report *report, struct evd_sentences *out) {
     static const struct {
         enum evd_meta_mark mark;
         const char *sentence;
@@ -227,12 +228,12 @@ static void write_preparation(const struct evd_meta_report *report, struct evd_w
     evd_meta_add_if(evd_meta_has_mark(report, EVD_META_MARK_FIGURE),
                     "Some numbers were read from figures, after calibrating the axis at two ticks.", out);
     write_conversions(report, out);
-    evd_meta_add_conversion_methods(report, marks, out);
+    evd_meta_add_conversion_methods(report, out);
     evd_meta_add_if(changes > 0,
                     changes == result->row_count ? "We used changes from baseline."
                                                  : "We used both final scores and changes from baseline.",
                     out);
-    if (evd_meta_has_mark(report, EVD_META_MARK_EXPERIMENTS)) write_experiments(result, marks, out);
+    if (evd_meta_has_mark(report, EVD_META_MARK_EXPERIMENTS)) write_experiments(result, out);
     for (size_t i = 0; i < EVD_COUNT_OF(sentences); i++)
         evd_meta_say_if(report, evd_meta_has_mark(report, sentences[i].mark), sentences[i].sentence, out);
 }
@@ -249,7 +250,7 @@ static const char *correction_sentence(enum evd_meta_measure measure) {
 }
 
 static void write_not_estimable(const struct evd_meta_report *report, enum evd_meta_estimability reason, bool is_shared,
-                                struct evd_buffer *out) {
+                                struct evd_sentences *out) {
     static const char *const clauses[] = {
         [EVD_META_NO_EVENTS] = "with no events in either {arm}",
         [EVD_META_ALL_EVENTS] = "in which {everybody} had the event",
@@ -266,15 +267,15 @@ static void write_not_estimable(const struct evd_meta_report *report, enum evd_m
         for (size_t other = 0; has_one_row_each && other < result->row_count; other++)
             has_one_row_each = other == i || !evd_uuid_equal(result->rows[other].study_id, result->rows[i].study_id);
     }
-    if (count > 0 && is_shared) evd_buffer_print(out, " We did not pool results %s.", clause);
+    if (count > 0 && is_shared) EVD_SAY(out, "We did not pool results %s.", clause);
     if (count == 0 || is_shared) return;
     const char *noun = evd_meta_row_noun(result, count);
     if (has_one_row_each) noun = count == 1 ? "study" : "studies";
-    evd_buffer_print(out, " We did not pool %zu %s %s.", count, noun, clause);
+    EVD_SAY(out, "We did not pool %zu %s %s.", count, noun, clause);
 }
 
 static void write_zero_cells(const struct evd_meta_report *report, const struct evd_meta_survey *survey, bool is_shared,
-                             struct evd_buffer *out) {
+                             struct evd_sentences *out) {
     const struct evd_meta_result *result = report->result;
     bool is_corrected = evd_meta_has_mark(report, EVD_META_MARK_CORRECTED);
     for (enum evd_meta_estimability reason = EVD_META_NO_EVENTS; reason <= EVD_META_UNUSABLE; reason++)
@@ -287,7 +288,7 @@ static void write_zero_cells(const struct evd_meta_report *report, const struct 
 
 /* Models differ only in τ², so a text for several analyses gives that its own sentence. */
 static void write_heterogeneity(const struct evd_meta_result *result, const struct evd_meta_survey *survey,
-                                bool is_shared, struct evd_work_marks *marks, struct evd_buffer *out) {
+                                bool is_shared, struct evd_sentences *out) {
     const char *rows = evd_review_capitalised(evd_meta_row_noun(result, 2), out->arena);
     evd_meta_add_if(survey->has_levels,
                     EVD_META_PRINT(out->arena,
@@ -298,11 +299,11 @@ static void write_heterogeneity(const struct evd_meta_result *result, const stru
                     EVD_META_PRINT(out->arena, "%s from one study were treated as independent.", rows), out);
     if (!survey->has_heterogeneity) return;
     const bool has_interval = survey->has_tau2_interval && !survey->has_levels;
-    evd_meta_add("We assessed heterogeneity with", out);
-    evd_buffer_print(out, " %s%s I²", evd_meta_model_of(&result->settings)->heterogeneity_test,
-                     has_interval && !is_shared ? "," : " and");
-    evd_work_marks_add(marks, EVD_WORK_BIT(I_SQUARED), out);
-    evd_buffer_print(out, "%s.", has_interval && !is_shared ? ", and τ² with its Q-profile interval" : "");
+    EVD_SAY(out, "We assessed heterogeneity with");
+    EVD_APPEND(out, " %s%s I²", evd_meta_model_of(&result->settings)->heterogeneity_test,
+               has_interval && !is_shared ? "," : " and");
+    evd_meta_cite_here(EVD_WORK_BIT(I_SQUARED), out);
+    EVD_APPEND(out, "%s.", has_interval && !is_shared ? ", and τ² with its Q-profile interval" : "");
     evd_meta_add_if(has_interval && is_shared,
                     "For the between-study variance (τ²), we calculated a Q-profile confidence interval.", out);
 }
@@ -324,17 +325,16 @@ static const char *prediction_by_t(const struct evd_meta_result *result) {
 }
 
 /* The cited paper compares several intervals, so the sentence says which we take. */
-static void write_prediction(const struct evd_meta_result *result, struct evd_work_marks *marks,
-                             struct evd_buffer *out) {
+static void write_prediction(const struct evd_meta_result *result, struct evd_sentences *out) {
     const struct evd_meta_settings *settings = &result->settings;
     const char *method = evd_meta_model_of(settings)->is_correlated
                              ? "using the normal distribution"
                              : "using the same distribution as for the confidence interval";
     if (settings->predicts_by_t) method = prediction_by_t(result);
-    evd_meta_add(settings->predicts_by_t ? "Where five or more studies" : "Where three or more estimates", out);
-    evd_buffer_print(out, " were pooled in a random-effects model, we calculated a 95%% prediction interval");
-    evd_work_marks_add(marks, EVD_WORK_BIT(PREDICTION_INTERVAL), out);
-    evd_buffer_print(out, ", %s.", method);
+    EVD_SAY(out, "%s", settings->predicts_by_t ? "Where five or more studies" : "Where three or more estimates");
+    EVD_APPEND(out, " were pooled in a random-effects model, we calculated a 95%% prediction interval");
+    evd_meta_cite_here(EVD_WORK_BIT(PREDICTION_INTERVAL), out);
+    EVD_APPEND(out, ", %s.", method);
     evd_meta_add_if(settings->predicts_by_t && predicts_from_rows(result),
                     EVD_META_PRINT(out->arena,
                                    "For the degrees of freedom of the prediction interval, each %s counted as a study.",
@@ -351,47 +351,45 @@ static const char *subgroup_test_of(const struct evd_meta_result *result) {
 }
 
 static void write_subgroups(const struct evd_meta_report *report, const struct evd_meta_survey *survey,
-                            struct evd_buffer *out) {
+                            struct evd_sentences *out) {
     const struct evd_meta_result *result = report->result;
     const char *by = evd_meta_grouping(report, out->arena);
     if (result->subgroup_test.df > 0)
-        evd_buffer_print(out, " Subgroups%s were %scompared with %s.", by,
-                         survey->has_subtotal ? "pooled separately and " : "", subgroup_test_of(result));
+        EVD_SAY(out, "Subgroups%s were %scompared with %s.", by, survey->has_subtotal ? "pooled separately and " : "",
+                subgroup_test_of(result));
     else if (result->subgroup_count > 1)
-        evd_buffer_print(out, " Subgroups%s were %s separately.", by, survey->has_subtotal ? "pooled" : "shown");
+        EVD_SAY(out, "Subgroups%s were %s separately.", by, survey->has_subtotal ? "pooled" : "shown");
     evd_meta_add_subgroup_rules(report, out);
 }
 
-static void write_shared_subgroups(const struct evd_meta_report *report, struct evd_buffer *out) {
+static void write_shared_subgroups(const struct evd_meta_report *report, struct evd_sentences *out) {
     if (report->result->subgroup_test.df > 0)
-        evd_buffer_print(out, " We examined differences between subgroups with %s.", subgroup_test_of(report->result));
+        EVD_SAY(out, "We examined differences between subgroups with %s.", subgroup_test_of(report->result));
     evd_meta_add_subgroup_rules(report, out);
 }
 
 static void write_shared_sensitivity(const struct evd_meta_result *result, const struct evd_meta_survey *survey,
-                                     struct evd_buffer *out) {
+                                     struct evd_sentences *out) {
     if (!(result->is_within_subgroups ? survey->has_subtotal : survey->has_total)) return;
     const char *unit = evd_meta_left_out_unit(result);
-    evd_meta_add(result->is_too_large_to_leave_out
-                     ? "The studies had too many results for a leave-one-out analysis."
-                     : "We assessed the influence of each study in a leave-one-out analysis.",
-                 out);
+    EVD_SAY(out, "%s",
+            result->is_too_large_to_leave_out ? "The studies had too many results for a leave-one-out analysis."
+                                              : "We assessed the influence of each study in a leave-one-out analysis.");
     if (!result->is_too_large_to_leave_out && strcmp(unit, "study") != 0)
-        evd_buffer_print(out, " In the leave-one-out analysis, each %s of a study was omitted separately.", unit);
+        EVD_SAY(out, "In the leave-one-out analysis, each %s of a study was omitted separately.", unit);
     evd_correlated_add_other_method(result, out);
 }
 
 static void write_sensitivity(const struct evd_meta_result *result, const struct evd_meta_survey *survey,
-                              struct evd_buffer *out) {
+                              struct evd_sentences *out) {
     const bool is_pooled = result->is_within_subgroups ? survey->has_subtotal : survey->has_total;
     if (is_pooled && !result->is_too_large_to_leave_out)
-        evd_buffer_print(out, " We repeated %s without each %s in turn.",
-                         result->is_within_subgroups ? "each subtotal" : "the analysis",
-                         evd_meta_left_out_unit(result));
+        EVD_SAY(out, "We repeated %s without each %s in turn.",
+                result->is_within_subgroups ? "each subtotal" : "the analysis", evd_meta_left_out_unit(result));
     evd_correlated_add_other_method(result, out);
 }
 
-static void write_restriction(const struct evd_meta_report *report, struct evd_buffer *out) {
+static void write_restriction(const struct evd_meta_report *report, struct evd_sentences *out) {
     evd_meta_add_if(report->omits_high_risk, "Studies at high risk of bias were left out.", out);
     evd_meta_add_if(report->omits_other_subgroups, "Studies outside the chosen subgroups were left out.", out);
     evd_meta_add_if(report->other_score_count > 0,
@@ -424,12 +422,8 @@ static bool has_means(const struct evd_meta_result *result) {
     return false;
 }
 
-static void write_funnel(const struct evd_meta_result *result, const char *end, struct evd_work_marks *marks,
-                         struct evd_buffer *out) {
-    const bool has_contours = evd_funnel_has_contours(result);
-    evd_meta_add(has_contours ? "a contour-enhanced funnel plot" : "a funnel plot", out);
-    evd_work_marks_add(marks, has_contours ? EVD_WORK_BIT(CONTOURS) : 0, out);
-    evd_buffer_print(out, "%s", end);
+static const char *funnel_name(const struct evd_meta_result *result) {
+    return evd_funnel_has_contours(result) ? "a contour-enhanced funnel plot" : "a funnel plot";
 }
 
 struct asymmetry_test {
@@ -457,51 +451,41 @@ static bool has_asymmetry_test(const struct evd_meta_result *result) {
 }
 
 /* What follows the sentences that name the plot and the test. */
-static void write_small_studies(const struct evd_meta_report *report, struct evd_work_marks *marks,
-                                struct evd_buffer *out) {
+static void write_small_studies(const struct evd_meta_report *report, bool is_shared, struct evd_sentences *out) {
     const struct evd_meta_result *result = report->result;
     const bool is_tested = has_asymmetry_test(result);
     evd_meta_add_if(!is_tested && !result->settings.asymmetry.omits_regression,
                     "The data left the test for asymmetry undefined.", out);
     evd_meta_add_if(
         is_tested && result->egger.is_corrected && has_smd_without_arms(report),
-        marks != NULL && !has_means(result)
+        is_shared && !has_means(result)
             ? "The test assumed two groups of equal size."
             : "Where we did not calculate a standardised mean difference from means, the test assumed two groups "
               "of equal size.",
         out);
     evd_meta_add_if(is_tested && result->egger.robust_df > 0,
                     "The test allowed for correlated results, and was cluster-robust.", out);
-    evd_small_studies_write_methods(report, marks, out);
+    evd_small_studies_write_methods(report, out);
 }
 
-static void write_reporting_bias(const struct evd_meta_report *report, struct evd_buffer *out) {
+static void write_reporting_bias(const struct evd_meta_report *report, struct evd_sentences *out) {
     const struct evd_meta_result *result = report->result;
     const struct asymmetry_test test = asymmetry_test_of(&result->egger);
     if (!result->has_funnel) return;
-    evd_meta_say_if(report, true, "We examined {asymmetry} with", out);
-    write_funnel(result,
-                 has_asymmetry_test(result) ? EVD_META_PRINT(out->arena, " and %s%s.", test.name, test.explanation)
-                                            : ".",
-                 NULL, out);
-    write_small_studies(report, NULL, out);
+    evd_meta_say_if(report, true, "We examined {asymmetry} with ", out);
+    EVD_APPEND(out, "%s%s.", funnel_name(result),
+               has_asymmetry_test(result) ? EVD_META_PRINT(out->arena, " and %s%s", test.name, test.explanation) : "");
+    write_small_studies(report, false, out);
+    const struct evd_text cautions = evd_small_studies_cautions(result, out->arena);
+    evd_meta_add_if(cautions.size_bytes > 0, cautions.bytes, out);
 }
 
-static void write_shared_asymmetry_test(const struct evd_meta_result *result, struct evd_work_marks *marks,
-                                        struct evd_buffer *out) {
+static void write_shared_asymmetry_test(const struct evd_meta_result *result, struct evd_sentences *out) {
     const struct asymmetry_test test = asymmetry_test_of(&result->egger);
-    evd_meta_cite_if(has_asymmetry_test(result), EVD_META_PRINT(out->arena, "%s.", test.name), test.works, marks, out);
+    evd_meta_cite_if(has_asymmetry_test(result), EVD_META_PRINT(out->arena, "%s.", test.name), test.works, out);
 }
 
-static void add_asymmetry_cautions(const struct evd_meta_result *result, bool is_in_paper, struct evd_buffer *out) {
-    if (!result->has_funnel) return;
-    const struct evd_text cautions = is_in_paper ? evd_small_studies_paper_cautions(result, out->arena)
-                                                 : evd_small_studies_cautions(result, out->arena);
-    evd_meta_add_if(cautions.size_bytes > 0, evd_text_copy(out->arena, cautions).bytes, out);
-}
-
-void evd_meta_write_topic(const struct evd_meta_report *report, enum evd_meta_topic topic, struct evd_work_marks *marks,
-                          struct evd_buffer *out) {
+void evd_meta_write_topic(const struct evd_meta_report *report, enum evd_meta_topic topic, struct evd_sentences *out) {
     const struct evd_meta_result *result = report->result;
     const struct evd_meta_survey survey = evd_meta_survey_of(result);
     if (report->excess_row_count > 0) return;
@@ -512,23 +496,23 @@ void evd_meta_write_topic(const struct evd_meta_report *report, enum evd_meta_to
         write_restriction(report, out);
         break;
     case EVD_META_PREPARATION:
-        write_preparation(report, marks, out);
+        write_preparation(report, out);
         evd_meta_say_if(
             report, has_crossover(report),
             "For a crossover {trial}, we used the {effect} that it reported, because its {arms} are not independent.",
             out);
         break;
-    case EVD_META_MODEL: write_shared_model(&result->settings, &survey, marks, out); break;
+    case EVD_META_MODEL: write_shared_model(&result->settings, &survey, out); break;
     case EVD_META_LACK_OF_FIT: write_shared_lack_of_fit(result, &survey, out); break;
-    case EVD_META_INTERVAL: write_shared_interval(result, &survey, marks, out); break;
+    case EVD_META_INTERVAL: write_shared_interval(result, &survey, out); break;
     case EVD_META_CALCULATION:
         write_shared_scale(&result->settings, &survey, out);
-        write_arcsine(result, &survey, marks, out);
+        write_arcsine(result, &survey, out);
         evd_meta_add_departures(report, out);
         break;
-    case EVD_META_HETEROGENEITY: write_heterogeneity(result, &survey, true, marks, out); break;
+    case EVD_META_HETEROGENEITY: write_heterogeneity(result, &survey, true, out); break;
     case EVD_META_PREDICTION:
-        if (has_prediction(result, &survey)) write_prediction(result, marks, out);
+        if (has_prediction(result, &survey)) write_prediction(result, out);
         break;
     case EVD_META_SPARSE_DATA:
         write_zero_cells(report, &survey, true, out);
@@ -540,49 +524,56 @@ void evd_meta_write_topic(const struct evd_meta_report *report, enum evd_meta_to
         break;
     case EVD_META_SENSITIVITY: write_shared_sensitivity(result, &survey, out); break;
     case EVD_META_FUNNEL:
-        if (result->has_funnel) write_funnel(result, ".", marks, out);
+        evd_meta_cite_if(result->has_funnel, EVD_META_PRINT(out->arena, "%s.", funnel_name(result)),
+                         evd_funnel_has_contours(result) ? EVD_WORK_BIT(CONTOURS) : 0, out);
         break;
-    case EVD_META_ASYMMETRY_TEST: write_shared_asymmetry_test(result, marks, out); break;
+    case EVD_META_ASYMMETRY_TEST: write_shared_asymmetry_test(result, out); break;
     case EVD_META_SMALL_STUDIES:
-        if (result->has_funnel) write_small_studies(report, marks, out);
+        if (result->has_funnel) write_small_studies(report, true, out);
         break;
-    case EVD_META_ASYMMETRY_CAUTIONS: add_asymmetry_cautions(result, true, out); break;
+    case EVD_META_ASYMMETRY_CAUTIONS:
+        if (result->has_funnel) evd_small_studies_add_paper_cautions(result, out);
+        break;
     case EVD_META_MODEL_CAUTIONS: evd_meta_add_model_cautions(report, out); break;
     case EVD_META_TOPICS: break;
     }
 }
 
-void evd_meta_write_methods(const struct evd_meta_report *report, struct evd_buffer *out) {
+static void add_methods(const struct evd_meta_report *report, struct evd_sentences *out) {
     const struct evd_meta_survey survey = evd_meta_survey_of(report->result);
     write_question(report, out);
     if (report->excess_row_count > 0) {
-        evd_meta_add(evd_meta_excess(report, out->arena), out);
+        EVD_SAY(out, "%s", evd_meta_excess(report, out->arena));
         return;
     }
     write_model(report->result, out);
-    write_arcsine(report->result, &survey, NULL, out);
+    write_arcsine(report->result, &survey, out);
     evd_meta_add_exceptions(report, out);
     evd_meta_add_participant_subgroups(report, out);
     if (report->restricted_to.size_bytes > 0)
-        evd_buffer_print(out, " The analysis was restricted to “" EVD_TEXT_FMT "”.",
-                         EVD_TEXT_ARG(report->restricted_to));
+        EVD_SAY(out, "The analysis was restricted to “" EVD_TEXT_FMT "”.", EVD_TEXT_ARG(report->restricted_to));
     write_restriction(report, out);
     evd_meta_add_if(report->omits_by_choice,
                     "Studies that we excluded from an analysis are listed with the reasons under its forest plot.",
                     out);
-    write_preparation(report, NULL, out);
+    write_preparation(report, out);
     write_zero_cells(report, &survey, false, out);
-    write_heterogeneity(report->result, &survey, false, NULL, out);
+    write_heterogeneity(report->result, &survey, false, out);
     if (has_prediction(report->result, &survey))
-        evd_buffer_print(out, " We calculated a 95%% prediction interval%s%s.",
-                         report->result->settings.predicts_by_t ? ", " : "",
-                         !report->result->settings.predicts_by_t ? ""
-                         : predicts_from_rows(report->result)    ? BY_T " estimates"
-                                                                 : prediction_by_t(report->result));
+        EVD_SAY(out, "We calculated a 95%% prediction interval%s%s.",
+                report->result->settings.predicts_by_t ? ", " : "",
+                !report->result->settings.predicts_by_t ? ""
+                : predicts_from_rows(report->result)    ? BY_T " estimates"
+                                                        : prediction_by_t(report->result));
     write_subgroups(report, &survey, out);
     if (report->result->regression != NULL) evd_meta_add_regression_method(report, out);
     write_sensitivity(report->result, &survey, out);
     write_reporting_bias(report, out);
-    add_asymmetry_cautions(report->result, false, out);
-    evd_meta_write_cautions(report, out);
+    evd_meta_add_cautions(report, out);
+}
+
+void evd_meta_write_methods(const struct evd_meta_report *report, struct evd_buffer *out) {
+    struct evd_sentences methods = {.arena = out->arena};
+    add_methods(report, &methods);
+    evd_buffer_add_text(out, evd_sentences_text(methods));
 }

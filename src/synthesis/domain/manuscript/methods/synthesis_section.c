@@ -16,13 +16,11 @@ static void add_further_methods(struct evd_written_analyses analyses, struct evd
     evd_further_write_counts(analyses, builder);
     if (!evd_topics_have_synthesis(analyses, group, builder)) {
         evd_builder_print(builder, "%s. ", group == EVD_DIFFERING_ANALYSES ? ", with the same methods" : "");
-        evd_further_write_factors(analyses, builder);
         return;
     }
     evd_builder_print(builder, " (see ");
     evd_builder_refer(builder, "synthesis-further");
     evd_builder_print(builder, "). ");
-    evd_further_write_factors(analyses, builder);
     evd_prose_section(builder, 3, "synthesis-further", "Methods of the further analyses");
     evd_builder_begin_supplement(builder);
     if (group == EVD_DIFFERING_ANALYSES)

@@ -1,22 +1,10 @@
 #include "evidenced/synthesis/domain/manuscript/methods/topics.h"
 
-#include "evidenced/synthesis/domain/manuscript/works.h"
-
 #include <string.h>
 
-/* The next sentence, without its full stop. No topic holds a user's text. */
-static struct evd_text take_sentence(struct evd_text *rest) {
-    size_t end = 0;
-    while (end + 1 < rest->size_bytes && !(rest->bytes[end] == '.' && rest->bytes[end + 1] == ' '))
-        end++;
-    const struct evd_text sentence = {rest->bytes, end};
-    *rest = evd_text_trim((struct evd_text){rest->bytes + end + 1, rest->size_bytes - end - 1});
-    return sentence;
-}
-
-static bool has_sentence(struct evd_text text, struct evd_text sentence) {
-    while (text.size_bytes > 0)
-        if (evd_text_equal(take_sentence(&text), sentence)) return true;
+static bool has_sentence(struct evd_sentences sentences, struct evd_sentence sentence) {
+    for (size_t i = 0; i < sentences.count; i++)
+        if (evd_text_equal(sentences.items[i].text, sentence.text)) return true;
     return false;
 }
 
@@ -34,19 +22,19 @@ static bool is_moot(struct evd_written_analyses analyses, size_t at, enum evd_me
 /* Does a sentence of the topic claim nothing about the analysis? One on subgroups does not if it has none. */
 static bool is_unconcerned(const struct evd_written_analysis *analysis, enum evd_meta_topic topic) {
     if (topic == EVD_META_ASYMMETRY_TEST || topic == EVD_META_SMALL_STUDIES)
-        return analysis->topics[EVD_META_FUNNEL].size_bytes == 0;
+        return analysis->topics[EVD_META_FUNNEL].count == 0;
     if (topic == EVD_META_SPARSE_DATA) return !analysis->has_counts;
     const bool is_conditional = topic == EVD_META_MODEL || topic == EVD_META_INTERVAL ||
                                 topic == EVD_META_HETEROGENEITY || topic == EVD_META_GROUPING ||
                                 topic == EVD_META_SENSITIVITY;
-    return is_conditional && analysis->topics[topic].size_bytes == 0;
+    return is_conditional && analysis->topics[topic].count == 0;
 }
 
 /* These sentences state their conditions, so they also hold for an analysis whose data did not meet them. */
 static bool follows_same_rule(const struct evd_written_analysis *analysis, const struct evd_written_analysis *other,
                               enum evd_meta_topic topic) {
     if (topic == EVD_META_PREDICTION)
-        return analysis->topics[topic].size_bytes == 0 && analysis->predicts_by_t == other->predicts_by_t;
+        return analysis->topics[topic].count == 0 && analysis->predicts_by_t == other->predicts_by_t;
     return topic == EVD_META_SPARSE_DATA && evd_text_equal(analysis->method, other->method);
 }
 
@@ -57,7 +45,7 @@ static bool is_concerned(struct evd_written_analyses analyses, size_t at, enum e
 
 /* Fills the set with the analyses of the group for which the sentence is true. Returns whether that is all. */
 static bool set_sentence(struct evd_analysis_subset *set, struct evd_written_analyses analyses,
-                         enum evd_meta_topic topic, struct evd_text sentence, enum evd_analysis_group group) {
+                         enum evd_meta_topic topic, struct evd_sentence sentence, enum evd_analysis_group group) {
     set->count = 0;
     for (size_t at = 0; at < analyses.count; at++)
         evd_analysis_subset_put(set, at,
@@ -81,9 +69,8 @@ static const char *verb_of(enum evd_meta_topic topic) {
 
 /* A sentence, and the analyses for which it is true. */
 struct statement {
-    const struct evd_written_analysis *first; /* has its text */
     enum evd_meta_topic topic;
-    struct evd_text sentence;
+    struct evd_sentence sentence;
     struct evd_analysis_subset set;
     bool is_general, is_written;
     struct statement *next;
@@ -101,8 +88,8 @@ static struct statement **collect(struct evd_written_analyses analyses, enum evd
     struct evd_analysis_subset set = evd_analysis_subset_new(analyses, builder),
                                of_main = evd_analysis_subset_new(analyses, builder);
     for (size_t i = 0; i < analyses.count; i++)
-        for (struct evd_text rest = analyses.items[i].topics[topic]; rest.size_bytes > 0;) {
-            const struct evd_text sentence = take_sentence(&rest);
+        for (size_t at = 0; at < analyses.items[i].topics[topic].count; at++) {
+            const struct evd_sentence sentence = analyses.items[i].topics[topic].items[at];
             const bool is_general = set_sentence(&set, analyses, topic, sentence, group);
             if (!set.has[i] || !evd_analysis_subset_starts_at(set, i)) continue;
             const bool is_shared = is_general || verb_of(topic) != NULL;
@@ -110,20 +97,11 @@ static struct statement **collect(struct evd_written_analyses analyses, enum evd
                 set_sentence(&of_main, analyses, topic, sentence, EVD_MAIN_ANALYSES))
                 continue;
             end = append(end,
-                         (struct statement){.first = &analyses.items[i],
-                                            .topic = topic,
-                                            .sentence = sentence,
-                                            .set = set,
-                                            .is_general = is_general},
+                         (struct statement){.topic = topic, .sentence = sentence, .set = set, .is_general = is_general},
                          builder);
             set = evd_analysis_subset_new(analyses, builder);
         }
     return end;
-}
-
-static void add_text(const struct statement *statement, struct evd_builder *builder) {
-    evd_work_marks_write(statement->first->cited[statement->topic], statement->first->topics[statement->topic],
-                         statement->sentence, builder);
 }
 
 static void add_statement(struct statement *statement, bool names_analyses, struct evd_builder *builder) {
@@ -133,7 +111,7 @@ static void add_statement(struct statement *statement, bool names_analyses, stru
         evd_builder_print(builder, "In %s, we %s ", evd_analysis_subset_text(statement->set, builder), verb_of(topic));
     else if (verb_of(topic) != NULL)
         evd_builder_print(builder, "We %s ", verb_of(topic));
-    add_text(statement, builder);
+    evd_sentence_write(statement->sentence, builder);
     if (verb_of(topic) == NULL && has_scope) evd_analysis_subset_write_unless_all(statement->set, builder);
     evd_builder_print(builder, ". ");
     statement->is_written = true;
@@ -155,7 +133,7 @@ void evd_topic_write_alternatives(struct evd_written_analyses analyses, enum evd
     evd_builder_print(builder, "%s ", lead);
     for (const struct statement *each = list; each != NULL; each = each->next) {
         if (each != list) evd_builder_print(builder, "%s", each->next == NULL ? " or " : ", ");
-        add_text(each, builder);
+        evd_sentence_write(each->sentence, builder);
         if (!each->is_general) evd_analysis_subset_write_unless_all(each->set, builder);
     }
     evd_builder_print(builder, ". ");
@@ -169,13 +147,13 @@ static void add_rule(struct statement *first, struct evd_builder *builder) {
     for (const struct statement *each = first; each != NULL && each->topic == topic; each = each->next)
         if (each->set.count > usual->set.count) usual = each;
     evd_builder_print(builder, "We %s ", verb_of(topic));
-    add_text(usual, builder);
+    evd_sentence_write(usual->sentence, builder);
     for (struct statement *each = first; each != NULL && each->topic == topic; each = each->next) {
         each->is_written = true;
         if (each == usual) continue;
         evd_builder_print(builder, "%s %s, where we used ", named++ == 0 ? ", except in" : "; and in",
                           evd_analysis_subset_text(each->set, builder));
-        add_text(each, builder);
+        evd_sentence_write(each->sentence, builder);
     }
     evd_builder_print(builder, ". ");
 }
@@ -245,8 +223,8 @@ bool evd_topics_have_method_of_main_only(struct evd_written_analyses analyses, s
     struct evd_analysis_subset set = evd_analysis_subset_new(analyses, builder);
     for (enum evd_meta_topic topic = 0; topic <= EVD_META_SENSITIVITY; topic++)
         for (size_t i = 0; (topic < EVD_META_PREDICTION || topic > EVD_META_GROUPING) && i < analyses.count; i++)
-            for (struct evd_text rest = analyses.items[i].topics[topic]; rest.size_bytes > 0;) {
-                const struct evd_text sentence = take_sentence(&rest);
+            for (size_t at = 0; at < analyses.items[i].topics[topic].count; at++) {
+                const struct evd_sentence sentence = analyses.items[i].topics[topic].items[at];
                 if (!set_sentence(&set, analyses, topic, sentence, EVD_MAIN_ANALYSES)) continue;
                 (void)set_sentence(&set, analyses, topic, sentence, EVD_FURTHER_ANALYSES);
                 if (set.count == 0) return true;

@@ -1,7 +1,5 @@
 #include "evidenced/synthesis/domain/manuscript/works.h"
 
-#include "evidenced/records/list.h"
-
 #include <assert.h>
 #include <string.h>
 
@@ -85,26 +83,7 @@ static bool is_cited(enum evd_work work, const struct evd_builder *builder) {
     return false;
 }
 
-void evd_work_marks_add(struct evd_work_marks *marks, uint64_t cited, const struct evd_buffer *text) {
-    if (marks == NULL || cited == 0) return;
-    assert(text->size_bytes > 0);
-    const bool has_stop = evd_buffer_text(text).bytes[text->size_bytes - 1] == '.';
-    const struct evd_work_mark mark = {.at_bytes = text->size_bytes - has_stop, .works = cited};
-    EVD_LIST_PUT(text->arena, *marks, NULL, &mark);
-}
-
-void evd_work_marks_write(struct evd_work_marks marks, struct evd_text text, struct evd_text part,
-                          struct evd_builder *builder) {
-    size_t from = (size_t)(part.bytes - text.bytes);
-    const size_t end = from + part.size_bytes;
-    assert(part.bytes >= text.bytes && end <= text.size_bytes);
-    for (size_t i = 0; i < marks.count; i++) {
-        const struct evd_work_mark *mark = &marks.items[i];
-        if (mark->at_bytes < from || mark->at_bytes > end) continue;
-        evd_builder_text(builder, (struct evd_text){text.bytes + from, mark->at_bytes - from});
-        from = mark->at_bytes;
-        for (enum evd_work work = 0; work < EVD_WORKS; work++)
-            if ((mark->works >> work & 1) != 0 && !is_cited(work, builder)) evd_work_cite(work, builder);
-    }
-    evd_builder_text(builder, (struct evd_text){text.bytes + from, end - from});
+void evd_works_cite_new(uint64_t cited, struct evd_builder *builder) {
+    for (enum evd_work work = 0; work < EVD_WORKS; work++)
+        if ((cited >> work & 1) != 0 && !is_cited(work, builder)) evd_work_cite(work, builder);
 }

@@ -73,7 +73,7 @@ void evd_analysis_write_estimate(const struct evd_written_analysis *analysis, st
         evd_prose_sentence(builder, text);
         return;
     }
-    const bool has_brackets = text.bytes[text.size_bytes - 2] == ')';
+    const bool has_brackets = analysis->ends_with_interval;
     text.size_bytes -= has_brackets ? 2 : 1;
     evd_builder_print(builder, EVD_TEXT_FMT "%s", EVD_TEXT_ARG(text), has_brackets ? "; " : " (");
     evd_builder_refer(builder, evd_builder_id(builder, "forest", plotted_for(analysis)->id));
@@ -98,11 +98,6 @@ static void add_unexplained_exclusions(const struct evd_written_analysis *analys
                        analysis->unexplained_count == 1 ? "reason" : "reasons");
 }
 
-void evd_analysis_write_exclusions(const struct evd_written_analysis *analysis, struct evd_builder *builder) {
-    add_exclusions(analysis, builder);
-    add_unexplained_exclusions(analysis, builder);
-}
-
 static void add_own_total(const struct evd_written_analyses *analyses, const struct evd_written_analysis *analysis,
                           struct evd_builder *builder) {
     const bool is_main = analysis->role == EVD_ANALYSIS_MAIN;
@@ -112,7 +107,8 @@ static void add_own_total(const struct evd_written_analyses *analyses, const str
     if (is_main && !evd_grade_concludes(&analyses->certainty, analysis->id))
         evd_prose_sentence(builder, analysis->direction);
     evd_prose_sentence(builder, analysis->spread);
-    evd_analysis_write_exclusions(analysis, builder);
+    add_exclusions(analysis, builder);
+    add_unexplained_exclusions(analysis, builder);
     evd_prose_sentence(builder, analysis->results);
     if (analyses->retractions != NULL)
         evd_retractions_write_analysed(analyses->retractions, analysis->row_studies, analysis->without_retracted,
@@ -134,10 +130,23 @@ static void add_repeated_total(const struct evd_written_analysis *analysis, stru
 static void add_subgroups(const struct evd_written_analysis *analysis, struct evd_builder *builder) {
     evd_prose_sentence(builder, analysis->limitation);
     if (analysis->subgroups.rows.count == 0) return;
-    if (analysis->subgroups.test.size_bytes > 0)
-        evd_builder_print(builder, EVD_TEXT_FMT " (", EVD_TEXT_ARG(analysis->subgroups.test));
     evd_builder_refer(builder, evd_subgroup_table_id(analysis, builder));
-    evd_builder_print(builder, analysis->subgroups.test.size_bytes > 0 ? "). " : " gives the results by subgroup. ");
+    evd_builder_print(builder, " gives the results by subgroup. ");
+}
+
+/* That of a further analysis is in the table of its role. */
+static void add_regression(const struct evd_written_analysis *analysis, struct evd_builder *builder) {
+    if (analysis->role != EVD_ANALYSIS_MAIN || analysis->regression.size_bytes == 0) return;
+    const char *id = evd_builder_id(builder, "regression", analysis->id);
+    evd_builder_refer(builder, id);
+    evd_builder_print(builder, " gives the meta-regression. ");
+    evd_builder_table(builder, id);
+    evd_builder_print(builder, "Meta-regression of analysis %s", analysis->number.bytes);
+    evd_builder_headings(builder, (const char *const[]){"Analysis", "Result", NULL});
+    evd_analysis_begin_row(analysis, true, builder);
+    evd_builder_cell(builder);
+    evd_builder_text(builder, analysis->regression);
+    evd_builder_paragraph(builder);
 }
 
 void evd_analysis_write_section(const struct evd_written_analyses *analyses, size_t at, struct evd_builder *builder) {
@@ -151,18 +160,15 @@ void evd_analysis_write_section(const struct evd_written_analyses *analyses, siz
     else
         add_own_total(analyses, analysis, builder);
     add_subgroups(analysis, builder);
-    evd_grade_write_certainty(&analyses->certainty, analysis->id, analysis->title, analysis->sides, builder);
+    evd_grade_write_certainty(&analyses->certainty, analysis->id, analysis->title, builder);
     evd_not_pooled_write_reference(analysis->not_pooled, builder);
     if (analysis->open_findings > 0)
         evd_builder_gap_at(builder, EVD_PLACE_ANALYSES, analysis->id,
                            "The checks have %s on this analysis, so its result may change.",
                            evd_prose_count(builder, analysis->open_findings, "open problem", "open problems"));
-    if (analysis->role != EVD_ANALYSIS_SUBGROUP)
-        evd_prose_lines(builder, analysis->regression); /* else the paper has it */
+    add_regression(analysis, builder);
     evd_subgroup_table_write_own(*analyses, at, builder);
     evd_builder_begin_supplement(builder);
-    if (!analysis->repeats_total) evd_prose_sentence(builder, analysis->details);
-    evd_prose_lines(builder, analysis->regression_details);
     add_leave_one_out(analysis, builder);
     add_row_numbers(analysis, builder);
     if (analysis->role == EVD_ANALYSIS_MAIN) evd_builder_end_supplement(builder);

@@ -6,11 +6,8 @@
 #include "evidenced/synthesis/domain/manuscript/meta_size.h"
 #include "evidenced/synthesis/domain/manuscript/meta_text.h"
 #include "evidenced/synthesis/domain/wording/counts.h"
-#include "evidenced/synthesis/domain/wording/judgements.h"
-#include "evidenced/synthesis/domain/wording/lists.h"
 #include "evidenced/synthesis/domain/wording/names.h"
 
-#include <assert.h>
 #include <math.h>
 #include <string.h>
 
@@ -88,12 +85,12 @@ static void add_left_out(const struct writing *writing) {
                        : rows->row_count == 1                    ? "result"
                                                                  : "results";
     if (rows->row_count == 1)
-        evd_buffer_print(writing->out, " One other %s", found.are_whole_studies ? "study" : noun);
+        evd_buffer_print(writing->out, "One other %s", found.are_whole_studies ? "study" : noun);
     else
-        evd_buffer_print(writing->out, " Another %zu %s", rows->row_count, found.are_whole_studies ? "studies" : noun);
+        evd_buffer_print(writing->out, "Another %zu %s", rows->row_count, found.are_whole_studies ? "studies" : noun);
     /* Rows of one study may be of the same people, as under a best-case and a worst-case scenario. */
     const double people = rows->row_count > rows->study_count ? 0 : rows->participants;
-    evd_buffer_print(writing->out, "%s %s.", with_participants(writing, people, !found.are_whole_studies),
+    evd_buffer_print(writing->out, "%s %s. ", with_participants(writing, people, !found.are_whole_studies),
                      found.are_eventless ? "had no events and therefore gave no estimate" : "gave no estimate");
 }
 
@@ -178,12 +175,11 @@ void evd_result_write_direction(const struct evd_meta_report *report, struct evd
         strcmp(value_of(&writing, fit->shown.upper), none) == 0)
         return;
     const struct evd_conclusion conclusion = evd_meta_conclusion(report, out->arena);
-    const struct evd_text sentence =
-        evd_conclusion_without_sides(evd_comparison_name(report->intervention, report->comparator, out->arena),
-                                     evd_conclusion_sentence(&conclusion, NULL, out->arena), out->arena);
-    const struct evd_text shortened =
-        evd_conclusion_under(evd_text_from(evd_meta_title(report, out->arena)), sentence, out->arena);
-    evd_buffer_add_text(out, evd_conclusion_in_paragraph(conclusion.subject.time, shortened, out->arena));
+    const struct evd_conclusion_heading heading = {.outcome = evd_text_from(evd_meta_title(report, out->arena)),
+                                                   .has_sides = true};
+    /* Only a rating asks for the phrase. */
+    if (!evd_conclusion_lacks_outcome(&conclusion, out->arena))
+        evd_buffer_add_text(out, evd_conclusion_sentence(&conclusion, NULL, heading, out->arena));
 }
 
 void evd_result_write_spread(const struct evd_meta_report *report, struct evd_buffer *out) {
@@ -198,45 +194,15 @@ void evd_result_write_spread(const struct evd_meta_report *report, struct evd_bu
     evd_buffer_print(out, ".");
 }
 
-/* Remarks. */
-
-static void add_leave_one_out(const struct writing *writing) {
-    const struct evd_meta_result *result = writing->report->result;
-    const struct evd_meta_range range = evd_meta_range_without_each(result, result->subgroup_count);
-    if (result->is_within_subgroups || range.least > range.most) return;
-    const char *from = value_of(writing, range.least), *to = value_of(writing, range.most);
-    evd_buffer_print(writing->out, " With one %s left out at a time, the estimate ", evd_meta_left_out_unit(result));
-    if (strcmp(from, to) == 0)
-        evd_buffer_print(writing->out, "was always %s", from);
-    else
-        evd_buffer_print(writing->out, "ranged from %s to %s", from, to);
-    if (range.change_count > 0)
-        evd_buffer_print(writing->out, ", and it %s statistically significant in %zu of the %zu cases",
-                         evd_meta_fit_includes_no_effect(&result->overall, writing->format.measure) ? "became"
-                                                                                                    : "was no longer",
-                         range.change_count, range.count);
-    evd_buffer_print(writing->out, ".");
-}
-
-static void add_other_scores(const struct writing *writing) {
-    const size_t count = writing->report->other_score_count;
-    if (count == 0 || writing->report->result->row_count == 0) return;
-    evd_buffer_print(writing->out, " This analysis leaves out %zu %s with %s.", count, count == 1 ? "study" : "studies",
-                     evd_meta_has_mark(writing->report, EVD_META_MARK_CHANGE)
-                         ? "final scores but no usable changes from baseline"
-                         : "changes from baseline but no usable final scores");
-}
-
 void evd_result_write_remarks(const struct evd_meta_report *report, struct evd_buffer *out) {
     const struct writing writing = writing_of(report, out);
     const struct evd_meta_result *result = report->result;
+    struct evd_sentences remarks = {.arena = out->arena};
     if (result->overall.left_out.row_count > 0 && result->overall.row_count > 0) add_left_out(&writing);
-    add_other_scores(&writing);
-    evd_meta_add_participant_subgroups(report, out);
-    /* Leaving out one of two results would only recite the plot. */
-    if (result->overall.row_count > 2) add_leave_one_out(&writing);
-    evd_correlated_add_other_results(result, out);
-    evd_meta_add_total_cautions(report, out);
+    evd_meta_add_participant_subgroups(report, &remarks);
+    evd_correlated_add_other_results(result, &remarks);
+    evd_meta_add_total_cautions(report, &remarks);
+    evd_buffer_add_text(out, evd_sentences_text(remarks));
 }
 
 void evd_result_write_limitation(const struct evd_meta_report *report, struct evd_buffer *out) {
@@ -248,73 +214,4 @@ void evd_result_write_limitation(const struct evd_meta_report *report, struct ev
         evd_buffer_print(out, "The results are limited to %s: %s.",
                          result->subgroup_count > 1 ? "these subgroups" : "one subgroup",
                          evd_meta_name(evd_name_without_stop(name), "", out->arena));
-}
-
-/* Details. */
-
-static void add_heterogeneity_test(const struct writing *writing, const struct evd_meta_fit *fit) {
-    struct evd_arena *arena = writing->out->arena;
-    if (fit->heterogeneity.df == 0) return;
-    evd_buffer_print(writing->out, "The test for heterogeneity gave %s", evd_meta_test("Q", fit->heterogeneity, arena));
-    if (fit->has_levels)
-        evd_buffer_print(writing->out, " (%s)",
-                         evd_meta_levels(fit->tau2_between_studies, fit->tau2_within_studies, arena));
-    else if (fit->has_tau2)
-        evd_buffer_print(writing->out, " (τ² = %s)", evd_meta_significant(fit->tau2, arena));
-    evd_buffer_print(writing->out, ".");
-}
-
-static void add_shared_risk(const struct writing *writing, enum evd_judgement risk, size_t count) {
-    const char *results = count == 1   ? "the only result"
-                          : count == 2 ? "both results"
-                                       : EVD_META_PRINT(writing->out->arena, "all %zu results", count);
-    const struct evd_meta_result *result = writing->report->result;
-    evd_buffer_print(writing->out, " The risk of bias was %s for %s%s.", evd_judgement_in_sentence(risk), results,
-                     count < result->row_count            ? " with an estimate"
-                     : count != result->overall.row_count ? " in the plot"
-                                                          : "");
-}
-
-/* Of the results with an estimate, so that the counts add up to those of the total. */
-static void add_risks(const struct writing *writing, const struct evd_analysis_result *view) {
-    const struct evd_meta_result *result = writing->report->result;
-    size_t counts[EVD_JUDGEMENTS] = {0}, kinds = 0, total = 0;
-    assert(view->rows.count == result->row_count);
-    for (size_t i = 0; i < result->row_count; i++) {
-        if (result->row_results[i].effect.estimability != EVD_META_ESTIMABLE) continue;
-        enum evd_judgement risk = EVD_JUDGEMENT_NONE;
-        for (enum evd_judgement each = EVD_JUDGEMENT_LOW; (int)each < EVD_JUDGEMENTS; each++)
-            if (evd_text_equal(view->rows.items[i].risk, evd_text_from(evd_judgement_name(each)))) risk = each;
-        kinds += counts[risk]++ == 0 && risk != EVD_JUDGEMENT_NONE;
-        total++;
-    }
-    if (kinds == 0) return;
-    for (enum evd_judgement each = EVD_JUDGEMENT_LOW; (int)each < EVD_JUDGEMENTS; each++) {
-        if (counts[each] < total) continue;
-        add_shared_risk(writing, each, total);
-        return;
-    }
-    if (total != result->overall.row_count)
-        evd_buffer_print(writing->out, " Among the %zu estimates in the plot, the risk of bias was ", total);
-    else if (result->overall.left_out.row_count > 0)
-        evd_buffer_print(writing->out, " Among the results with an estimate, the risk of bias was ");
-    else
-        evd_buffer_print(writing->out, " The risk of bias was ");
-    for (size_t each = EVD_JUDGEMENT_LOW, at = 0; each < EVD_JUDGEMENTS; each++) {
-        if (counts[each] == 0) continue;
-        evd_buffer_print(writing->out, "%s%s for %zu", evd_list_separator(at, kinds),
-                         evd_judgement_in_sentence((enum evd_judgement)each), counts[each]);
-        if (at++ == 0) evd_buffer_print(writing->out, " result%s", counts[each] == 1 ? "" : "s");
-    }
-    /* Their judgements are incomplete, or are of a checklist without an overall rating. */
-    if (counts[EVD_JUDGEMENT_NONE] > 0)
-        evd_buffer_print(writing->out, ", and was not determined for %zu", counts[EVD_JUDGEMENT_NONE]);
-    evd_buffer_print(writing->out, ".");
-}
-
-void evd_result_write_details(const struct evd_meta_report *report, const struct evd_analysis_result *view,
-                              struct evd_buffer *out) {
-    const struct writing writing = writing_of(report, out);
-    if (report->result->overall.status == EVD_META_FITTED) add_heterogeneity_test(&writing, &report->result->overall);
-    add_risks(&writing, view);
 }

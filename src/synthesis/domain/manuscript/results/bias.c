@@ -1,11 +1,6 @@
 /* The results of the appraisal, and the appendix with each judgement. */
 #include "evidenced/synthesis/domain/manuscript/prose.h"
 #include "evidenced/synthesis/domain/manuscript/results/studies.h"
-#include "evidenced/synthesis/domain/wording/counts.h"
-#include "evidenced/synthesis/domain/wording/judgements.h"
-#include "evidenced/synthesis/domain/wording/lists.h"
-
-#include <stdlib.h>
 
 /* With more than MOST_NAMED_COLUMNS, a table has codes for its items, and goes on in another after TABLE_ITEMS. */
 enum { MOST_PORTRAIT_COLUMNS = 4, MOST_NAMED_COLUMNS = 11, TABLE_ITEMS = 11 };
@@ -64,114 +59,18 @@ static struct evd_counted_unit unit_of(const struct evd_bias_tool *tool, struct 
         .many = tool->within == NULL ? "studies" : evd_text_print(evd_builder_arena(builder), "%ss", subject).bytes};
 }
 
-/* NULL if the team has a name of its own for the rating. */
-static const char *standard_words(struct evd_text rating) {
-    for (enum evd_judgement each = EVD_JUDGEMENT_LOW; (int)each < EVD_JUDGEMENTS; each++)
-        if (evd_text_equal_ignoring_case(rating, evd_text_from(evd_judgement_name(each))))
-            return evd_judgement_in_sentence(each);
-    return NULL;
-}
-
-static void add_standard_ratings(const struct evd_share *shares, size_t count, struct evd_builder *builder) {
-    size_t used = 0;
-    for (size_t i = 0; i < count; i++)
-        used += shares[i].n > 0;
-    if (used == 0) return;
-    evd_builder_print(builder, "The overall risk of bias was ");
-    for (size_t i = 0, named = 0; i < count; i++) {
-        if (shares[i].n == 0) continue;
-        evd_builder_print(builder, "%s%s for %s", evd_list_separator(named, used), shares[i].words,
-                          named == 0 ? evd_prose_n(builder, shares[i].n)
-                                     : evd_count_digits((size_t)shares[i].n, evd_builder_arena(builder)));
-        named++;
-    }
-    evd_builder_print(builder, ". ");
-}
-
-static void add_overall(const struct evd_bias_figure *figure, struct evd_builder *builder) {
-    struct evd_arena *arena = evd_builder_arena(builder);
-    const struct evd_bias_tally tally = evd_bias_tally_overall(figure->tool, figure->rows, figure->count, arena);
-    struct evd_share *shares = EVD_NEW_ARRAY(arena, struct evd_share, tally.count);
-    bool are_standard = evd_bias_aspect(figure->tool) == EVD_RATES_BIAS;
-    for (size_t i = 0; i < tally.count; i++)
-        are_standard &= tally.items[i].count == 0 || standard_words(tally.items[i].name) != NULL;
-    for (size_t i = 0; i < tally.count; i++)
-        shares[i] = (struct evd_share){.words = are_standard ? standard_words(tally.items[i].name)
-                                                             : evd_text_copy(arena, tally.items[i].name).bytes,
-                                       .n = (int64_t)tally.items[i].count};
-    *evd_builder_unit(builder) = unit_of(figure->tool, builder);
-    if (are_standard) {
-        add_standard_ratings(shares, tally.count, builder);
-        return;
-    }
-    evd_builder_print(builder, "%s gave these overall ratings:", figure->tool->has_cut_offs ? "The cut-offs" : "We");
-    evd_prose_listed_shares(builder, shares, tally.count);
-}
-
-static bool is_high_or_worse(enum evd_judgement judgement) {
-    return judgement == EVD_JUDGEMENT_HIGH || judgement == EVD_JUDGEMENT_SERIOUS || judgement == EVD_JUDGEMENT_CRITICAL;
-}
-
-/* "It was high in at least one domain for 14 studies." */
-static void add_high_risks(const struct evd_bias_figure *figure, struct evd_builder *builder) {
-    int64_t row_count = 0;
-    bool has_high = false, has_worse = false;
-    for (size_t i = 0; i < figure->count; i++) {
-        bool has_any = false;
-        for (size_t at = 0; at < evd_bias_item_count(figure->tool); at++) {
-            const enum evd_judgement judgement = figure->rows[i].judgements[at];
-            if (is_high_or_worse(judgement))
-                *(judgement == EVD_JUDGEMENT_HIGH ? &has_high : &has_worse) = has_any = true;
-        }
-        row_count += has_any;
-    }
-    if (row_count == 0) return;
-    const struct evd_counted_unit unit = unit_of(figure->tool, builder);
-    evd_builder_print(builder, "It was %s%s in at least one domain for %s. ", has_high ? "high" : "serious",
-                      has_worse ? " or worse" : "", evd_prose_count(builder, row_count, unit.one, unit.many));
-}
-
-static int compare_points(const void *left, const void *right) {
-    const int64_t a = *(const int64_t *)left, b = *(const int64_t *)right;
-    return (a > b) - (a < b);
-}
-
-static void add_points(const struct evd_bias_figure *figure, struct evd_builder *builder, struct evd_arena *scratch) {
-    const size_t count = figure->count;
-    int64_t *points = EVD_NEW_ARRAY(scratch, int64_t, count), most = 0;
-    bool has_same_most = true;
-    for (size_t i = 0; i < count; i++) {
-        points[i] = figure->rows[i].points;
-        has_same_most &= figure->rows[i].most_points == figure->rows[0].most_points;
-        if (figure->rows[i].most_points > most) most = figure->rows[i].most_points;
-    }
-    qsort(points, count, sizeof *points, compare_points);
-    const long long twice_median = points[(count - 1) / 2] + points[count / 2];
-    if (points[0] == points[count - 1])
-        evd_builder_print(builder, "%s scored %lld", count == 1 ? "It" : "Each", (long long)points[0]);
-    else
-        evd_builder_print(builder, "The scores ranged from %lld to %lld (median %lld%s)", (long long)points[0],
-                          (long long)points[count - 1], twice_median / 2, twice_median % 2 == 1 ? ".5" : "");
-    evd_builder_print(builder, " out of %s%s. ", has_same_most ? "" : "at most ",
-                      evd_prose_count(builder, most, "point", "points"));
-}
-
 static void add_summary(const struct appraisal *appraisal, const struct evd_bias_figure *figure,
-                        struct evd_builder *builder, struct evd_arena *scratch) {
+                        struct evd_builder *builder) {
     const struct evd_bias_tool *tool = appraisal->tool;
     const struct evd_counted_unit unit = unit_of(tool, builder);
     evd_builder_print(builder, "The %s was judged for ", evd_bias_topic(tool));
     if (tool->within != NULL)
         evd_builder_print(builder, "%s of ", evd_prose_count(builder, (int64_t)figure->count, unit.one, unit.many));
     evd_builder_print(builder, "%s. ", evd_prose_count(builder, (int64_t)appraisal->study_count, "study", "studies"));
-    if (evd_bias_has_domains(tool)) add_high_risks(figure, builder);
-    if (tool->has_points) add_points(figure, builder, scratch);
-    if (tool->has_overall) add_overall(figure, builder);
     evd_builder_refer(builder, id_of(appraisal, "bias-summary", builder));
-    evd_builder_print(builder, " summarises the %s, and ",
-                      evd_bias_aspect(tool) == EVD_RATES_QUALITY ? "items" : "domains");
+    evd_builder_print(builder, " summarises the judgements, and ");
     evd_builder_refer(builder, id_of(appraisal, "bias-lights", builder));
-    evd_builder_print(builder, " shows each judgement (see also ");
+    evd_builder_print(builder, " shows each (see also ");
     evd_builder_refer(builder, "judgements");
     evd_builder_print(builder, "). ");
     if (appraisal->partial_count > 0)
@@ -187,8 +86,9 @@ static void add_figures(const struct appraisal *appraisal, const struct evd_bias
     evd_builder_paged_figure(builder, id_of(appraisal, "bias-summary", builder), EVD_FIGURE_BIAS_SUMMARY,
                              renderer->bias_summary(figure, scratch))
         ->form = form;
-    evd_builder_print(builder, "%s by %s", topic,
-                      evd_bias_aspect(figure->tool) == EVD_RATES_QUALITY ? "item" : "domain");
+    evd_builder_print(builder, "%s", topic);
+    if (evd_bias_item_count(figure->tool) > 0)
+        evd_builder_print(builder, evd_bias_aspect(figure->tool) == EVD_RATES_QUALITY ? " by item" : " by domain");
     add_tool_name(appraisal, builder);
     evd_builder_print(builder, ", with equal weight for each %s", subject);
     evd_builder_begin_supplement(builder);
@@ -212,8 +112,7 @@ static void add_form(const struct evd_described_form *described, const struct ev
         const struct evd_bias_figure figure = figure_of(&appraisal, scratch);
         if (bias->count > 1)
             evd_builder_strong(builder, EVD_TEXT_FMT ". ", EVD_TEXT_ARG(evd_bias_tool_name(appraisal.tool)));
-        add_summary(&appraisal, &figure, builder, scratch);
-        *evd_builder_unit(builder) = (struct evd_counted_unit){.one = "study", .many = "studies"};
+        add_summary(&appraisal, &figure, builder);
         evd_prose_counted_gap(builder, EVD_PLACE_CHECKS, "Some included studies have no complete, final judgement",
                               unjudged, "Judge them.");
         unjudged = 0; /* said once for the form */

@@ -233,7 +233,7 @@ static struct evd_text with_lead(const struct evd_count_definition *counts, cons
     if (is_crossed)
         lead = evd_text_print(arena, EVD_TEXT_FMT " × " EVD_TEXT_FMT, EVD_TEXT_ARG(lead),
                               EVD_TEXT_ARG(evd_name_without_stop(result->columns->label)));
-    if (evd_text_ends_with(lead, EVD_TEXT("?")) || evd_text_ends_with(lead, EVD_TEXT(":")))
+    if (evd_has_final_mark(lead, "?:"))
         return evd_text_print(arena, EVD_TEXT_FMT " %s", EVD_TEXT_ARG(lead), evd_review_capitalised(claim, arena));
     return evd_text_print(arena, EVD_TEXT_FMT ": %s", EVD_TEXT_ARG(lead), claim);
 }

@@ -67,10 +67,8 @@ static void write_paragraph(struct evd_synthesis_results results, struct evd_bui
             write_total(result, builder);
         }
         last = result;
-        const bool has_brackets = evd_text_ends_with(result->sentence, EVD_TEXT("%)."));
         evd_builder_paragraph(builder);
-        evd_builder_print(builder, "%.*s%s", (int)result->sentence.size_bytes - 1 - has_brackets,
-                          result->sentence.bytes, has_brackets ? "; " : " (");
+        evd_builder_print(builder, "%.*s (", (int)result->sentence.size_bytes - 1, result->sentence.bytes);
         evd_builder_refer(builder, id_of(each, builder));
         evd_builder_print(builder, "). ");
     }

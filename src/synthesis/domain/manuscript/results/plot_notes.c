@@ -60,7 +60,7 @@ const char *evd_meta_mark_note(const struct evd_meta_report *report, enum evd_me
 const char *evd_meta_time_note(const struct evd_meta_report *report, bool shows_title, struct evd_arena *arena) {
     const char *time = evd_meta_pooled_times(report, arena);
     if (time[0] == '\0' || evd_meta_times_differ(report, false)) return "";
-    if (shows_title && strstr(evd_meta_title(report, arena), time) != NULL) return "";
+    if (shows_title && evd_meta_title_states_times(report, arena)) return "";
     return EVD_META_PRINT(arena, "Time point: %s.", time);
 }
 

@@ -6,25 +6,6 @@
 #include "evidenced/synthesis/domain/manuscript/results/small_studies_table.h"
 #include "evidenced/synthesis/domain/wording/lists.h"
 
-/* More are listed without their statistics, which the table has. */
-enum { MOST_STATISTICS = 3 };
-
-static void add_tested(struct evd_analysis_subset tested, struct evd_builder *builder) {
-    if (tested.count > MOST_STATISTICS) {
-        evd_builder_print(builder, " in %s", evd_analysis_subset_text(tested, builder));
-        return;
-    }
-    if (tested.total > 1) evd_builder_print(builder, " in %s", tested.count == 1 ? "analysis" : "analyses");
-    for (size_t i = 0, named = 0; i < tested.total; i++) {
-        if (!tested.has[i]) continue;
-        if (tested.total > 1)
-            evd_builder_print(builder, "%s%s", named == 0 ? " " : evd_list_separator(named, tested.count),
-                              tested.items[i].number.bytes);
-        evd_builder_print(builder, " (" EVD_TEXT_FMT ")", EVD_TEXT_ARG(tested.items[i].small_studies));
-        named++;
-    }
-}
-
 static size_t count_funnels(struct evd_written_analyses analyses) {
     size_t count = 0;
     for (size_t i = 0; i < analyses.count; i++)
@@ -32,47 +13,21 @@ static size_t count_funnels(struct evd_written_analyses analyses) {
     return count;
 }
 
-/* "Figure S1 and Figure S2", or the table that names many. */
-static void refer_to_funnels(struct evd_written_analyses analyses, struct evd_builder *builder) {
-    const size_t count = count_funnels(analyses);
-    if (count > MOST_STATISTICS) evd_builder_refer(builder, "reporting-bias-table");
-    for (size_t i = 0, named = 0; i < analyses.count && count <= MOST_STATISTICS; i++) {
-        if (analyses.items[i].funnel.count == 0) continue;
-        evd_builder_print(builder, "%s", evd_list_separator(named++, count));
-        evd_builder_refer(builder, evd_builder_id(builder, "funnel", analyses.items[i].id));
-    }
-}
-
-/* Without a test, only the authors can read them. */
-static void add_untested(struct evd_written_analyses analyses, struct evd_builder *builder) {
-    const size_t count = count_funnels(analyses);
-    if (count == 0) return;
-    evd_builder_print(builder, "The funnel %s in the supplement (%s", count == 1 ? "plot is" : "plots are",
-                      count > MOST_STATISTICS ? "see " : "");
-    refer_to_funnels(analyses, builder);
-    evd_builder_print(builder, "). ");
-    evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Say whether %s asymmetric. ", count == 1 ? "it looks" : "they look");
-}
-
+/* Without a test, only the authors can read a funnel plot. */
 static void add_asymmetry(struct evd_written_analyses analyses, struct evd_builder *builder) {
-    struct evd_analysis_subset asymmetric = evd_analysis_subset_new(analyses, builder),
-                               others = evd_analysis_subset_new(analyses, builder);
-    for (size_t i = 0; i < analyses.count; i++) {
-        evd_analysis_subset_put(&asymmetric, i, analyses.items[i].is_asymmetric);
-        evd_analysis_subset_put(&others, i, analyses.items[i].is_tested && !analyses.items[i].is_asymmetric);
-    }
-    if (asymmetric.count + others.count == 0) {
-        add_untested(analyses, builder);
-        return;
-    }
-    evd_builder_print(builder, "The regression test %s funnel plot asymmetry at the 5%% level",
-                      asymmetric.count > 0 ? "indicated" : "did not indicate");
-    add_tested(asymmetric.count > 0 ? asymmetric : others, builder);
-    if (asymmetric.count > 0 && others.count > 0)
-        evd_builder_print(builder, ", but not in %s", evd_analysis_subset_text(others, builder));
-    evd_builder_print(builder, "; see ");
-    refer_to_funnels(analyses, builder);
-    evd_builder_print(builder, ". ");
+    const size_t count = count_funnels(analyses);
+    bool has_test = false;
+    for (size_t i = 0; i < analyses.count; i++)
+        has_test |= analyses.items[i].is_tested;
+    if (count == 0) return;
+    evd_builder_refer(builder, "reporting-bias-table");
+    evd_builder_print(builder, " lists the funnel plot%s%s. ", count == 1 ? "" : "s",
+                      !has_test    ? ""
+                      : count == 1 ? " and its test"
+                                   : " and their tests");
+    if (!has_test)
+        evd_builder_gap(builder, EVD_PLACE_AUTHORS, "Say whether %s asymmetric. ",
+                        count == 1 ? "it looks" : "they look");
 }
 
 struct omissions {
@@ -202,10 +157,9 @@ void evd_reporting_bias_write(struct evd_written_analyses analyses, struct evd_b
     add_missing_outcomes(analyses, omissions, builder);
     add_asymmetry(analyses, builder);
     evd_topic_write(analyses, EVD_META_ASYMMETRY_CAUTIONS, EVD_INDEPENDENT_ANALYSES, builder);
-    evd_small_studies_write_summary(analyses, builder);
     evd_builder_begin_supplement(builder);
     /* Otherwise it has nothing that the text does not say. */
-    if (!are_unknown(omissions) || count_funnels(analyses) > MOST_STATISTICS) add_table(analyses, builder);
+    if (!are_unknown(omissions) || count_funnels(analyses) > 0) add_table(analyses, builder);
     evd_small_studies_write_table(analyses, builder);
     for (size_t i = 0; i < analyses.count; i++)
         evd_analysis_write_plot(&analyses.items[i], EVD_FIGURE_FUNNEL, builder);

@@ -3,6 +3,9 @@
 #include "evidenced/synthesis/domain/manuscript/meta_sentences.h"
 #include "evidenced/synthesis/domain/manuscript/meta_text.h"
 
+/* A smaller p indicates asymmetry. */
+static const double ASYMMETRY_LEVEL = 0.05;
+
 bool evd_funnel_has_contours(const struct evd_meta_result *result) {
     return evd_meta_measure_info(result->settings.measure)->no_effect != NULL;
 }
@@ -46,12 +49,11 @@ static const char *trim_fill_sentence(const struct evd_meta_result *result, cons
 
 struct evd_text evd_small_studies_text(const struct evd_meta_result *result, const struct evd_small_studies *tests,
                                        struct evd_arena *arena) {
-    struct evd_buffer out;
-    evd_buffer_init(&out, arena, 256);
-    if (result->settings.asymmetry.has_begg) evd_meta_add(begg_sentence(&tests->begg, arena), &out);
+    struct evd_sentences out = {.arena = arena};
+    if (result->settings.asymmetry.has_begg) EVD_SAY(&out, "%s", begg_sentence(&tests->begg, arena));
     if (result->settings.asymmetry.has_trim_fill)
-        evd_meta_add(trim_fill_sentence(result, &tests->trim_fill, arena), &out);
-    return evd_buffer_text(&out);
+        EVD_SAY(&out, "%s", trim_fill_sentence(result, &tests->trim_fill, arena));
+    return evd_sentences_text(out);
 }
 
 bool evd_asymmetry_test_is_inconclusive(const struct evd_meta_egger *test) {
@@ -59,7 +61,7 @@ bool evd_asymmetry_test_is_inconclusive(const struct evd_meta_egger *test) {
 }
 
 static void add_regression_cautions(const struct evd_meta_result *result, bool explains_asymmetry,
-                                    struct evd_buffer *out) {
+                                    struct evd_sentences *out) {
     const struct evd_meta_measure_info *measure = evd_meta_measure_info(result->settings.measure);
     const struct evd_meta_egger *test = &result->egger;
     evd_meta_add_if(test->lacks_counts,
@@ -74,13 +76,12 @@ static void add_regression_cautions(const struct evd_meta_result *result, bool e
                     out);
 }
 
-static struct evd_text cautions_of(const struct evd_meta_result *result, bool explains_asymmetry, bool explains_test,
-                                   struct evd_arena *arena) {
+static void add_cautions(const struct evd_meta_result *result, bool explains_asymmetry, bool explains_test,
+                         struct evd_sentences *out) {
     const struct evd_asymmetry_methods chosen = result->settings.asymmetry;
-    struct evd_buffer out;
-    evd_buffer_init(&out, arena, 256);
+    struct evd_arena *arena = out->arena;
     evd_meta_add_if(result->overall.study_count < EVD_META_FUNNEL_MIN_STUDIES,
-                    "With fewer than ten studies, a funnel plot can neither show nor rule out missing results.", &out);
+                    "With fewer than ten studies, a funnel plot can neither show nor rule out missing results.", out);
     evd_meta_add_if(
         result->egger.is_corrected && (chosen.has_begg || chosen.has_trim_fill),
         EVD_META_PRINT(arena,
@@ -89,7 +90,7 @@ static struct evd_text cautions_of(const struct evd_meta_result *result, bool ex
                        !chosen.has_begg       ? "trim and fill"
                        : chosen.has_trim_fill ? "Begg's test and trim and fill"
                                               : "Begg's test"),
-        &out);
+        out);
     evd_meta_add_if(explains_asymmetry && evd_meta_measure_allows_glmm(evd_meta_measure_info(result->settings.measure)),
                     EVD_META_PRINT(arena,
                                    "The standard error of a %s depends on its value, so a funnel plot can be "
@@ -97,32 +98,32 @@ static struct evd_text cautions_of(const struct evd_meta_result *result, bool ex
                                    evd_meta_measure_is_proportion(evd_meta_measure_info(result->settings.measure))
                                        ? "proportion"
                                        : "rate"),
-                    &out);
-    if (!chosen.omits_regression) add_regression_cautions(result, explains_test, &out);
+                    out);
+    if (!chosen.omits_regression) add_regression_cautions(result, explains_test, out);
     evd_meta_add_if(result->overall.row_count > result->overall.study_count &&
                         !evd_meta_model_of(&result->settings)->is_correlated &&
                         ((!chosen.omits_regression && explains_test) || chosen.has_begg),
-                    "The tests of asymmetry treat several results from the same study as independent.", &out);
-    return evd_text_trim(evd_buffer_text(&out));
+                    "The tests of asymmetry treat several results from the same study as independent.", out);
 }
 
 struct evd_text evd_small_studies_cautions(const struct evd_meta_result *result, struct evd_arena *arena) {
-    return cautions_of(result, true, true, arena);
+    struct evd_sentences cautions = {.arena = arena};
+    add_cautions(result, true, true, &cautions);
+    return evd_sentences_text(cautions);
 }
 
-struct evd_text evd_small_studies_paper_cautions(const struct evd_meta_result *result, struct evd_arena *arena) {
+void evd_small_studies_add_paper_cautions(const struct evd_meta_result *result, struct evd_sentences *out) {
     const struct evd_asymmetry_methods chosen = result->settings.asymmetry;
     const bool is_only_test = !chosen.omits_regression && !chosen.has_begg && !chosen.has_trim_fill;
-    const bool has_fired = result->egger.df > 0 && result->egger.p < EVD_ASYMMETRY_LEVEL;
-    return cautions_of(result, !is_only_test || result->egger.df == 0 || has_fired, has_fired, arena);
+    const bool has_fired = result->egger.df > 0 && result->egger.p < ASYMMETRY_LEVEL;
+    add_cautions(result, !is_only_test || result->egger.df == 0 || has_fired, has_fired, out);
 }
 
 static bool suits_trim_fill(const struct evd_trim_fill *fit) {
     return fit->status != EVD_TRIM_FILL_NESTED && fit->status != EVD_TRIM_FILL_UNWEIGHTED;
 }
 
-void evd_small_studies_write_methods(const struct evd_meta_report *report, struct evd_work_marks *marks,
-                                     struct evd_buffer *out) {
+void evd_small_studies_write_methods(const struct evd_meta_report *report, struct evd_sentences *out) {
     const struct evd_meta_result *result = report->result;
     const struct evd_small_studies *tests = report->small_studies;
     const struct evd_asymmetry_methods chosen = result->settings.asymmetry;
@@ -135,13 +136,13 @@ void evd_small_studies_write_methods(const struct evd_meta_report *report, struc
     evd_meta_cite_if(chosen.has_begg && tests->begg.is_defined,
                      chosen.omits_regression ? "We tested for asymmetry with Begg's rank correlation test."
                                              : "We also applied Begg's rank correlation test.",
-                     EVD_WORK_BIT(BEGG), marks, out);
+                     EVD_WORK_BIT(BEGG), out);
     evd_meta_cite_if(is_filled,
                      EVD_META_PRINT(out->arena,
                                     "We applied trim and fill with inverse-variance weights and the %s estimator, as a "
                                     "sensitivity analysis only.",
                                     evd_trim_fill_estimator_name(result)),
-                     EVD_WORK_BIT(TRIM_AND_FILL), marks, out);
+                     EVD_WORK_BIT(TRIM_AND_FILL), out);
     evd_meta_add_if(chosen.has_trim_fill && !suits_trim_fill(&tests->trim_fill),
                     tests->trim_fill.status == EVD_TRIM_FILL_NESTED
                         ? "We did not use trim and fill, which does not apply to a model with three levels."
@@ -167,9 +168,7 @@ struct evd_small_studies_cells evd_small_studies_cells_of(const struct evd_meta_
     cells.filled = evd_text_from(fit->status == EVD_TRIM_FILL_DONE ? "None" : obstacles[fit->status]);
     cells.observed = evd_text_from(effect_of(result, result->overall.shown, arena));
     cells.adjusted = EVD_TEXT("–");
-    cells.is_trim_fill_done = fit->status == EVD_TRIM_FILL_DONE;
-    cells.imputes = fit->filled_count > 0;
-    if (!cells.imputes) return cells;
+    if (fit->filled_count == 0) return cells;
     cells.filled = evd_text_print(arena, "%zu on the %s", fit->filled_count, side_of(fit));
     cells.adjusted = evd_text_from(effect_of(result, fit->shown, arena));
     return cells;

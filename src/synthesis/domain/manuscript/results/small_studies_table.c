@@ -28,31 +28,6 @@ static struct columns columns_of(struct evd_written_analyses analyses) {
     return columns;
 }
 
-void evd_small_studies_write_summary(struct evd_written_analyses analyses, struct evd_builder *builder) {
-    const struct columns columns = columns_of(analyses);
-    struct evd_analysis_subset done = evd_analysis_subset_new(analyses, builder),
-                               filled = evd_analysis_subset_new(analyses, builder);
-    for (size_t i = 0; i < analyses.count; i++) {
-        evd_analysis_subset_put(&done, i, analyses.items[i].further_tests.is_trim_fill_done);
-        evd_analysis_subset_put(&filled, i, analyses.items[i].further_tests.imputes);
-    }
-    if (columns.has_begg) {
-        evd_builder_refer(builder, "trim-and-fill-table");
-        evd_builder_print(builder, " gives the results of Begg's test. ");
-    }
-    if (!columns.has_trim_fill) return;
-    const struct evd_analysis_subset named = filled.count > 0 ? filled : done;
-    evd_builder_print(builder, "Trim and fill %s",
-                      done.count == 0     ? "gave no estimate"
-                      : filled.count == 0 ? "imputed no results"
-                                          : "imputed results");
-    if (named.count > 0 && named.total > 1)
-        evd_builder_print(builder, " in %s", evd_analysis_subset_text(named, builder));
-    evd_builder_print(builder, " (");
-    evd_builder_refer(builder, "trim-and-fill-table");
-    evd_builder_print(builder, "). ");
-}
-
 void evd_small_studies_write_table(struct evd_written_analyses analyses, struct evd_builder *builder) {
     const char *headings[] = {"Analysis", "Begg's test", "Main estimate", "Imputed results", "With the imputed results",
                               NULL};

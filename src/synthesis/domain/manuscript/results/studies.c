@@ -281,7 +281,7 @@ static void add_cells(const struct evd_described_form *described, const struct e
 static const char *separator_before(const struct evd_characteristic *answer) {
     const struct evd_text before = answer[-1].text;
     if (before.size_bytes > MOST_RUN_ON_BYTES || answer->text.size_bytes > MOST_RUN_ON_BYTES) return "\n";
-    return evd_text_ends_with(before, EVD_TEXT(".")) ? " " : ". ";
+    return evd_has_final_mark(before, ".") ? " " : ". ";
 }
 
 static void add_lines(const struct evd_described_form *described, const struct evd_described_study *study,

@@ -9,8 +9,6 @@
 
 #include <assert.h>
 
-static const double SIGNIFICANCE_LEVEL = 0.05;
-
 struct cells {
     const struct evd_meta_report *report;
     struct evd_meta_format format;
@@ -38,8 +36,7 @@ static struct evd_text name_of(const struct evd_meta_subgroup *subgroup,
         const struct evd_listed_subgroup *listed = &definition->subgroups.items[i];
         if (!evd_listed_subgroup_has_range(listed) || !evd_text_equal(evd_text_trim(listed->name), subgroup->name))
             continue;
-        const char *range = range_of(listed, arena);
-        if (!evd_title_has_name(name, range)) return evd_text_print(arena, "%s (%s)", name, range);
+        return evd_name_with_range(name, range_of(listed, arena), arena);
     }
     return evd_text_from(name);
 }
@@ -120,7 +117,7 @@ static struct evd_subgroup_row row_of(const struct cells *cells, size_t index) {
             .size = EVD_TEXT(""),
             .estimate = evd_text_from(is_eventless(result, index) ? "No events" : "No estimate")};
     struct evd_subgroup_row row = {.studies = studies_of(cells, fit),
-                                   .is_conclusive = fit->status == EVD_META_FITTED && !fit->is_inconclusive,
+
                                    .size = evd_text_from(evd_meta_fit_size_digits(cells->report, fit, cells->arena)),
                                    .estimate = fit->status == EVD_META_FITTED
                                                    ? interval_of(&cells->format, "", fit->shown)
@@ -148,33 +145,19 @@ static void add_test(const struct evd_meta_report *report, struct evd_subgroup_r
     const struct evd_meta_q_test test = result->subgroup_test;
     if (test.df == 0) return;
     const size_t lone = count_lone_studies(result);
-    const char *reservation = "";
-    subgroups->is_tested = test.robust_df == 0 || evd_robust_df_is_reliable(test.robust_df);
-    subgroups->differ = subgroups->is_tested && test.p < SIGNIFICANCE_LEVEL;
-    if (!subgroups->is_tested) {
+    if (test.robust_df > 0 && !evd_robust_df_is_reliable(test.robust_df))
         subgroups->caution = "This test has fewer than 4 degrees of freedom, so nothing can be concluded from it.";
-        reservation = ", but it has too few degrees of freedom for a conclusion";
-    } else if (lone == 1) {
+    else if (lone == 1)
         subgroups->caution = "This test may mislead, because one subgroup's estimate is from a single study.";
-        if (subgroups->differ) reservation = ", although one subgroup's estimate was from a single study";
-    } else if (lone > 1) {
+    else if (lone > 1)
         subgroups->caution = "This test may mislead, because several subgroups' estimates are from single studies.";
-        if (subgroups->differ) reservation = ", although several subgroups' estimates were from single studies";
-    }
     subgroups->p = evd_text_from(evd_meta_p(test.p, arena));
-    subgroups->test = evd_text_print(arena, "The test for differences between subgroups%s gave %s%s",
-                                     evd_label_in_paper(evd_text_from(evd_meta_grouping(report, arena)), arena).bytes,
-                                     evd_meta_test("Q", test, arena), reservation);
-}
-
-struct evd_text evd_subgroup_factor(const struct evd_meta_report *report, struct evd_arena *arena) {
-    if (report->result->subgroup_count == 0 || evd_meta_grouping(report, arena)[0] == '\0') return EVD_TEXT("");
-    return evd_text_from(evd_meta_name(evd_label_in_paper(report->subgroup_by, arena), "", arena));
 }
 
 static struct evd_text heading_of(const struct evd_meta_report *report, struct evd_arena *arena) {
-    const struct evd_text factor = evd_subgroup_factor(report, arena);
-    return factor.size_bytes == 0 ? factor : evd_text_print(arena, "Subgroups: %s", factor.bytes);
+    if (report->result->subgroup_count == 0 || evd_meta_grouping(report, arena)[0] == '\0') return EVD_TEXT("");
+    return evd_text_print(arena, "Subgroups: %s",
+                          evd_meta_name(evd_label_in_paper(report->subgroup_by, arena), "", arena));
 }
 
 /* "Risk ratio for death", or the axis's title. */
@@ -185,13 +168,9 @@ static struct evd_text measure_of(const struct evd_meta_report *report, struct e
                              : evd_meta_axis_title(report, arena));
 }
 
-/* An import joins the differing cells of a study's rows, as in "Adults; Children". */
 static bool is_joined(const struct evd_meta_result *result, struct evd_text name, struct evd_arena *arena) {
     for (size_t i = 0; i < result->subgroup_count; i++)
-        if (evd_text_starts_with(name,
-                                 evd_text_print(arena, EVD_TEXT_FMT "; ", EVD_TEXT_ARG(result->subgroups[i].name))) ||
-            evd_text_ends_with(name, evd_text_print(arena, "; " EVD_TEXT_FMT, EVD_TEXT_ARG(result->subgroups[i].name))))
-            return true;
+        if (evd_name_joins(name, result->subgroups[i].name, arena)) return true;
     return false;
 }
 

@@ -1,7 +1,6 @@
 #include "evidenced/synthesis/domain/manuscript/results/subgroup_table.h"
 
 #include "evidenced/synthesis/domain/manuscript/analysis_subset.h"
-#include "evidenced/synthesis/domain/manuscript/prose.h"
 
 #define FURTHER_TABLE "subgroup-analyses-table"
 #define REST_TABLE    "subgroups-table"
@@ -130,38 +129,12 @@ void evd_subgroup_table_write_own(struct evd_written_analyses analyses, size_t a
         builder);
 }
 
-static void add_tests(struct evd_written_analyses analyses, struct evd_analysis_subset tabled,
-                      struct evd_builder *builder) {
-    struct evd_analysis_subset differing = evd_analysis_subset_new(analyses, builder),
-                               others = evd_analysis_subset_new(analyses, builder);
-    for (size_t i = 0; i < analyses.count; i++) {
-        const struct evd_subgroup_results *subgroups = &analyses.items[i].subgroups;
-        if (tabled.has[i] && tabled.count == 1) evd_prose_sentence(builder, subgroups->test);
-        evd_analysis_subset_put(&differing, i, tabled.has[i] && subgroups->differ);
-        evd_analysis_subset_put(&others, i, tabled.has[i] && subgroups->is_tested && !subgroups->differ);
-    }
-    if (tabled.count == 1 || differing.count + others.count == 0) return;
-    evd_builder_print(builder, "The test for differences between subgroups was %ssignificant at the 5%% level in %s",
-                      differing.count > 0 ? "" : "not ",
-                      others.count == tabled.count
-                          ? "any of them"
-                          : evd_analysis_subset_text(differing.count > 0 ? differing : others, builder));
-    if (differing.count > 0 && others.count > 0)
-        evd_builder_print(builder, ", but not in %s", evd_analysis_subset_text(others, builder));
-    evd_builder_print(builder, ". ");
-}
-
 void evd_subgroup_table_write_further(struct evd_written_analyses analyses, struct evd_builder *builder) {
     const struct evd_analysis_subset set = analyses_at(analyses, FURTHER, builder);
     if (set.count == 0) return;
     const char *subject = set.count == 1 ? "Results of the subgroup analysis" : "Results of the subgroup analyses";
     evd_builder_refer(builder, FURTHER_TABLE);
-    evd_builder_print(builder, " gives the results of the subgroup %s", set.count == 1 ? "analysis" : "analyses");
-    for (size_t i = 0; i < analyses.count; i++) /* its test would otherwise read as one of the whole review */
-        if (set.has[i] && set.count == 1 && evd_analyses_count(analyses, EVD_MAIN_ANALYSES) > 1)
-            evd_builder_print(builder, " “%s”", evd_analysis_label(&analyses.items[i], true, builder));
-    evd_builder_print(builder, ". ");
-    add_tests(analyses, set, builder);
+    evd_builder_print(builder, " gives the results of the subgroup %s. ", set.count == 1 ? "analysis" : "analyses");
     add_table(set, FURTHER_TABLE, subject, builder);
 }
 

@@ -2,6 +2,7 @@
 
 #include "evidenced/synthesis/domain/manuscript/open_findings.h"
 #include "evidenced/synthesis/domain/manuscript/prose.h"
+#include "evidenced/synthesis/domain/wording/names.h"
 
 static struct evd_arena arena = {.cap_bytes = 1 << 20};
 

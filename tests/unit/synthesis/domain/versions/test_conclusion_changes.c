@@ -60,21 +60,22 @@ START_TEST(another_name_is_a_change_only_with_other_results) {
 }
 END_TEST
 
-static struct evd_version_summary prevalence(const char *statement) {
-    return summary_of(
-        (struct evd_grade_conclusion){.outcome = EVD_TEXT("Relapse"), .statement = evd_text_from(statement)});
+static struct evd_version_summary prevalence(const char *statement, const char *estimate) {
+    return summary_of((struct evd_grade_conclusion){
+        .outcome = EVD_TEXT("Relapse"), .statement = evd_text_from(statement), .estimate = evd_text_from(estimate)});
 }
 
 START_TEST(the_words_of_an_earlier_release_are_no_change) {
-    const struct evd_version_summary same = prevalence("Relapse: the proportion is probably about 12.0%.");
+    const struct evd_version_summary same = prevalence("Relapse: the proportion is probably about 12%.", "12%");
     struct evd_version_summary stored = summary_of((struct evd_grade_conclusion){
         .statement = EVD_TEXT("The proportion for relapse is probably about 120 per 1,000.")});
     ck_assert(evd_summary_lacks_conclusions(&stored) && !evd_summary_lacks_conclusions(&same));
     evd_summary_add_conclusions(&stored, &same, &arena);
     ck_assert_str_eq(changed_part(stored, same), "");
-    ck_assert_str_eq(changed_part(same, prevalence("Relapse: the proportion with a relapse is probably about 12.0%.")),
-                     "");
-    ck_assert_str_eq(changed_part(stored, prevalence("Relapse: the proportion is probably about 20.0%.")), "statement");
+    ck_assert_str_eq(
+        changed_part(same, prevalence("Relapse: the proportion with type 2 is probably about 12%.", "12%")), "");
+    ck_assert_str_eq(changed_part(stored, prevalence("Relapse: the proportion is probably about 20%.", "20%")),
+                     "statement");
     evd_arena_done(&arena);
 }
 END_TEST

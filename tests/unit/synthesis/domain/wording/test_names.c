@@ -59,5 +59,20 @@ START_TEST(a_title_has_a_name_only_as_whole_words) {
 }
 END_TEST
 
-EVD_TEST_MAIN("domain: names in sentences", a_title_has_a_name_only_as_whole_words, only_a_duration_follows_at,
+START_TEST(a_proposed_phrase_keeps_the_capitals_of_an_abbreviation) {
+    static const char *const cases[][2] = {{"Usual care.", "usual care"},
+                                           {"All-cause death", "all-cause death"},
+                                           {"HbA1c", "HbA1c"},
+                                           {"X-ray", "X-ray"},
+                                           {"", ""}};
+    struct evd_arena arena;
+    evd_arena_init(&arena, EVD_LIMIT_CALL_ARENA_BYTES);
+    for (size_t i = 0; i < EVD_COUNT_OF(cases); i++)
+        ck_assert_str_eq(evd_name_as_phrase(evd_text_from(cases[i][0]), &arena).bytes, cases[i][1]);
+    evd_arena_done(&arena);
+}
+END_TEST
+
+EVD_TEST_MAIN("domain: names in sentences", a_proposed_phrase_keeps_the_capitals_of_an_abbreviation,
+              a_title_has_a_name_only_as_whole_words, only_a_duration_follows_at,
               only_a_name_in_lower_case_stands_in_a_sentence, a_slip_is_one_letter_in_a_long_word)

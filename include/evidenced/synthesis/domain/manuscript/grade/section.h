@@ -14,7 +14,7 @@ void evd_grade_write_tables(const struct evd_grade_summary *summary, struct evd_
 
 /** Each rating's conclusion and certainty, under the analysis's title and sides. A gap for one that is outdated. */
 void evd_grade_write_certainty(const struct evd_grade_summary *summary, evd_uuid analysis, struct evd_text heading,
-                               struct evd_text sides, struct evd_builder *builder);
+                               struct evd_builder *builder);
 
 /** Is the conclusion on the analysis's total left to a rating? It waits for one that is outdated. */
 bool evd_grade_concludes(const struct evd_grade_summary *summary, evd_uuid analysis);

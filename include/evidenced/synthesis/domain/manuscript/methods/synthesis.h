@@ -4,7 +4,7 @@
 
 #include "evidenced/base/buffer.h"
 #include "evidenced/synthesis/domain/manuscript/meta_report.h"
-#include "evidenced/synthesis/domain/manuscript/works.h"
+#include "evidenced/synthesis/domain/manuscript/sentences.h"
 
 /** A paragraph of plain text for the methods section, without a final newline. */
 void evd_meta_write_methods(const struct evd_meta_report *report, struct evd_buffer *out);
@@ -34,8 +34,6 @@ enum evd_meta_topic {
     EVD_META_TOPICS
 };
 
-/** Adds to `marks`, unless that is NULL, the works that its sentences cite. */
-void evd_meta_write_topic(const struct evd_meta_report *report, enum evd_meta_topic topic, struct evd_work_marks *marks,
-                          struct evd_buffer *out);
+void evd_meta_write_topic(const struct evd_meta_report *report, enum evd_meta_topic topic, struct evd_sentences *out);
 
 #endif

@@ -7,9 +7,6 @@
 /** Its first sentence, which refers to the forest plot. */
 void evd_analysis_write_estimate(const struct evd_written_analysis *analysis, struct evd_builder *builder);
 
-/** The studies that it leaves out by choice. */
-void evd_analysis_write_exclusions(const struct evd_written_analysis *analysis, struct evd_builder *builder);
-
 /** Its forest, funnel or bubble plot, if it has that. */
 void evd_analysis_write_plot(const struct evd_written_analysis *analysis, enum evd_figure_kind kind,
                              struct evd_builder *builder);

@@ -3,7 +3,6 @@
 #define EVIDENCED_SYNTHESIS_DOMAIN_MANUSCRIPT_RESULTS_ANALYSIS_TEXT_H
 
 #include "evidenced/base/buffer.h"
-#include "evidenced/synthesis/domain/analysis/pooling.h"
 #include "evidenced/synthesis/domain/manuscript/meta_report.h"
 
 /* Each appends to `out`, with its numbers rounded as in the plots. */
@@ -20,14 +19,10 @@ void evd_result_write_direction(const struct evd_meta_report *report, struct evd
 /** I² and the prediction interval. It needs a total. */
 void evd_result_write_spread(const struct evd_meta_report *report, struct evd_buffer *out);
 
-/** What the estimate leaves out, how stable it is, and its cautions. */
+/** What the estimate leaves out, and its cautions. */
 void evd_result_write_remarks(const struct evd_meta_report *report, struct evd_buffer *out);
 
 /** That all results are for one subgroup, if they are. */
 void evd_result_write_limitation(const struct evd_meta_report *report, struct evd_buffer *out);
-
-/** For the supplement, what repeats the forest plot: the test of heterogeneity and the results' risks of bias. */
-void evd_result_write_details(const struct evd_meta_report *report, const struct evd_analysis_result *view,
-                              struct evd_buffer *out);
 
 #endif

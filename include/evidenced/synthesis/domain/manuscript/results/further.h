@@ -7,10 +7,7 @@
 /** "2 subgroup analyses and 1 sensitivity analysis". Nothing if all analyses are main. */
 void evd_further_write_counts(struct evd_written_analyses analyses, struct evd_builder *builder);
 
-/** A section for each role but the main one, with the result of each analysis. */
+/** A section for each role but the main one, with a table of its results. */
 void evd_further_write_results(struct evd_written_analyses analyses, struct evd_builder *builder);
-
-/** A sentence that names what defines the subgroups of the subgroup analyses. Nothing unless it can name all. */
-void evd_further_write_factors(struct evd_written_analyses analyses, struct evd_builder *builder);
 
 #endif

@@ -4,10 +4,7 @@
 #define EVIDENCED_SYNTHESIS_DOMAIN_MANUSCRIPT_RESULTS_SMALL_STUDIES_H
 
 #include "evidenced/synthesis/domain/manuscript/meta_report.h"
-#include "evidenced/synthesis/domain/manuscript/works.h"
-
-/* A smaller p indicates asymmetry. */
-#define EVD_ASYMMETRY_LEVEL 0.05
+#include "evidenced/synthesis/domain/manuscript/sentences.h"
 
 /** Only a measure with a value that means no effect has them. */
 bool evd_funnel_has_contours(const struct evd_meta_result *result);
@@ -23,17 +20,15 @@ bool evd_asymmetry_test_is_inconclusive(const struct evd_meta_egger *test);
 struct evd_text evd_small_studies_cautions(const struct evd_meta_result *result, struct evd_arena *arena);
 
 /** The same, without explaining an asymmetry that the paper does not report. */
-struct evd_text evd_small_studies_paper_cautions(const struct evd_meta_result *result, struct evd_arena *arena);
+void evd_small_studies_add_paper_cautions(const struct evd_meta_result *result, struct evd_sentences *out);
 
-/** Appends the sentences of the methods that follow the one on the regression test. `marks` may be NULL. */
-void evd_small_studies_write_methods(const struct evd_meta_report *report, struct evd_work_marks *marks,
-                                     struct evd_buffer *out);
+/** Appends the sentences of the methods that follow the one on the regression test. */
+void evd_small_studies_write_methods(const struct evd_meta_report *report, struct evd_sentences *out);
 
 /* An analysis's cells in the manuscript's table. Those of a method that was not chosen are empty. */
 struct evd_small_studies_cells {
     struct evd_text begg, filled, observed, adjusted;
     bool suits_trim_fill; /* it was chosen, and applies to the model */
-    bool is_trim_fill_done, imputes;
 };
 
 struct evd_small_studies_cells evd_small_studies_cells_of(const struct evd_meta_report *report,

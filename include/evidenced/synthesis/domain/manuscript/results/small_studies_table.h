@@ -4,9 +4,6 @@
 
 #include "evidenced/synthesis/domain/manuscript/analyses.h"
 
-/** Sentences for the paper, which point to the table below. */
-void evd_small_studies_write_summary(struct evd_written_analyses analyses, struct evd_builder *builder);
-
 /** A paragraph and the table. Nothing if no analysis has a funnel plot. */
 void evd_small_studies_write_table(struct evd_written_analyses analyses, struct evd_builder *builder);
 

@@ -15,7 +15,6 @@ struct evd_subgroup_check {
 
 struct evd_subgroup_row {
     struct evd_text name, studies, size, estimate, i2; /* `size` and `i2` may be empty */
-    bool is_conclusive;                                /* it has an estimate with a reliable interval */
     bool is_joined;                                    /* its name is several answers of an imported study */
     struct evd_subgroup_check checks[EVD_MOST_SUBGROUP_CHECKS];
     size_t check_count;
@@ -29,10 +28,7 @@ struct evd_subgroup_results {
     struct evd_text heading; /* by what they were formed; may be empty */
     struct evd_text measure; /* with its unit or event */
     struct evd_text p;       /* of the test for differences, as "p = 0.03"; empty without a test */
-    struct evd_text test;    /* that test as a sentence without its full stop */
     const char *caution;     /* on that test: a constant, or NULL */
-    bool is_tested;          /* the test allows a conclusion */
-    bool differ;             /* at p < 0.05 */
 };
 
 /** In the arena. `definition` gives the ranges of numeric subgroups. */
@@ -42,8 +38,5 @@ struct evd_subgroup_results evd_subgroup_results_of(const struct evd_meta_report
 
 /** "Subgroups: Country" and "Moderators: Age; Year", a line each. Empty without either. In the arena. */
 struct evd_text evd_analysis_variables(const struct evd_meta_report *report, struct evd_arena *arena);
-
-/** What defines the subgroups. May be empty. */
-struct evd_text evd_subgroup_factor(const struct evd_meta_report *report, struct evd_arena *arena);
 
 #endif

@@ -16,6 +16,8 @@ enum { LOWER = EVD_BENEFIT_LOWER, HIGHER = EVD_BENEFIT_HIGHER };
 
 static const struct evd_grade_row pain = {.outcome = TEXT("Pain")}, death = {.outcome = TEXT("Death")};
 
+static const struct evd_conclusion_heading no_heading;
+
 #define SIDES " (Exercise versus Rest): "
 #define AGENT "the intervention "
 
@@ -28,7 +30,7 @@ static struct evd_pooling *result_of(enum evd_meta_measure measure, double estim
 
 static const char *said(const struct evd_grade_row *row, const struct evd_pooling *pooling, int certainty, int size) {
     const struct evd_evidence evidence = evd_evidence_of(row, pooling, test_arena());
-    return string_of(evd_evidence_statement(&evidence, certainty, size, test_arena()));
+    return string_of(evd_evidence_statement(&evidence, certainty, size, no_heading, test_arena()));
 }
 
 START_TEST(size_and_certainty_choose_the_words_and_the_interval_does_not) {
@@ -67,15 +69,15 @@ START_TEST(without_a_size_the_smallest_important_effect_decides) {
     struct evd_assumed_risk risks[] = {{.label = TEXT("Low risk"), .per_1000 = TEXT("10")}, {.label = TEXT("Trials")}};
     struct evd_grade_row row = {.outcome = TEXT("HIV"), .important_per_1000 = TEXT("150")};
     const struct evd_pooling *half = result_of(EVD_META_RR, 0.5, LOWER, "HIV");
-    ck_assert_str_eq(said(&row, half, HIGH, 0), "HIV" SIDES AGENT "reduces the risk of this outcome.");
+    ck_assert_str_eq(said(&row, half, HIGH, 0), "HIV" SIDES AGENT "reduces the risk of [outcome].");
     ck_assert_str_eq(said(&row, result_of(EVD_META_RR, 0.6, LOWER, "HIV"), HIGH, 0),
-                     "HIV" SIDES AGENT "makes little or no difference to the risk of this outcome.");
+                     "HIV" SIDES AGENT "makes little or no difference to the risk of [outcome].");
     row.risks.items = risks;
     row.risks.count = EVD_COUNT_OF(risks);
     ck_assert_str_eq(said(&row, half, HIGH, 0), "HIV (assumed risk: Low risk; Exercise versus Rest): " AGENT
-                                                "makes little or no difference to the risk of this outcome.");
+                                                "makes little or no difference to the risk of [outcome].");
     ck_assert_str_eq(said(&row, half, HIGH, MEDIUM),
-                     "HIV (assumed risk: Trials; Exercise versus Rest): " AGENT "reduces the risk of this outcome.");
+                     "HIV (assumed risk: Trials; Exercise versus Rest): " AGENT "reduces the risk of [outcome].");
 }
 END_TEST
 
@@ -108,19 +110,19 @@ START_TEST(the_event_and_its_direction_choose_the_verb) {
         double estimate;
         const char *event, *predicate;
     } cases[] = {
-        {EVD_META_RR, LOWER, 1.5, "death", "increases the risk of the event (death)."},
-        {EVD_META_OR, HIGHER, 1.5, "remission", "increases the chance of the event (remission)."},
-        {EVD_META_RD, HIGHER, -0.1, "remission", "reduces the chance of the event (remission)."},
-        {EVD_META_IRR, LOWER, 0.5, "falls", "reduces the rate of the event (falls)."},
-        {EVD_META_HR, LOWER, 0.74, "death", "reduces the hazard of the event (death)."},
-        {EVD_META_HR, LOWER, 0.74, "", "reduces the hazard of the unfavourable event."},
-        {EVD_META_HR, HIGHER, 0.74, "recovery", "reduces the hazard of the event (recovery), which is a harm."},
-        {EVD_META_HR, 0, 0.74, "", "reduces the hazard of the event."},
-        {EVD_META_RR, LOWER, 0.5, "", "reduces the risk of the event."},
-        {EVD_META_RR, 0, 0.5, "death", "reduces the frequency of the event (death)."},
-        {EVD_META_MD, HIGHER, 6, "", "increases (improves) measures of this outcome."},
+        {EVD_META_RR, LOWER, 1.5, "death", "increases the risk of [outcome] (event: death)."},
+        {EVD_META_OR, HIGHER, 1.5, "remission", "increases the chance of [outcome] (event: remission)."},
+        {EVD_META_RD, HIGHER, -0.1, "remission", "reduces the chance of [outcome] (event: remission)."},
+        {EVD_META_IRR, LOWER, 0.5, "falls", "reduces the rate of [outcome] (event: falls)."},
+        {EVD_META_HR, LOWER, 0.74, "death", "reduces the hazard of [outcome] (event: death)."},
+        {EVD_META_HR, LOWER, 0.74, "", "reduces the hazard of [outcome]."},
+        {EVD_META_HR, HIGHER, 0.74, "recovery", "reduces the hazard of [outcome] (event: recovery), which is a harm."},
+        {EVD_META_HR, 0, 0.74, "", "reduces the hazard of [outcome]."},
+        {EVD_META_RR, LOWER, 0.5, "", "reduces the risk of [outcome]."},
+        {EVD_META_RR, 0, 0.5, "death", "reduces the frequency of [outcome] (event: death)."},
+        {EVD_META_MD, HIGHER, 6, "", "increases (improves) measures of [outcome]."},
         {EVD_META_MD, 0, -6, "", "reduces the values."},
-        {EVD_META_SMD, HIGHER, -0.5, "", "reduces (worsens) measures of this outcome."},
+        {EVD_META_SMD, HIGHER, -0.5, "", "reduces (worsens) measures of [outcome]."},
         {EVD_META_SMD, 0, -0.5, "", "reduces the standardised scores."},
     };
     const struct evd_grade_row row = {.outcome = TEXT("Overall survival")};
@@ -149,7 +151,7 @@ START_TEST(a_row_of_those_without_the_event_agrees_with_its_absolute_effect) {
     ck_assert_double_eq_tol(evd_evidence_of(&alive, deaths, test_arena()).effects[0].absolute.difference.estimate, 0.15,
                             1e-12);
     ck_assert_str_eq(said(&alive, deaths, HIGH, MEDIUM),
-                     "Survival" SIDES AGENT "reduces the risk of the event (death), which is a benefit.");
+                     "Survival" SIDES AGENT "reduces the risk of [outcome] (event: death), which is a benefit.");
     ck_assert_str_eq(said(&alive, result_of(EVD_META_RR, 0.5, LOWER, ""), HIGH, 0),
                      "Survival" SIDES "the risk ratio for the event is about 0.50, which "
                      "favours the intervention.");
@@ -176,17 +178,18 @@ START_TEST(reversed_scales_are_better_or_worse_and_never_lower_or_higher) {
     struct evd_pooling *pooling = pooling_of(EVD_META_SMD, &reversed, 1);
     pooling->scope.kind = EVD_REVIEW_OF_ASSOCIATION;
     const struct evd_evidence evidence = evd_evidence_of(&pain, pooling, test_arena());
-    ck_assert_ptr_nonnull(
-        strstr(said(&pain, pooling, HIGH, MEDIUM), "is associated with a difference in this outcome."));
-    ck_assert_str_eq(evd_conclusion_side(evd_evidence_conclusion(&evidence, 0, 0, test_arena()), -1, test_arena()), "");
+    ck_assert_ptr_nonnull(strstr(said(&pain, pooling, HIGH, MEDIUM), "is associated with a difference in [outcome]."));
+    ck_assert_str_eq(
+        evd_conclusion_side(evd_evidence_conclusion(&evidence, 0, 0, test_arena()), -1, true, test_arena()), "");
     pooling->better = HIGHER;
     ck_assert_ptr_nonnull(strstr(said(&pain, pooling, HIGH, MEDIUM), "is associated with a worse outcome."));
-    ck_assert_str_eq(evd_conclusion_side(evd_evidence_conclusion(&evidence, 0, 0, test_arena()), -1, test_arena()),
-                     "Worse outcome with Exercise");
+    ck_assert_str_eq(
+        evd_conclusion_side(evd_evidence_conclusion(&evidence, 0, 0, test_arena()), -1, true, test_arena()),
+        "Worse outcome with Exercise");
     pooling->scope.kind = EVD_REVIEW_OF_INTERVENTION;
     pooling->view.intervention = EVD_TEXT("Unnamed treatment");
     pooling->view.comparator = EVD_TEXT("Unnamed control");
-    ck_assert_str_eq(evd_conclusion_side(evd_evidence_conclusion(&evidence, 0, 0, test_arena()), 1, test_arena()),
+    ck_assert_str_eq(evd_conclusion_side(evd_evidence_conclusion(&evidence, 0, 0, test_arena()), 1, true, test_arena()),
                      "Favours Intervention");
 }
 END_TEST
@@ -232,7 +235,7 @@ START_TEST(a_larger_fall_is_not_called_a_reduced_change) {
     const struct evd_meta_data change = {.kind = EVD_META_ESTIMATE, .estimate = -2, .se = 0.1, .is_change = true};
     struct evd_pooling *pooling = pooling_of(EVD_META_MD, &change, 1);
     pooling->better = LOWER;
-    ck_assert_str_eq(said(&pain, pooling, HIGH, MEDIUM), "Pain" SIDES AGENT "improves this outcome.");
+    ck_assert_str_eq(said(&pain, pooling, HIGH, MEDIUM), "Pain" SIDES AGENT "improves [outcome].");
 }
 END_TEST
 
@@ -243,8 +246,8 @@ START_TEST(an_exposure_is_not_compared_with_its_own_absence) {
     pooling->scope.kind = EVD_REVIEW_OF_ASSOCIATION;
     struct evd_evidence evidence = evd_evidence_of(&pain, pooling, test_arena());
     evidence.table = &table;
-    const struct evd_text sentence = evd_evidence_statement(&evidence, HIGH, MEDIUM, test_arena());
-    ck_assert_str_eq(string_of(evd_conclusion_under(EVD_TEXT("Pain"), sentence, test_arena())),
+    const struct evd_conclusion_heading heading = {.outcome = TEXT("Pain")};
+    ck_assert_str_eq(string_of(evd_evidence_statement(&evidence, HIGH, MEDIUM, heading, test_arena())),
                      "Diabetes is associated with lower values.");
 }
 END_TEST
@@ -254,48 +257,43 @@ START_TEST(a_correlation_does_not_take_its_pair_from_the_table) {
     const struct evd_grade_definition table = {.intervention_phrase = TEXT("exercise")};
     struct evd_evidence evidence = evd_evidence_of(&row, result_of(EVD_META_CORRELATION, 0.3, 0, ""), test_arena());
     evidence.table = &table;
-    const char *sentence = string_of(evd_evidence_statement(&evidence, HIGH, 0, test_arena()));
+    const char *sentence = string_of(evd_evidence_statement(&evidence, HIGH, 0, no_heading, test_arena()));
     ck_assert_ptr_nonnull(strstr(sentence, "the correlation for sleep and mood is about"));
     evidence.row = &(struct evd_grade_row){.outcome = TEXT("Sleep"), .phrase = TEXT("sleep")};
-    sentence = string_of(evd_evidence_statement(&evidence, HIGH, 0, test_arena()));
+    sentence = string_of(evd_evidence_statement(&evidence, HIGH, 0, no_heading, test_arena()));
     ck_assert_ptr_nonnull(strstr(sentence, "the correlation with sleep is about"));
 }
 END_TEST
 
 START_TEST(a_heading_takes_only_its_own_part_of_the_lead) {
-    static const char *const cases[][2] = {{"Pain: the drug helps.", "The drug helps."},
-                                           {"Pain (Women (older)): the drug helps.", "Women (older): the drug helps."},
-                                           {"Pain (VAS) (Women): the drug helps.", NULL},
-                                           {"Pain: at rest: the drug helps.", NULL},
-                                           {"Painful joints: the drug helps.", NULL},
-                                           {"Pain (", NULL}};
+    static const struct {
+        struct evd_conclusion_heading heading;
+        const char *sentence;
+    } cases[] = {{{TEXT("Death"), true}, "The intervention reduces the risk of death."},
+                 {{TEXT("Death"), false}, "Exercise versus Rest: " AGENT "reduces the risk of death."},
+                 {{TEXT("Dea"), true}, "Death: " AGENT "reduces the risk of death."}};
+    const struct evd_evidence evidence =
+        evd_evidence_of(&death, result_of(EVD_META_RR, 0.5, LOWER, "death"), test_arena());
     for (size_t i = 0; i < EVD_COUNT_OF(cases); i++)
-        ck_assert_str_eq(string_of(evd_conclusion_under(EVD_TEXT("Pain"), evd_text_from(cases[i][0]), test_arena())),
-                         cases[i][cases[i][1] != NULL]);
+        ck_assert_str_eq(string_of(evd_evidence_statement(&evidence, HIGH, MEDIUM, cases[i].heading, test_arena())),
+                         cases[i].sentence);
 }
 END_TEST
 
-START_TEST(a_heading_with_the_sides_takes_them_from_the_lead) {
-    static const char *const cases[][2] = {
-        {"Pain (A versus B): the drug helps.", "Pain: the drug helps."},
-        {"Pain (Women; A versus B): the drug helps.", "Pain (Women): the drug helps."},
-        {"Pain (A versus B): Women (A versus B): the drug helps.", "Pain (A versus B): Women: the drug helps."},
-        {"Pain (Vitamin A versus B): the drug helps.", NULL},
-        {"Pain (A versus B", NULL}};
-    for (size_t i = 0; i < EVD_COUNT_OF(cases); i++)
-        ck_assert_str_eq(
-            string_of(evd_conclusion_without_sides(EVD_TEXT("A versus B"), evd_text_from(cases[i][0]), test_arena())),
-            cases[i][cases[i][1] != NULL]);
-}
-END_TEST
-
-START_TEST(only_a_duration_becomes_a_phrase_of_the_sentence) {
-    ck_assert_str_eq(
-        string_of(evd_conclusion_in_paragraph(EVD_TEXT("8 weeks"), EVD_TEXT("8 weeks: the drug helps."), test_arena())),
-        "At 8 weeks, the drug helps.");
-    ck_assert_str_eq(string_of(evd_conclusion_in_paragraph(EVD_TEXT("At birth"), EVD_TEXT("At birth: the drug helps."),
-                                                           test_arena())),
-                     "At birth: the drug helps.");
+START_TEST(a_missing_phrase_is_a_gap_that_the_template_shows_filled) {
+    const struct evd_grade_definition table = {.intervention_phrase = TEXT("exercise"),
+                                               .comparator_phrase = TEXT("rest")};
+    struct evd_evidence evidence = evd_evidence_of(&pain, result_of(EVD_META_RR, 0.5, LOWER, ""), test_arena());
+    ck_assert_str_eq(string_of(evd_evidence_template(evidence, HIGH, MEDIUM, test_arena())),
+                     "Pain: compared with {comparator}, {intervention} reduces the risk of {outcome}.");
+    for (int given = 0; given < 4; given++) {
+        const struct evd_grade_row row = {.outcome = TEXT("Pain"), .phrase = evd_text_from(given & 1 ? "pain" : "")};
+        evidence.row = &row;
+        evidence.table = given & 2 ? &table : NULL;
+        const struct evd_conclusion conclusion = evd_evidence_conclusion(&evidence, HIGH, MEDIUM, test_arena());
+        ck_assert_int_eq(evd_conclusion_lacks_outcome(&conclusion, test_arena()), (given & 1) == 0);
+        ck_assert_int_eq(evd_conclusion_lacks_phrases(&conclusion, test_arena()), given != 3);
+    }
 }
 END_TEST
 
@@ -345,8 +343,8 @@ static const char *sentence_with(const unsigned part[PARTS]) {
     pooling->meta.rows = &trial;
     const struct evd_evidence evidence = evd_evidence_of(&row, pooling, test_arena());
     row.subgroup = trial.subgroup = names[SUBGROUP][part[SUBGROUP]];
-    return string_of(
-        evd_evidence_statement(&evidence, VERY_LOW + (int)part[CERTAINTY], TRIVIAL + (int)part[SIZE], test_arena()));
+    return string_of(evd_evidence_statement(&evidence, VERY_LOW + (int)part[CERTAINTY], TRIVIAL + (int)part[SIZE],
+                                            no_heading, test_arena()));
 }
 
 /* A very uncertain conclusion has no side or size, a trivial one no side, and scores have no event. */
@@ -386,6 +384,5 @@ EVD_TEST_MAIN("domain: the sentence of a finding", size_and_certainty_choose_the
               reversed_scales_are_better_or_worse_and_never_lower_or_higher,
               final_scores_are_improved_only_where_scales_were_reversed, a_larger_fall_is_not_called_a_reduced_change,
               an_exposure_is_not_compared_with_its_own_absence, a_correlation_does_not_take_its_pair_from_the_table,
-              a_heading_takes_only_its_own_part_of_the_lead, a_heading_with_the_sides_takes_them_from_the_lead,
-              only_a_duration_becomes_a_phrase_of_the_sentence, a_missing_estimate_and_one_group_claim_no_direction,
-              a_change_of_any_one_part_changes_the_sentence)
+              a_heading_takes_only_its_own_part_of_the_lead, a_missing_phrase_is_a_gap_that_the_template_shows_filled,
+              a_missing_estimate_and_one_group_claim_no_direction, a_change_of_any_one_part_changes_the_sentence)
