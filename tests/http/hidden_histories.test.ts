@@ -41,7 +41,8 @@ async function twin(daemon: Daemon, seed: number, isFirst: boolean) {
   await body(admin.post(`${path}/disclosures`, { wholeProject: true }));
   const [ben, cy] = [await review.member('reviewer'), await review.member('reviewer')];
   const viewer = await review.member('reviewer');
-  for (const stage of [screening, combined]) await offerSecondVotesFirst(stage, viewer);
+  // A claim on a random study would raise its version in one twin only.
+  for (const stage of [screening, combined]) await offerSecondVotesFirst(stage, viewer, review.studies);
   const years = ['studyId,year', ...review.studies.map((study) => `${study},2001`)];
   const updated = (await bulkUpdate(review, years)).id;
   const copy = await review.addForm({ target: 2 }, questions); // it shares its answers with the first form

@@ -14,10 +14,15 @@ export async function offeredTo(screening: Screening, reviewer: Caller, count: n
   return offered;
 }
 
-/** Also starts the stage's pool with a first Next, so that every later vote is indexed at once. */
-export async function offerSecondVotesFirst(screening: Screening, reviewer: Caller): Promise<void> {
+/** Also starts the stage's pool with a first Next, so that every later vote is indexed at once. It claims none of `except`. */
+export async function offerSecondVotesFirst(
+  screening: Screening,
+  reviewer: Caller,
+  except: string[] = [],
+): Promise<void> {
   const { review, path } = screening;
   const { settingsVersion: baseVersion } = await body(review.admin.get(path));
   await body(review.admin.finish(`${path}/settings`, { body: { baseVersion, secondVotesFirst: true } }));
-  await offeredTo(screening, reviewer, 1);
+  const { study } = await screening.next(reviewer, { except });
+  if (study) await body(reviewer.post(`${path}/studies/${study}/claim/leave`, {}));
 }
