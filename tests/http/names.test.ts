@@ -697,3 +697,25 @@ test('an outcome stays sought in a study that is corrected after its removal', a
   await made.correct(1, { events: { 20: 21 } });
   assert.deepEqual(await reasons(made, id), ['pooled', 'notReported']);
 });
+
+test('an outcome that is given the name of another stays apart from it, and is a finding', async () => {
+  const made = await sorted([stroke, death], [trial(died(20, 40), counts({ listed: 's' }, 60, 30))]);
+  const ids = [await made.analyse('Death', 'RR'), await made.analyse('Stroke', 'RR')];
+  await made.list([named(stroke, 'death'), death]);
+  assert.deepEqual(await Promise.all(ids.map((id) => estimates(made, id))), [[0.5], [2]]);
+  assert.deepEqual((await pooled(made.review, ids[1]!)).analysis.definition.outcomes, ['death (2)']);
+  await update(made, ids[1]!, { name: 'Saved again' });
+  assert.deepEqual(await estimates(made, ids[1]!), [2]);
+  assert.deepEqual(await made.findings('sameOutcomeName'), ['sameOutcomeName: Two outcomes are called “death”.']);
+  await made.list([stroke, death]);
+  assert.deepEqual(await made.findings('sameOutcomeName'), []);
+});
+
+test('a row of findings follows its arm when the name of that is corrected', async () => {
+  const made = await sorted([death], [trial(died(20, 40))]);
+  const analysisId = await made.analyse('Death', 'RR', { subgroupsWithin: 'arm' });
+  await rate(made, { outcome: 'Death', analysisId, subgroup: 'Drug' });
+  await made.renameArms(0, { Drug: 'Aspirin' });
+  const [row] = await findingRows(made);
+  assert.deepEqual([row!.problem, row!.state, Number(row!.pooled?.estimate)], [undefined, 'current', 0.5]);
+});

@@ -1,4 +1,5 @@
 // Seeded reviews whose outcomes, arms, options and units are renamed, reused, swapped and removed while people work.
+import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { Daemon } from './support/daemon.js';
 import { Renaming, seeds } from './support/renaming.js';
@@ -10,8 +11,8 @@ before(async () => {
 after(() => daemon.done());
 
 for (const seed of seeds(2))
-  test(`seed ${seed}: no name moves a number, side, judgement, rating or change`, async () => {
+  test(`seed ${seed}: no name moves a number, side, judgement, rating, change or dismissal`, async () => {
     const renaming = await Renaming.of(daemon, seed);
-    await renaming.take(...renaming.steps());
+    assert.ok((await renaming.takeDismissing(...renaming.steps())).has('analysis'));
     await renaming.assertComplete();
   });

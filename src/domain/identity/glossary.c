@@ -167,6 +167,7 @@ static void add_entry(struct evd_glossary *glossary, const struct evd_form_versi
         evd_uuid_map_put(&glossary->by_id, id, entry);
     }
     entry->scope = scope;
+    entry->list = evd_glossary_id(version->form, question->id, EVD_TEXT(""));
     entry->is_text =
         evd_measure_is_in(evd_question_measure(question), EVD_MEASURES(TIME) | EVD_MEASURES(SCALE) | EVD_MEASURES(ARM));
     entry->last_seq = entry->last_asked_seq = version->seq;
@@ -248,8 +249,19 @@ void evd_glossary_add(struct evd_glossary *glossary, const struct evd_form_versi
         if (evd_uuid_equal(entry->form, version->form)) note_if_absent(entry, version);
 }
 
+/* Two outcomes of one list stay apart, whatever they are called. */
+static struct evd_text numbered_label(const struct evd_glossary_entry *entry, struct evd_arena *arena) {
+    const struct evd_label_span *own = entry->last_span;
+    int number = 1;
+    if (!evd_uuid_equal(entry->scope, evd_outcome_scope(entry->form))) return own->label;
+    for (const struct evd_label_span *other = own->namesake; other != NULL; other = other->namesake)
+        number += other == other->entry->last_span && other->until_ms == own->until_ms &&
+                  evd_uuid_equal(other->entry->list, entry->list) && evd_uuid_equal(other->entry->scope, entry->scope);
+    return number == 1 ? own->label : evd_text_print(arena, EVD_TEXT_FMT " (%d)", EVD_TEXT_ARG(own->label), number);
+}
+
 static void give_label(struct evd_glossary *glossary, struct evd_glossary_entry *entry, struct evd_arena *scratch) {
-    const struct evd_text last = entry->label = entry->last_span->label;
+    const struct evd_text last = entry->label = numbered_label(entry, glossary->arena);
     const struct evd_glossary_entry *holder = evd_glossary_holder(glossary, entry->scope, last, scratch);
     entry->first_label = entry->first_span->label;
     /* Those that left together under one label stay one. */

@@ -8,7 +8,7 @@ import { outsideResult } from './outside.js';
 import { exported } from './results.js';
 
 /** These are about the names themselves. */
-const FINDINGS_OF_NAMES = ['unclearName', 'mixedComparison', 'splitAnalysis'];
+export const FINDINGS_OF_NAMES = ['unclearName', 'mixedComparison', 'splitAnalysis'];
 
 /** The order of a sum may follow the labels, and changes its last digits. */
 const rounded = (number?: string) => number && Number(number).toPrecision(6);

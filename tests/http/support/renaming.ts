@@ -1,7 +1,8 @@
 // Two reviews get the same work, and only one of them has its names changed. Their reports must stay equal.
 import assert from 'node:assert/strict';
+import type { Schemas } from './caller.js';
 import type { Daemon } from './daemon.js';
-import { reportsOf, type Reports } from './labelled_reports.js';
+import { FINDINGS_OF_NAMES, reportsOf, type Reports } from './labelled_reports.js';
 import { LabelledReview, picked, typed, type Paper } from './labelled_review.js';
 import type { Labelled } from './labels.js';
 import { generator } from './random.js';
@@ -21,6 +22,9 @@ export type Thread = Step[];
 
 export const work = (name: string, act: Action): Step => ({ name, isWork: true, act });
 export const harmless = (name: string, act: Action): Step => ({ name, isWork: false, act });
+
+/** The first cannot be dismissed. The others have a label in their key: in the export, or as a typed outcome. */
+const UNSTABLE = ['outdatedRating', 'outdatedOutsideResult', 'leftOut'];
 
 const ARM_NAMES = ['Drug', 'Placebo', 'Other', 'Zeta', 'Group A'];
 const PICKED: Paper = {
@@ -178,6 +182,27 @@ export class Renaming {
       await this.takeUnchecked(step);
       await this.explained(this.compare());
     }
+  }
+
+  /** As `take`, and every finding is dismissed before each harmless step, which must reopen none. Returns their kinds. */
+  async takeDismissing(...steps: Step[]): Promise<Set<string>> {
+    const kinds = new Set<string>();
+    const open = async () =>
+      ((await this.renamed.get('checks')) as Schemas['ReviewChecks']).findings.filter(
+        ({ kind, accepted }) => !accepted && ![...UNSTABLE, ...FINDINGS_OF_NAMES].includes(kind),
+      );
+    const assertNoneOpen = async () => assert.deepEqual(await open(), []);
+    let isDismissed = false;
+    for (const step of steps) {
+      for (const { id, kind } of step.isWork || isDismissed ? [] : await open()) {
+        await this.renamed.post('checks/accept', { findingId: id, reason: 'Intended' });
+        kinds.add(kind);
+      }
+      await this.take(step);
+      isDismissed = !step.isWork;
+      if (isDismissed) await this.explained(assertNoneOpen());
+    }
+    return kinds;
   }
 
   async compare(): Promise<void> {

@@ -83,6 +83,7 @@ export function remedyOf({ key, kind, studies, studyCount, analysisId }: Finding
         : ofStudy;
     case 'additions':
       return stage ? { label: 'Add what is new', path: ['additions', stage] } : ofStudy;
+    case 'sameOutcomeName':
     case 'missingDomain':
       return { label: 'Open the forms', path: ['forms'], needsAdmin: true };
     case 'reviewTooLarge':

@@ -4,7 +4,7 @@
  *
  * Records refer to them by id, so a rename changes only a label here. Labels are unique within a scope. If another
  * outcome has taken the label "Death", a removed outcome is shown as "Death (removed)", and a typed text as "Death
- * (typed)".
+ * (typed)". If one list has two outcomes of that name, the one that got it later is "Death (2)".
  */
 #ifndef EVIDENCED_DOMAIN_IDENTITY_GLOSSARY_H
 #define EVIDENCED_DOMAIN_IDENTITY_GLOSSARY_H
@@ -15,6 +15,7 @@
 struct evd_glossary_entry {
     struct evd_glossary_entry *next; /* in the order of their first publication */
     evd_uuid id, form, scope;
+    evd_uuid list;                         /* the id of its question */
     const struct evd_glossary_entry *main; /* itself, or the one that another question lists under the same label */
     struct evd_text label, first_label;
     int64_t first_seq, last_seq; /* of the versions that have it */

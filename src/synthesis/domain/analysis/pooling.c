@@ -244,6 +244,17 @@ static void take_doubts(const struct run *run, const struct evd_analysis_plan *p
     }
 }
 
+static void take_renamed_arms(const struct run *run, const struct evd_study_data *study) {
+    for (const struct evd_study_arm *arm = study->arms; arm < study->arms + study->arm_count; arm++)
+        for (size_t i = 1; i < arm->identity.count; i++) {
+            if (evd_arm_side(&run->rules, study->id, arm) != EVD_SIDE_INTERVENTION) break;
+            const struct evd_renamed_subgroup renamed = {.name = evd_subgroup_of_arm(&run->rules, arm).term.name,
+                                                         .former = arm->identity.names[i].term.name,
+                                                         .next = run->pooling->renamed_subgroups};
+            run->pooling->renamed_subgroups = evd_arena_copy(run->rules.arena, &renamed, sizeof renamed);
+        }
+}
+
 static void take_rows(const struct run *run) {
     const struct evd_analysis_definition *definition = run->rules.definition;
     const struct evd_analysis_rows *rows = &run->rows;
@@ -252,6 +263,9 @@ static void take_rows(const struct run *run) {
     pooling->view.rows.count = rows->count;
     pooling->details = rows->details;
     take_direction(run);
+    if (definition->subgroups_within.value == EVD_WITHIN_ARM && run->rules.question == EVD_NO_QUESTION)
+        for (const struct evd_study_data *study = run->form->studies; study != NULL; study = study->next)
+            take_renamed_arms(run, study);
     pooling->subgroup_order = evd_analysis_rows_subgroup_order(rows);
     pooling->unit = run->rules.measure->has_unit && !rows->has_other_unit ? definition->unit : EVD_TEXT("");
     pooling->outcome = rows->outcome;

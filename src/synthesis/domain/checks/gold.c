@@ -1,6 +1,7 @@
 #include "evidenced/synthesis/domain/checks/gold.h"
 
 #include "evidenced/base/buffer.h"
+#include "evidenced/domain/forms/measure.h"
 #include "evidenced/domain/reconciliation/correction.h"
 #include "evidenced/domain/reconciliation/task.h"
 #include "evidenced/domain/stages/summary.h"
@@ -367,14 +368,30 @@ void evd_form_checks_add(struct evd_form_checks *results, const struct evd_check
     evd_checklist_add_recorded(results->checks->checklist, &study->cases);
 }
 
-static void mark_listed_outcomes(struct evd_form_checks *results) {
-    const struct evd_form_version *version = evd_definition_version(results->form->definition);
-    for (size_t i = 0; i < version->questions.count; i++) {
-        const struct evd_question *question = &version->questions.items[i];
-        for (size_t at = 0; at < question->options.count; at++)
-            if (question->options.items[at].outcome != NULL)
-                evd_analysis_groups_mark_listed(&results->groups, question->options.items[at].label,
-                                                results->checks->scratch);
+static void check_listed_outcomes(struct evd_form_checks *results, const struct evd_question *question) {
+    struct evd_arena *scratch = results->checks->scratch;
+    struct evd_uuid_map by_name;
+    evd_uuid_map_init(&by_name, scratch, question->options.count + 1);
+    for (struct evd_question_option *each = question->options.items;
+         each < question->options.items + question->options.count; each++) {
+        if (each->outcome != NULL)
+            evd_analysis_groups_mark_listed(&results->groups, each->label, scratch);
+        else if (evd_question_measure(question) != EVD_MEASURE_OUTCOME)
+            continue;
+        const evd_uuid name = evd_name_key(each->label, scratch);
+        const struct evd_question_option *first = evd_uuid_map_get(&by_name, name);
+        if (first == NULL) {
+            evd_uuid_map_put(&by_name, name, each);
+            continue;
+        }
+        evd_checklist_add(
+            results->checks->checklist,
+            (struct evd_checklist_case){.kind = EVD_CHECKLIST_SAME_OUTCOME_NAME,
+                                        .form = results->form->id,
+                                        .subjects = evd_checklist_fact(first->id),
+                                        .facts = evd_checklist_fact(each->id),
+                                        .detail = evd_text_print(scratch, "Two outcomes are called “" EVD_TEXT_FMT "”.",
+                                                                 EVD_TEXT_ARG(first->label))});
     }
 }
 
@@ -387,7 +404,9 @@ void evd_form_checks_finish(struct evd_form_checks *results, const struct evd_an
             evd_analysis_groups_join(&results->groups, evd_analysis_outcome_names(&sorted, definition, scratch),
                                      scratch);
     }
-    mark_listed_outcomes(results);
+    const struct evd_form_version *version = evd_definition_version(results->form->definition);
+    for (size_t i = 0; i < version->questions.count; i++)
+        check_listed_outcomes(results, &version->questions.items[i]);
     check_groups(results);
     evd_comparison_checks_finish(&results->comparisons, results->checks, results->form, &results->analysed);
     evd_slip_checks_finish(&results->slips, results->checks, results->form->id);

@@ -47,13 +47,30 @@ static bool is_subgroup_of(const struct evd_evidence *evidence, struct evd_text 
             evd_text_equal(name, evd_text_from(evd_review_everybody(evidence->pooling->scope, arena))));
 }
 
+static size_t subgroup_index(const struct evd_evidence *evidence, struct evd_arena *arena) {
+    const struct evd_meta_result *meta = &evidence->pooling->meta;
+    size_t at = 0;
+    while (at < meta->subgroup_count && !is_subgroup_of(evidence, meta->subgroups[at].name, arena))
+        at++;
+    return at;
+}
+
+/* A row of an arm whose name was corrected follows that arm, unless a subgroup still has the old name. */
+static void follow_renamed_arm(struct evd_evidence *evidence, struct evd_arena *arena) {
+    const struct evd_renamed_subgroup *each = evidence->pooling->renamed_subgroups;
+    while (each != NULL && !evd_text_equal_ignoring_case(each->former, evidence->row->subgroup))
+        each = each->next;
+    if (each == NULL || subgroup_index(evidence, arena) < evidence->pooling->meta.subgroup_count) return;
+    struct evd_grade_row *row = evd_arena_copy(arena, evidence->row, sizeof *row);
+    row->subgroup = each->name;
+    evidence->row = row;
+}
+
 /* Returns the problem, or NULL. */
 static const char *select_rows(struct evd_evidence *evidence, struct evd_arena *arena) {
     const struct evd_meta_result *meta = &evidence->pooling->meta;
     bool is_total = evidence->row->subgroup.size_bytes == 0;
-    size_t subgroup = 0;
-    while (subgroup < meta->subgroup_count && !is_subgroup_of(evidence, meta->subgroups[subgroup].name, arena))
-        subgroup++;
+    const size_t subgroup = subgroup_index(evidence, arena);
     if (meta->row_count == 0) return "No study has a result in this analysis.";
     if (!is_total && subgroup == meta->subgroup_count) return "The analysis has no such subgroup.";
     if (meta->settings.totals == EVD_META_NO_TOTALS) return "The analysis does not pool its studies.";
@@ -354,6 +371,7 @@ void evd_evidence_share_denominator(struct evd_evidence *evidence, const struct 
 struct evd_evidence evd_evidence_of(const struct evd_grade_row *row, const struct evd_pooling *pooling,
                                     struct evd_arena *arena) {
     struct evd_evidence evidence = {.row = row, .pooling = pooling, .measure = pooling->meta.settings.measure};
+    follow_renamed_arm(&evidence, arena);
     evidence.problem = select_rows(&evidence, arena);
     if (evidence.problem != NULL) return evidence;
     evidence.is_event_free = row->is_event_free && evd_measure_is_of_risk(evidence.measure);

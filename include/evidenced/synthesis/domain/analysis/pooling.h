@@ -38,6 +38,12 @@ struct evd_pooled_row {
     bool is_change_negated, shares_control, is_crossover, is_disputed;
 };
 
+/* A subgroup that is named after an arm, and a name that this arm has had. */
+struct evd_renamed_subgroup {
+    struct evd_text name, former;
+    const struct evd_renamed_subgroup *next;
+};
+
 struct evd_pooling {
     struct evd_analysis_result view; /* without what the writers of the plots and the methods give */
     struct evd_meta_result meta;
@@ -53,7 +59,8 @@ struct evd_pooling {
     struct evd_text only_subgroup; /* "Women" or "Rats or Mice", if the total is of no others; may be empty */
     struct evd_text restricted_to; /* "Species: Mouse"; empty without restrictions */
     struct evd_texts subgroup_order;
-    struct evd_unused_result *unused; /* a list */
+    const struct evd_renamed_subgroup *renamed_subgroups; /* a list */
+    struct evd_unused_result *unused;                     /* a list */
     enum evd_analysis_overlap overlap;
     const struct evd_sd_donors *donors;    /* NULL unless SDs are taken from other studies */
     struct evd_uuids retracted;            /* the studies with rows that have a retracted report */

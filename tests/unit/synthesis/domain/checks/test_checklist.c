@@ -107,6 +107,34 @@ START_TEST(an_id_covers_the_cases_beyond_the_limits_in_any_order) {
 }
 END_TEST
 
+START_TEST(no_word_is_part_of_a_key) {
+    begin();
+    for (enum evd_checklist_kind kind = 0; kind < EVD_CHECKLIST_KINDS; kind++) {
+        struct evd_checklist_case observed = {.kind = kind, .cause = "a", .detail = EVD_TEXT("Death: too few.")};
+        const struct evd_finding_ids ids = evd_checklist_finding_ids(observed);
+        observed.detail = observed.outcome = EVD_TEXT("Twas brillig.");
+        ck_assert(evd_uuid_equal(evd_checklist_finding_ids(observed).key, ids.key));
+        observed.old_detail = EVD_TEXT("Death: too few.");
+        ck_assert(evd_uuid_equal(evd_checklist_finding_ids(observed).old_id, ids.old_id));
+        evd_checklist_add_number(&observed.subjects, "n", 1);
+        ck_assert(!evd_uuid_equal(evd_checklist_finding_ids(observed).key, ids.key));
+    }
+    end();
+}
+END_TEST
+
+START_TEST(two_findings_never_share_a_key) {
+    begin();
+    struct evd_checklist *checklist = evd_checklist_new(&arena);
+    evd_checklist_add(checklist, (struct evd_checklist_case){.kind = EVD_CHECKLIST_LEFT_OUT, .detail = EVD_TEXT("A")});
+    evd_checklist_add(checklist, (struct evd_checklist_case){.kind = EVD_CHECKLIST_LEFT_OUT, .detail = EVD_TEXT("B")});
+    evd_checklist_finish(checklist);
+    struct evd_checklist_finding **findings = checklist->findings[EVD_CHECKLIST_LEFT_OUT];
+    ck_assert(!evd_uuid_equal(findings[0]->ids.key, findings[1]->ids.key));
+    end();
+}
+END_TEST
+
 START_TEST(groups_of_one_type_without_a_common_study_may_be_one) {
     static const struct {
         uint8_t study;
@@ -184,5 +212,5 @@ EVD_TEST_MAIN("domain: checks before publishing", two_outcomes_that_the_review_l
               units_are_compared_in_lower_case_as_in_the_analysis_script,
               groups_of_one_type_without_a_common_study_may_be_one,
               a_number_is_found_in_any_spelling_but_not_inside_another,
-              a_retraction_needs_the_mark_of_a_publisher_or_database,
-              an_id_covers_the_cases_beyond_the_limits_in_any_order)
+              a_retraction_needs_the_mark_of_a_publisher_or_database, no_word_is_part_of_a_key,
+              two_findings_never_share_a_key, an_id_covers_the_cases_beyond_the_limits_in_any_order)
