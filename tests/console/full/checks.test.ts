@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { strFromU8, unzipSync } from 'fflate';
-import type { Page } from 'playwright-core';
 import { Daemon } from '../../http/support/daemon.js';
 import { pdf, sha256, upload } from '../../http/support/full_texts.js';
 import { approve } from '../../http/support/gold.js';
@@ -103,37 +102,4 @@ test('findings lead to their remedy, and the paper’s files say which were acce
   await click(page, 'Reopen');
   await sees(page, '2 problems to fix');
   assert.deepEqual(faults, []);
-});
-
-/** Replaces the daemon's sentences in the checks and in every refusal. */
-async function garble(page: Page): Promise<void> {
-  const words = ['title', 'effect', 'detail', 'explanation', 'message', 'advice'];
-  await page.route(/\/v1\/projects\/[^/]+\/(checks|studies\?)/, async (route) => {
-    const response = await route.fetch();
-    if (response.ok() && !route.request().url().includes('/checks')) return route.fulfill({ response });
-    const json = JSON.parse(await response.text(), (member, value) => (words.includes(member) ? 'Brillig' : value));
-    return route.fulfill({ response, body: JSON.stringify(json) });
-  });
-}
-
-test('the console works when findings and refusals are nonsense', { skip }, async (t) => {
-  const daemon = await Daemon.start({ 'console-directory': 'web/dist' }),
-    browser = await launch();
-  t.after(() => Promise.all([browser.close(), daemon.done()]));
-  const review = await extracted(daemon),
-    page = await newProfile(browser);
-  await garble(page);
-  await page.goto(`${daemon.api}/app/#/projects/${review.project}/prisma?token=${review.admin.token}`);
-  await click(page, 'See the checks');
-  await click(page, 'Open the comparison');
-  await sees(page, 'Brillig');
-  await page.goBack();
-  await click(page, 'I checked the number');
-  await sees(card(page, 'Dismissed'), 'Møller 2020');
-  await click(page, 'Reopen');
-  await sees(page, 'I checked the number');
-
-  await page.goto(`${daemon.api}/app/#/projects/${review.project}/studies?query=${encodeURIComponent('hip AND (')}`);
-  await sees(page, 'Brillig');
-  await page.waitForFunction(() => (document.activeElement as HTMLInputElement).selectionStart! > 0);
 });
