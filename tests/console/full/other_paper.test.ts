@@ -39,7 +39,11 @@ paperStory('a partner sees that a PDF is another paper, and replaces it', async 
     { review, ada, ben } = chain;
   await review.addStudies([
     { title: 'Stable dust and asthma in riders' },
-    { title: 'Mutagenicity and Acute Oral Toxicity Test for Herbal Poultry Feed Supplements', year: 2018 },
+    {
+      title: 'Mutagenicity and Acute Oral Toxicity Test for Herbal Poultry Feed Supplements',
+      year: 2018,
+      doi: DOIS['rao-2018'],
+    },
   ]);
   const study = review.studies[1]!;
   await chain.include(study);
