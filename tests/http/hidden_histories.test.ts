@@ -20,7 +20,7 @@ import { differences, walk, type Walk } from './support/route_walk.js';
 import { body, type Screening } from './support/screening.js';
 import { offeredTo, offerSecondVotesFirst } from './support/second_votes.js';
 
-const TITLES = ['Aspirin', 'Heparin', 'Warfarin', 'Clopidogrel', 'Apixaban'].map((drug) => `${drug}, NCT01234567`);
+const TITLES = ['Aspirin', 'Heparin', 'Warfarin', 'Clopidogrel', 'Apixaban'].map((drug) => `${drug} (NCT01234567)`);
 const COUNTRY: Schemas['QuestionInput'] = { id: 'country', label: 'Country', kind: 'text' };
 const STEPS = 30;
 
